@@ -1,4 +1,6 @@
 import { compareDisk } from './prometheus/disk.ts';
+import { measureHeartbeats } from './prometheus/heartbeats.ts';
+import { measureIdle } from './prometheus/idle.ts';
 import { compareQueries } from './prometheus/queries.ts';
 import { compareRemoteWrite } from './prometheus/remote-write.ts';
 import { compareScraping } from './prometheus/scraping.ts';
@@ -14,6 +16,8 @@ const PARTS: Readonly<Record<string, () => Promise<boolean>>> = {
   disk: compareDisk,
   'remote-write': compareRemoteWrite,
   start: measureStart,
+  idle: measureIdle,
+  heartbeats: measureHeartbeats,
 };
 
 const [, , only] = process.argv;

@@ -3,6 +3,8 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import { eventually, freePort, startProduct } from '../../e2e/product.ts';
 
@@ -27,6 +29,45 @@ export const cpuOf = ({ pid }: Peer): number => {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
+};
+
+/** The share of one core that a process uses in the next milliseconds. */
+export const shareOfCore = async (peer: Peer, ms: number): Promise<number> => {
+  const [before, began] = [cpuOf(peer), performance.now()];
+  await pause(ms);
+  return ((cpuOf(peer) - before) * 1000) / (performance.now() - began);
+};
+
+/** The value of a metric without labels that a server exposes about itself. */
+export const counterOf = async ({ url }: Peer, name: string): Promise<number> =>
+  Number(new RegExp(`^${name} (\\S+)`, 'm').exec(await (await fetch(`${url}/metrics`)).text())?.[1]);
+
+/** The results of all rounds, for a table. */
+export const shown = (values: readonly number[]): string =>
+  values.map((value) => value.toFixed(2)).join(', ');
+
+/** Starts a script of this folder that serves something to monitor. @returns the first line that it prints */
+export const serve = async (script: string, ...args: number[]): Promise<{ line: string; stop(): void }> => {
+  const child = spawn(process.execPath, [path.join(import.meta.dirname, script), ...args.map(String)], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const [line]: unknown[] = await once(createInterface(child.stdout), 'line');
+  return { line: String(line), stop: () => void child.kill() };
+};
+
+/** Serves scrape targets. @returns their address, and a job for them as `scrape_configs` */
+export const serveTargets = async (targets: number, series: number, changing: number) => {
+  const { line, stop } = await serve('targets.ts', series, changing);
+  const address = `127.0.0.1:${line}`;
+  const groups = Array.from(
+    { length: targets },
+    (_, i) => `{ targets: ['${address}'], labels: { __metrics_path__: '/${i}', path: '${i}' } }`,
+  );
+  return {
+    address,
+    job: `scrape_configs: [{ job_name: load, static_configs: [${groups.join(', ')}] }]`,
+    stop,
+  };
 };
 
 /** Resident memory in MB. */

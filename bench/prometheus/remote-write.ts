@@ -1,10 +1,7 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { Agent, createServer, request } from 'node:http';
-import path from 'node:path';
 
 import { eventually, freePort } from '../../e2e/product.ts';
-import { cpuOf, median, startPrometheus, startQuorate } from './peers.ts';
+import { cpuOf, median, serveTargets, shown, startPrometheus, startQuorate } from './peers.ts';
 import type { Peer } from './peers.ts';
 
 const TARGETS = 50;
@@ -30,20 +27,10 @@ const capture = async (count: number): Promise<Buffer[]> => {
   });
   const port = await freePort();
   receiver.listen(port, '127.0.0.1');
-  const served = spawn(
-    process.execPath,
-    [path.join(import.meta.dirname, 'targets.ts'), String(SERIES), '0.3'],
-    { stdio: ['ignore', 'pipe', 'inherit'] },
-  );
-  const [chunk]: unknown[] = await once(served.stdout, 'data');
-  const groups = Array.from(
-    { length: TARGETS },
-    (_, i) =>
-      `{ targets: ['127.0.0.1:${String(chunk).trim()}'], labels: { __metrics_path__: '/${i}', path: '${i}' } }`,
-  );
+  const served = await serveTargets(TARGETS, SERIES, 0.3);
   const sender = await startPrometheus(
     `global: { scrape_interval: ${INTERVAL_S}s, scrape_timeout: ${INTERVAL_S}s }
-scrape_configs: [{ job_name: load, static_configs: [${groups.join(', ')}] }]
+${served.job}
 remote_write: [{ url: 'http://127.0.0.1:${port}', metadata_config: { send: false }, queue_config: { max_shards: 1, max_samples_per_send: ${SAMPLES} } }]\n`,
   );
   try {
@@ -51,7 +38,7 @@ remote_write: [{ url: 'http://127.0.0.1:${port}', metadata_config: { send: false
     return bodies.slice(0, count);
   } finally {
     await sender.stop();
-    served.kill();
+    served.stop();
     receiver.closeAllConnections();
     receiver.close();
   }
@@ -108,7 +95,6 @@ export const compareRemoteWrite = async (): Promise<boolean> => {
   }
   const [ours = [], theirs = []] = costs;
   const ratio = median(ours) / median(theirs);
-  const shown = (values: readonly number[]): string => values.map((value) => value.toFixed(2)).join(', ');
   const slowest = latencies.map((all) =>
     Math.round(all.toSorted((a, b) => a - b)[Math.floor(all.length * 0.99)] ?? 0),
   );

@@ -1,13 +1,19 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 
-import { cpuOf, median, memoryOf, startPrometheus, startQuorate } from './peers.ts';
+import {
+  counterOf,
+  cpuOf,
+  median,
+  memoryOf,
+  serveTargets,
+  shown,
+  startPrometheus,
+  startQuorate,
+} from './peers.ts';
 
 const ROUNDS = 3;
 const WARM_UP_MS = 60_000;
-
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const MAX_MB = 1700;
 
 interface Load {
   readonly targets: number;
@@ -23,21 +29,11 @@ interface Load {
   readonly seconds: number;
 }
 
-/** CPU seconds per million samples of both, for each round, and their memory at the end. */
+/** CPU seconds per million samples of both, for each round, their memory at the end, and our skipped scrapes. */
 const scraping = async ({ targets, series, changing, intervalSeconds, seconds }: Load) => {
-  const served = spawn(
-    process.execPath,
-    [path.join(import.meta.dirname, 'targets.ts'), String(series), String(changing)],
-    { stdio: ['ignore', 'pipe', 'inherit'] },
-  );
-  const [chunk]: unknown[] = await once(served.stdout, 'data');
-  const address = `127.0.0.1:${String(chunk).trim()}`;
-  const groups = Array.from(
-    { length: targets },
-    (_, i) => `{ targets: ['${address}'], labels: { __metrics_path__: '/${i}', path: '${i}' } }`,
-  );
-  const config = `global: { scrape_interval: ${intervalSeconds}s, scrape_timeout: ${intervalSeconds}s }\nscrape_configs: [{ job_name: load, static_configs: [${groups.join(', ')}] }]\n`;
-  const peers = [await startQuorate(config), await startPrometheus(config)];
+  const { address, job, stop } = await serveTargets(targets, series, changing);
+  const config = `global: { scrape_interval: ${intervalSeconds}s, scrape_timeout: ${intervalSeconds}s }\n${job}\n`;
+  const peers = [await startQuorate(config), await startPrometheus(config)] as const;
   try {
     await pause(WARM_UP_MS);
     const costs: number[][] = peers.map(() => []);
@@ -59,10 +55,11 @@ const scraping = async ({ targets, series, changing, intervalSeconds, seconds }:
         costs[i]?.push(((cpu - (before[i]?.cpu ?? 0)) / (samples - (before[i]?.samples ?? 0))) * 1e6),
       );
     }
-    return { costs, memory: peers.map(memoryOf) };
+    const skipped = await counterOf(peers[0], 'quorate_scrape_skipped_total');
+    return { costs, memory: peers.map(memoryOf), skipped };
   } finally {
     await Promise.all(peers.map((peer) => peer.stop()));
-    served.kill();
+    stop();
   }
 };
 
@@ -91,19 +88,19 @@ const LOADS: readonly Load[] = [
 /** Both scrape the same targets at the same time. Prints a table. @returns whether the goals are met */
 export const compareScraping = async (): Promise<boolean> => {
   console.log(
-    '| Load | CPU s per million samples, Quorate | Prometheus | Ratio | Goal | Memory, MB |\n| --- | ---: | ---: | ---: | ---: | ---: |',
+    '| Load | CPU s per million samples, Quorate | Prometheus | Ratio | Goal | Memory, MB | Scrapes skipped since the start |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: |',
   );
   let areMet = true;
   for (const load of LOADS) {
-    const { costs, memory } = await scraping(load);
+    const { costs, memory, skipped } = await scraping(load);
     const [ours = [], theirs = []] = costs;
     const ratio = median(ours) / median(theirs);
     const [ourMemory = 0, theirMemory = 0] = memory;
-    const hasMemory = load.memoryGoal === null || ourMemory / theirMemory <= load.memoryGoal;
-    areMet &&= ratio <= load.goal && hasMemory;
-    const written = (values: readonly number[]): string => values.map((value) => value.toFixed(2)).join(', ');
+    const hasMemory =
+      load.memoryGoal === null || ourMemory <= Math.min(MAX_MB, load.memoryGoal * theirMemory);
+    areMet &&= ratio <= load.goal && hasMemory && skipped === 0;
     console.log(
-      `| ${load.targets} targets × ${load.series} series every ${load.intervalSeconds} s, ${load.changing * 100} % of values change | ${written(ours)} | ${written(theirs)} | ${ratio.toFixed(2)} | ${load.goal} | ${memory.map(Math.round).join(' / ')} |`,
+      `| ${load.targets} targets × ${load.series} series every ${load.intervalSeconds} s, ${load.changing * 100} % of values change | ${shown(ours)} | ${shown(theirs)} | ${ratio.toFixed(2)} | ${load.goal} | ${memory.map(Math.round).join(' / ')} | ${skipped} |`,
     );
   }
   return areMet;

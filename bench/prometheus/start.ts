@@ -1,20 +1,17 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import { eventually, startProduct } from '../../e2e/product.ts';
 import type { ProductOptions } from '../../e2e/product.ts';
-import { median } from './peers.ts';
+import { median, serveTargets } from './peers.ts';
 
 const ROUNDS = 5;
 const TARGETS = 100;
 const SERIES = 1000;
 /** Compiled code is kept after a few seconds, so the first start takes longer than all others. */
 const FIRST_MS = 6000;
-
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Starts Quorate again and again, and kills it. @returns how long each start took until it was ready, in ms */
 const startTimes = async (options: ProductOptions): Promise<number[]> => {
@@ -30,21 +27,9 @@ const startTimes = async (options: ProductOptions): Promise<number[]> => {
 
 /** Measures how long a start takes. Prints a table. @returns whether the goals are met */
 export const measureStart = async (): Promise<boolean> => {
-  const served = spawn(
-    process.execPath,
-    [path.join(import.meta.dirname, 'targets.ts'), String(SERIES), '0.3'],
-    {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  );
-  const [chunk]: unknown[] = await once(served.stdout, 'data');
-  const groups = Array.from(
-    { length: TARGETS },
-    (_, i) =>
-      `{ targets: ['127.0.0.1:${String(chunk).trim()}'], labels: { __metrics_path__: '/${i}', path: '${i}' } }`,
-  );
+  const served = await serveTargets(TARGETS, SERIES, 0.3);
   const config = `global: { scrape_interval: 5s, scrape_timeout: 5s }
-scrape_configs: [{ job_name: load, static_configs: [${groups.join(', ')}] }]
+${served.job}
 self: { scrape_targets_as_nodes: false }\n`;
   const [empty, filled] = [1, 2].map(() => mkdtempSync(path.join(tmpdir(), 'quorate-start-')));
   try {
@@ -57,7 +42,7 @@ self: { scrape_targets_as_nodes: false }\n`;
     });
     await pause(FIRST_MS);
     await product.stop('SIGKILL');
-    served.kill();
+    served.stop();
     const cases = [
       { name: 'Empty data folder', times: await startTimes({ dataDir: empty ?? '' }), goal: 1500 },
       {
@@ -73,7 +58,7 @@ self: { scrape_targets_as_nodes: false }\n`;
       );
     return cases.every(({ times, goal }) => median(times) <= goal);
   } finally {
-    served.kill();
+    served.stop();
     for (const folder of [empty, filled]) rmSync(folder ?? '', { recursive: true, force: true });
   }
 };

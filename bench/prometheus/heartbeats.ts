@@ -1,0 +1,52 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
+import type { NodesDto } from '#lib/api/schema.ts';
+
+import { eventually, freePort } from '../../e2e/product.ts';
+import { counterOf, median, serve, shareOfCore, shown, startQuorate } from './peers.ts';
+
+const NODES = 10_000;
+const ROUNDS = 3;
+const ROUND_MS = 30_000;
+const WARM_UP_MS = 60_000;
+const GOAL = 0.25;
+
+/** Measures the CPU for probing many nodes once a second. Prints a table. @returns whether the goals are met */
+export const measureHeartbeats = async (): Promise<boolean> => {
+  // Each node takes two of the files that a process may have open.
+  const halves = [
+    await serve('nodes.ts', NODES / 2, await freePort()),
+    await serve('nodes.ts', NODES / 2, await freePort()),
+  ];
+  const groups = halves.map(({ line }) => `{ targets: ${line} }`).join(', ');
+  const quorate = await startQuorate(
+    `heartbeats: [{ name: fleet, interval: 1s, pull: { path: /health }, static_configs: [${groups}] }]\n`,
+  );
+  try {
+    const up = async (): Promise<number> => {
+      const response = await fetch(`${quorate.url}/api/nodes?limit=1`);
+      return ((await response.json()) as NodesDto).counts.up; // our own server
+    };
+    await eventually('all nodes are up', async () => (await up()) === NODES);
+    await pause(WARM_UP_MS);
+    const [skippedAtStart, lateAtStart] = [
+      await counterOf(quorate, 'quorate_probes_skipped'),
+      await counterOf(quorate, 'quorate_probes_late'),
+    ];
+    const shares: number[] = [];
+    for (let round = 0; round < ROUNDS; round += 1) shares.push(await shareOfCore(quorate, ROUND_MS));
+    const skipped = (await counterOf(quorate, 'quorate_probes_skipped')) - skippedAtStart;
+    const late = (await counterOf(quorate, 'quorate_probes_late')) - lateAtStart;
+    const stillUp = await up();
+    console.log(
+      '| Load | Share of a core | Median | Goal | Skipped; while starting | Over 100 ms late | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: |',
+    );
+    console.log(
+      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(2)} | ${GOAL} | ${skipped}; ${skippedAtStart} | ${late} | ${stillUp} |`,
+    );
+    return median(shares) <= GOAL && skipped + skippedAtStart === 0 && stillUp === NODES;
+  } finally {
+    await quorate.stop();
+    for (const half of halves) half.stop();
+  }
+};

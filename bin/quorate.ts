@@ -56,6 +56,15 @@ const NEW_OBJECTS = '--max-semi-space-size=16';
  * after many requests. Twice its live size costs a few percent more CPU time in the threads with large heaps.
  */
 const HEAP_GROWTH = '--heap-growing-percent=100';
+/** Settings of the garbage collector that halve the CPU time of many queries. */
+const COLLECTION = [
+  // After one large query, V8 would allocate the objects of all later ones as if they lived long.
+  '--no-allocation-site-pretenuring',
+  // Waking other threads takes longer than most of these collections.
+  '--no-parallel-scavenge',
+  // Otherwise, every 64 MB of buffers start a collection of the whole heap. Later versions may not know this flag.
+  ...(process.versions.node.startsWith('24.') ? ['--external-memory-accounted-in-global-limit'] : []),
+];
 /** Node keeps compiled code here, which halves the time of the next start. Without write access, it does without. */
 const COMPILED = path.join(root, '.next/cache/compiled');
 
@@ -100,7 +109,18 @@ const serve = (options: {
   // Replaces this process, so that signals reach the server directly and no wrapper process is left behind.
   process.execve?.(
     process.execPath,
-    [process.execPath, NEW_OBJECTS, HEAP_GROWTH, next, 'start', '--hostname', host, '--port', port],
+    [
+      process.execPath,
+      NEW_OBJECTS,
+      HEAP_GROWTH,
+      ...COLLECTION,
+      next,
+      'start',
+      '--hostname',
+      host,
+      '--port',
+      port,
+    ],
     env,
   );
 };

@@ -52,7 +52,7 @@ const seconds = (ms: number): string => (ms / 1000).toFixed(3);
 
 const envelope = (answer: QueryAnswer): PeerAnswer =>
   answer.ok
-    ? { status: 'success', data: JSON.parse(new TextDecoder().decode(answer.json)) }
+    ? { status: 'success', data: JSON.parse(Buffer.concat(answer.json).toString()) }
     : {
         status: 'error',
         errorType: answer.kind,

@@ -39,7 +39,7 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
     ? await queries.query(request, { limit: MAX_BUCKETS, stats: 'none' }, signal)
     : null;
   const histograms =
-    buckets?.ok === true ? MatrixSchema.parse(JSON.parse(new TextDecoder().decode(buckets.json))).result : [];
+    buckets?.ok === true ? MatrixSchema.parse(JSON.parse(Buffer.concat(buckets.json).toString())).result : [];
   const steps = Math.round((grid.to - grid.from) / grid.stepMs) + 1;
   return {
     panel: 'chart',

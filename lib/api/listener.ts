@@ -1,8 +1,10 @@
 import 'server-only';
 
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ServerResponse } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 
 import { getRequestListener } from '@hono/node-server';
+import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
 import { Hono } from 'hono';
 import { compress } from 'hono/compress';
 
@@ -10,6 +12,7 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { handle, isApiPath } from './api.ts';
+import { BufferedResponse } from './buffered-response.ts';
 import { createCors } from './cors.ts';
 import { framingHeaders } from './framing.ts';
 import { guard } from './guard.ts';
@@ -56,8 +59,21 @@ const respond = async (request: Request): Promise<Response> => {
 /** Accepts the WebSocket of a request for which `isTail` holds. */
 export const respondToTail = acceptTail(respond);
 
-const app = new Hono().use(compress()).all('*', ({ req }) => respond(req.raw));
-const listen = getRequestListener(app.fetch, {
+const compressing = compress();
+/** For other clients, the compression would only turn each response into a stream. */
+const COMPRESSED = /gzip|deflate|\*/i;
+const app = new Hono()
+  .use((context, next) =>
+    COMPRESSED.test(context.req.header('accept-encoding') ?? '') ? compressing(context, next) : next(),
+  )
+  .all('*', ({ req }) => respond(req.raw));
+const send = async (request: Request, { outgoing }: { readonly outgoing: unknown }): Promise<Response> => {
+  const response = await app.fetch(request);
+  if (!(response instanceof BufferedResponse && outgoing instanceof ServerResponse)) return response;
+  response.writeTo(outgoing);
+  return RESPONSE_ALREADY_SENT;
+};
+const listen = getRequestListener(send, {
   overrideGlobalObjects: false, // Next.js uses them, too
   errorHandler: () =>
     Response.json(

@@ -37,7 +37,7 @@ const samplesIn = (bytes: Uint8Array, names: ReadonlySet<string>): readonly Metr
   const read = runSync(cache.scrape(onlyNames(bytes, names)));
   if (!read.ok) return null;
   const { refs, values } = read.changed;
-  return refs.map((ref, i) => ({ labels: labels[ref] ?? {}, value: Number(values[i] ?? 0) }));
+  return Array.from(refs, (ref, i) => ({ labels: labels[ref] ?? {}, value: Number(values[i] ?? 0) }));
 };
 
 /** Parses a response body for the rules; null if it is malformed. */

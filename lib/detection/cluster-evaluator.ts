@@ -99,7 +99,15 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         }
         // After a stall, member statements are stale. Plain groups don't depend on them.
         if ((isSettling && group.plan.adapter !== null) || !group.isReady(at.mono)) continue;
-        registry.changed.delete(group);
+        // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
+        if (
+          !registry.changed.delete(group) &&
+          group.plan.adapter === null &&
+          group.status()?.level === 'healthy'
+        ) {
+          versions.touch(`c:${group.plan.id}`); // its most suspect member may be another one
+          continue;
+        }
         try {
           isElected = evaluate(group, at) || isElected;
         } catch (cause) {

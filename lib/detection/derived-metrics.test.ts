@@ -1,38 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
 import { message } from '#lib/messages/message.ts';
 
 import { createDerivedMetrics } from './derived-metrics.ts';
-import { createLatenessPool } from './lateness-pool.ts';
-import { createNodeRuntime } from './node-runtime.ts';
 import { createOutput } from './output.ts';
+import { startNode } from './testdata/node.ts';
 import { monitoredNodeOf } from './monitored-node.ts';
 
 test('marks a node series as stale once when it has no value, and resumes it later', () => {
-  const loaded = loadConfig('', null);
-  assert.ok(loaded.ok);
   const output = createOutput('m', 'b');
   const title = message('node.added', { node: 'n1' });
   output.emitNode('node.added', 'info', 'n1', title, { name: 'n1', labels: { zone: 'a' } });
-  const runtime = createNodeRuntime({
-    plan: {
-      id: 'n1',
-      name: 'n1',
-      labels: {},
-      host: 'n1',
-      address: null,
-      pool: 'kv',
-      etaMs: 500,
-      liveness: null,
-    },
-    detection: loaded.config.detection,
-    pool: createLatenessPool(0, null),
-    restored: null,
-    silence: (last, now) => now - last,
-    now: 0,
-  });
+  const runtime = startNode({ id: 'n1', name: 'n1', host: 'n1', etaMs: 500 });
   const entry = monitoredNodeOf(runtime, null);
   const derivedMetrics = createDerivedMetrics('m', output);
   const wrote = (at: number): string => {

@@ -10,28 +10,37 @@ import type { MonitorReadout } from './series.ts';
 import { judgedNodeOf } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
-const NOTHING: ReadonlyMap<string, Labels> = new Map();
-
 type Write = (out: (name: string, labels: Labels, value: number) => void) => void;
+
+/** Whether a label set consists of this name and these labels. */
+const isSame = (known: Labels, name: string, more: Labels): boolean => {
+  let count = 1;
+  for (const label in more) {
+    if (known[label] !== more[label]) return false;
+    count += 1;
+  }
+  return known.__name__ === name && Object.keys(known).length === count;
+};
 
 /** Writes derived metrics as series, and marks those without a current value as stale. */
 export const createDerivedMetrics = (monitor: string, output: Output) => {
-  /** The series last written for each node, for each cluster and for the monitor, by the key of their labels. */
-  const written = new Map<string, ReadonlyMap<string, Labels>>();
+  /** The series last written for each node, for each cluster and for the monitor. Most write the same ones again. */
+  const written = new Map<string, readonly Labels[]>();
   const batch = (subject: string, write: Write): void => {
-    const before = written.get(subject) ?? NOTHING;
-    const now = new Map<string, Labels>();
+    const before = written.get(subject) ?? [];
     const values: { labels: Labels; value: number }[] = [];
     write((name, more, value) => {
-      const made = { __name__: name, ...more };
-      const key = labelsKey(made);
-      const labels = before.get(key) ?? made; // reuse the previous labels to avoid garbage
-      now.set(key, labels);
+      const known = before[values.length];
+      const labels = known !== undefined && isSame(known, name, more) ? known : { __name__: name, ...more };
       values.push({ labels, value });
     });
-    const stale: Labels[] = [];
-    for (const [key, labels] of before) if (!now.has(key)) stale.push(labels);
-    if (stale.length > 0 || now.size > before.size) written.set(subject, now);
+    let stale: Labels[] = [];
+    if (values.length !== before.length || values.some(({ labels }, i) => labels !== before[i])) {
+      const now = values.map(({ labels }) => labels);
+      const keys = new Set(before.length === 0 ? [] : now.map(labelsKey));
+      stale = before.filter((labels) => !keys.has(labelsKey(labels)));
+      written.set(subject, now);
+    }
     output.addSeries({ at: output.instant(), values, stale });
   };
   const end = (subject: string): void => {

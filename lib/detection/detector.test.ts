@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { createLatenessPool, pooledShare } from './lateness-pool.ts';
 import { lnQ, phiOfY, yOfPhi } from './normal-tail.ts';
 import { createPhiNormal } from './phi-normal.ts';
-import { createQPhi, fusePhi } from './q-phi.ts';
+import { fusePhi, QPhi } from './q-phi.ts';
 import { downLimit } from './threshold.ts';
 
 const near = (actual: number, expected: number, relative: number): void =>
@@ -123,7 +123,7 @@ void test('φ never falls during a silence, is finite for any history, and is lo
       fc.array(fc.double({ min: -1e3, max: 1e15, noNaN: true }), { minLength: 2, maxLength: 20 }),
       fc.boolean(),
       (history, silences, pooled) => {
-        const detector = pooled ? createQPhi(1000, createLatenessPool(0)) : createPhiNormal(1000);
+        const detector = pooled ? new QPhi(1000, createLatenessPool(0)) : createPhiNormal(1000);
         for (const x of history) detector.learn(x);
         let before = 0;
         for (const silence of silences.sort((a, b) => a - b)) {
@@ -145,7 +145,7 @@ void test('timeToPhi returns the silence at which φ reaches the level, not one 
       fc.array(fc.double({ min: 900, max: 3000, noNaN: true }), { minLength: 1, maxLength: 300 }),
       fc.double({ min: 1, max: 9, noNaN: true }),
       (history, limit) => {
-        const detector = createQPhi(1000, createLatenessPool(0));
+        const detector = new QPhi(1000, createLatenessPool(0));
         for (const x of history) detector.learn(x);
         const at = detector.timeToPhi(limit);
         assert.ok(detector.phi(at * 1.000001) >= limit - 1e-6, `${detector.phi(at)} < ${limit} at ${at}`);

@@ -11,6 +11,8 @@ export interface Detector {
   phi(silenceMs: Ms): number;
   /** How long after a heartbeat the next one is expected. */
   expectedMs(): Ms;
+  /** Up to this silence, φ is 0. */
+  unsuspectedMs(): Ms;
   /** The silence at which φ reaches a level. */
   timeToPhi(phi: number): Ms;
   describe(): {

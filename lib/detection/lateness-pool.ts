@@ -27,7 +27,10 @@ const HALF_LIFE_MS = 7 * 86_400_000;
 const PRIOR_WEIGHT = 100;
 
 /** Bucket 0 holds heartbeats that are on time; bucket i ≥ 1 starts at its lower edge. */
-const lowerEdge = (bucket: number): Ms => (bucket === 0 ? 0 : 10 ** ((bucket - 1) / PER_DECADE));
+const EDGES = Array.from({ length: BUCKETS }, (_, bucket) =>
+  bucket === 0 ? 0 : 10 ** ((bucket - 1) / PER_DECADE),
+);
+const lowerEdge = (bucket: number): Ms => EDGES[bucket] ?? 0;
 const bucketOf = (lateness: Ms): number =>
   lateness < 1 ? 0 : Math.min(BUCKETS - 1, 1 + Math.floor(Math.log10(lateness) * PER_DECADE + 1e-9));
 

@@ -6,8 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { SILENCE_STANDS_OUT_PHI } from './live.ts';
 import type { JudgedNode } from './live.ts';
 import type { NodeRuntime } from './node-runtime.ts';
-import { createRemoteClock } from './remote-clock.ts';
-import type { RemoteClock } from './remote-clock.ts';
+import { RemoteClock } from './remote-clock.ts';
 import type { Decision } from './verdict.ts';
 import { createVitals } from './vitals.ts';
 import type { Vitals } from './vitals.ts';
@@ -21,6 +20,15 @@ export interface MonitoredNode {
   readonly isLocal: boolean;
   decision: Decision;
   withheld: boolean;
+  /**
+   * Whether it was up without any suspicion or flag at its last evaluation, and no peers report on it. Evaluating it again
+   * changes nothing until a heartbeat is late.
+   */
+  isCalm: boolean;
+  /** Until when its next heartbeat isn't late, in whole milliseconds; 0 unless it is up. */
+  onTimeUntil: Ms;
+  /** Until when everything that is shown of it stays as it is, in whole milliseconds; 0: it may change any time. */
+  unchangedUntil: Ms;
   /** φ as last shown to clients, in tenths. */
   shownPhi: number | null;
   /** The last heartbeat as last shown to clients; null: the silence was too short to be shown. */
@@ -42,7 +50,7 @@ export interface MonitoredNode {
 export const monitoredNodeOf = (runtime: NodeRuntime, known: NodeStatus | null): MonitoredNode => ({
   runtime,
   vitals: createVitals(),
-  clock: createRemoteClock(),
+  clock: new RemoteClock(),
   isLocal: isLocal(runtime.plan.address ?? ''),
   decision: {
     state: known?.state ?? 'unknown',
@@ -50,6 +58,9 @@ export const monitoredNodeOf = (runtime: NodeRuntime, known: NodeStatus | null):
     certainty: known?.certainty ?? { kind: 'certain', confidence: 1 },
   },
   withheld: false,
+  isCalm: false,
+  onTimeUntil: 0,
+  unchangedUntil: 0,
   shownPhi: null,
   shownHeard: null,
   peakPhi: null,

@@ -7,8 +7,8 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 import type { DerivedMetrics } from './derived-metrics.ts';
 import type { Failures } from './failures.ts';
 import type { Isolation } from './isolation.ts';
-import { recordOf, SILENCE_STANDS_OUT_PHI } from './live.ts';
-import { HISTORY_STEP_MS } from './node-runtime.ts';
+import { SILENCE_STANDS_OUT_PHI } from './live.ts';
+import type { Incarnation } from './node-runtime.ts';
 import { nodeTransition } from './node-transition.ts';
 import type { Output } from './output.ts';
 import type { SelfMonitoring } from './self-monitoring.ts';
@@ -45,20 +45,18 @@ export interface EvaluatorOptions {
 }
 
 const MIN_SERIES_INTERVAL_MS = 1000;
+const HISTORY_STEP_MS = 1000;
 const CONFIRM_MS = 250;
 /** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
 const CONFIRM_RESETS = 10;
 const HOST_ANSWERS_MS = 3000;
 
-interface Incarnation {
-  readonly id: string | null;
-  readonly startedAt: Ms | null;
-}
+const utf8 = new TextDecoder();
 
 const incarnationOf = (answer: ProbeAnswer): Incarnation | null => {
   if (answer.body === null || answer.body[0] !== 0x7b) return null;
   try {
-    const json: unknown = JSON.parse(new TextDecoder().decode(answer.body));
+    const json: unknown = JSON.parse(utf8.decode(answer.body));
     if (typeof json !== 'object' || json === null) return null;
     const id =
       'incarnation' in json && (typeof json.incarnation === 'string' || typeof json.incarnation === 'number')
@@ -80,11 +78,30 @@ const hostAnswers = ({ onHost }: NodeRegistry, { runtime }: MonitoredNode, at: M
     return heard !== null && at - heard <= HOST_ANSWERS_MS && other.runtime.last()?.outcome === 'ok';
   });
 
-const keepHistory = (entry: MonitoredNode, level: number | null, wall: Ms, isDue: boolean): void => {
+const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {
   entry.peakHistory = level === null ? entry.peakHistory : Math.max(entry.peakHistory ?? 0, level);
   if (!isDue) return;
-  entry.runtime.keepHistory(wall, entry.peakHistory);
+  entry.runtime.history.set(entry.peakHistory);
   entry.peakHistory = null;
+};
+
+/**
+ * Notes for how long rounds can leave a node out. Most of a large fleet is on time, and reading all of it ten times a
+ * second would take more time than its probes.
+ */
+const postpone = (entry: MonitoredNode): void => {
+  const { runtime } = entry;
+  const heardAt = entry.decision.state === 'up' ? runtime.lastHeard() : null;
+  const isShown =
+    entry.isCalm &&
+    entry.shownPhi === 0 &&
+    entry.shownHeard === null &&
+    (entry.peakHistory ?? 0) === 0 &&
+    (entry.seriesPhi ?? 0) < SILENCE_STANDS_OUT_PHI;
+  const { etaMs } = runtime.plan;
+  entry.onTimeUntil = heardAt === null ? 0 : Math.floor(heardAt + etaMs);
+  entry.unchangedUntil =
+    heardAt === null || !isShown ? 0 : Math.floor(heardAt + Math.min(etaMs, runtime.unsuspectedMs()));
 };
 
 export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator => {
@@ -121,8 +138,15 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const before = entry.decision;
     const decision = runtime.evaluate(at, entry.withheld, health.holds(at) || isolation.holds());
     evaluations += 1;
-    if (decision === before) return;
     entry.decision = decision;
+    entry.isCalm =
+      level === 0 &&
+      decision.state === 'up' &&
+      decision.flags.length === 0 &&
+      entry.groups.every(({ plan }) => plan.adapter === null);
+    entry.onTimeUntil = 0;
+    entry.unchangedUntil = 0;
+    if (decision === before) return;
     const transition = nodeTransition(runtime.plan, before, decision, {
       silentMs: Math.round(runtime.silenceMs(at) ?? 0),
       phi: level,
@@ -143,21 +167,22 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     entry.vitals.heard(heardAt, entry.runtime.silenceMs(heardAt));
     const restarted = entry.runtime.heard(heardAt, incarnation, !entry.withheld);
     const { id, name } = entry.runtime.plan;
-    const known = output.projection().nodes.get(id)?.incarnation;
     const now = entry.runtime.incarnation();
     if (restarted)
       output.emitNode('node.restarted', 'warning', id, message('node.restarted', { node: name }), {
         incarnation: { ...now },
       });
-    else if (known?.id !== now.id && now.id !== null)
+    else if (now.id !== null && output.projection().nodes.get(id)?.incarnation.id !== now.id)
       output.emitNode('node.flag', 'info', id, message('node.incarnation', { node: name }), {
         incarnation: { ...now },
       });
-    evaluate(entry, at);
+    health.heard(entry.runtime.plan, heardAt);
+    if (restarted || !entry.isCalm) evaluate(entry, at);
+    postpone(entry);
   };
 
   const probed: NodeEvaluator['probed'] = (entry, spec, answer, at) => {
-    entry.runtime.record(recordOf(answer));
+    entry.runtime.record(answer);
     if (answer.outcome === 'ok') {
       entry.resets = 0;
       return heard(entry, answer.monoAt, incarnationOf(answer), at);
@@ -194,7 +219,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const isOnTime = entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
     if (isOnTime && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
-    keepHistory(entry, level, now.wall, isHistoryDue);
+    keepHistory(entry, level, isHistoryDue);
     if (isOnTime && !isFull) return;
     evaluate(entry, now);
     if (isFull) show(entry, level, at);
@@ -216,13 +241,19 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     count: () => evaluations,
     round: (at, isFull) => {
       const isHistoryDue = at.mono - lastHistory >= HISTORY_STEP_MS;
-      if (isHistoryDue) lastHistory = at.mono;
-      for (const [node, entry] of registry.nodes)
+      if (isHistoryDue) {
+        lastHistory = at.mono;
+        registry.historySteps.add(at.wall);
+      }
+      for (const entry of registry.nodes.values()) {
+        if (at.mono < (isFull || isHistoryDue ? entry.unchangedUntil : entry.onTimeUntil)) continue;
         try {
           visit(entry, at, isFull, isHistoryDue);
+          postpone(entry);
         } catch (cause) {
-          failures.note({ cluster: null, node, cause }, at);
+          failures.note({ cluster: null, node: entry.runtime.plan.id, cause }, at);
         }
+      }
     },
   };
 };

@@ -7,11 +7,12 @@ import type { Instant } from '#lib/model/time.ts';
 
 import type { DerivedMetrics } from './derived-metrics.ts';
 import type { DetectionConfig } from './config.ts';
-import { createNodeRuntime } from './node-runtime.ts';
+import { NodeRuntime } from './node-runtime.ts';
 import type { Output } from './output.ts';
 import type { SelfMonitoring } from './self-monitoring.ts';
 import type { NodePlan, Plan } from './plan.ts';
 import type { Pools } from './pools.ts';
+import { Trace, TraceSteps } from './trace.ts';
 import type { Versions } from './versions.ts';
 import { monitoredNodeOf } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
@@ -20,6 +21,8 @@ import type { MonitoredNode } from './monitored-node.ts';
 export interface NodeRegistry {
   readonly nodes: ReadonlyMap<NodeId, MonitoredNode>;
   readonly groups: ReadonlyMap<string, Group>;
+  /** When the nodes got their last points of φ. */
+  readonly historySteps: TraceSteps;
   /** The nodes on a host. */
   onHost(host: string): readonly MonitoredNode[];
   /** Groups that changed since their last evaluation. */
@@ -36,6 +39,9 @@ export interface NodeRegistryOptions {
   readonly health: SelfMonitoring;
 }
 
+/** Five minutes, one point per second. */
+const HISTORY = 300;
+
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry => {
@@ -43,6 +49,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const nodes = new Map<NodeId, MonitoredNode>();
   const groups = new Map<string, Group>();
   const changed = new Set<Group>();
+  const historySteps = new TraceSteps(HISTORY);
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
   let detection: DetectionConfig | null = null;
 
@@ -88,12 +95,13 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       });
     const before = nodes.get(id);
     if (before !== undefined && !isStale && same(before.runtime.plan, node)) return;
-    const runtime = createNodeRuntime({
+    const runtime = new NodeRuntime({
       plan: node,
       detection: by,
       pool: pools.of(node.pool, at.wall),
       restored: known,
-      silence: (last, now) => health.silence(last, now, node),
+      silence: health.silence,
+      history: new Trace(historySteps),
       now: at.mono,
     });
     nodes.set(id, monitoredNodeOf(runtime, known));
@@ -103,6 +111,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     nodes,
     groups,
     changed,
+    historySteps,
     onHost: (host) => byHost.get(host) ?? [],
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
@@ -120,7 +129,11 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         groups.values().flatMap((group) => group.plan.members.map(({ node }) => ({ node, group }))),
         ({ node }) => node,
       );
-      for (const [id, entry] of nodes) entry.groups = groupsOf.get(id)?.map(({ group }) => group) ?? [];
+      for (const [id, entry] of nodes) {
+        entry.groups = groupsOf.get(id)?.map(({ group }) => group) ?? [];
+        entry.isCalm = false;
+        entry.unchangedUntil = 0;
+      }
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
       for (const group of groups.values()) changed.add(group);

@@ -2,7 +2,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Detector } from './detector.ts';
 import { phiOfY, yOfPhi } from './normal-tail.ts';
-import { createWindow } from './window.ts';
+import { IntervalWindow } from './window.ts';
 
 export interface PhiNormalOptions {
   readonly window?: number;
@@ -17,21 +17,17 @@ export const PHI_NORMAL_LIMIT = 8;
 /** Accrual detector with a normal distribution (Hayashibara et al., SRDS 2004, equation 4), in log space. */
 export const createPhiNormal = (etaMs: Ms, options: PhiNormalOptions = {}): Detector => {
   const { window: size = 1000, minStdDevMs = 100, pauseMs = 3000 } = options;
-  const window = createWindow(size);
-  const expectedMs = (): Ms => (window.count() === 0 ? etaMs : window.mean());
+  const window = new IntervalWindow(size);
+  const expectedMs = (): Ms => (window.count === 0 ? etaMs : window.mean);
   const mean = (): Ms => expectedMs() + pauseMs;
   const sigma = (): Ms =>
-    Math.max(window.count() === 0 ? etaMs / 4 : window.stdDev(), minStdDevMs, Number.MIN_VALUE);
+    Math.max(window.count === 0 ? etaMs / 4 : window.stdDev, minStdDevMs, Number.MIN_VALUE);
   return {
-    learn: window.push,
+    learn: (intervalMs) => window.push(intervalMs),
     phi: (silenceMs) => (silenceMs > 0 ? Math.max(0, phiOfY((silenceMs - mean()) / sigma())) : 0),
     expectedMs,
+    unsuspectedMs: () => 0,
     timeToPhi: (phi) => mean() + yOfPhi(phi) * sigma(),
-    describe: () => ({
-      samples: window.count(),
-      meanMs: window.count() === 0 ? null : window.mean(),
-      stdDevMs: window.count() === 0 ? null : window.stdDev(),
-      intervals: window.values(),
-    }),
+    describe: () => window.describe(),
   };
 };

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { createRemoteClock } from './remote-clock.ts';
+import { RemoteClock } from './remote-clock.ts';
 
 const EPOCH = Date.UTC(2026, 0, 1);
 /** A response that takes 20 ms, from a server whose clock is ahead. */
@@ -23,7 +23,7 @@ const answer = (mono: Ms, aheadMs: Ms): ProbeAnswer => ({
 });
 
 test('derives a clock offset and its error from three dates in whole seconds', () => {
-  const clock = createRemoteClock();
+  const clock = new RemoteClock();
   const now = { wall: EPOCH + 2000, mono: 2000 };
   clock.answered(answer(0, 5000));
   clock.answered(answer(700, 5000));
@@ -36,7 +36,7 @@ test('derives a clock offset and its error from three dates in whole seconds', (
 });
 
 test('ignores dates read before our own clock was set', () => {
-  const clock = createRemoteClock();
+  const clock = new RemoteClock();
   for (const mono of [0, 700, 1400]) clock.answered(answer(mono, 0));
   assert.notEqual(clock.offset({ wall: EPOCH + 2000, mono: 2000 }), null);
   assert.equal(clock.offset({ wall: EPOCH + 62_000, mono: 2000 }), null);
@@ -53,7 +53,7 @@ test('the true offset of a clock is always within the error, however long respon
       fc.array(response, { minLength: 3, maxLength: 8 }),
       fc.integer({ min: -100_000, max: 100_000 }),
       (responses, aheadMs) => {
-        const clock = createRemoteClock();
+        const clock = new RemoteClock();
         let mono = 0;
         for (const { afterMs, there, back } of responses) {
           mono += afterMs;

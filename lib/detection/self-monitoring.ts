@@ -120,16 +120,17 @@ export const createSelfMonitoring = (output: Output) => {
       const { stalls, heardAt } = wayOf(node);
       return stalls.silence(last, now, heardAt - Math.max(EXCUSED_MS, EXCUSED_INTERVALS * node.etaMs));
     },
-    /**
-     * Updates when nodes were last heard at all, and detects many nodes in several zones falling silent together,
-     * which is more likely a problem of our own network.
-     */
+    /** A heartbeat of a node arrived. */
+    heard: (node: Pick<NodePlan, 'liveness'>, at: Ms): void => {
+      const way = wayOf(node);
+      way.heardAt = Math.max(way.heardAt, at);
+    },
+    /** Detects many nodes in several zones falling silent together, which is more likely a problem of our own network. */
     compare: (at: Ms, nodes: Iterable<MonitoredNode>, count: number): void => {
       const zones = new Set<string>();
       let silent = 0;
-      for (const { runtime, decision } of nodes) {
-        const way = wayOf(runtime.plan);
-        way.heardAt = Math.max(way.heardAt, runtime.lastHeard() ?? way.heardAt);
+      for (const { runtime, decision, onTimeUntil } of nodes) {
+        if (at < onTimeUntil) continue;
         const quiet = runtime.silenceMs(at);
         if (quiet === null || decision.state === 'down' || decision.flags.includes('withheld')) continue;
         if (quiet <= 2 * runtime.plan.etaMs || quiet >= 4 * runtime.plan.etaMs) continue;

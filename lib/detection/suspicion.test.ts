@@ -13,7 +13,7 @@ const make = (preset: 'q-phi' | 'phi-normal' = 'q-phi'): Suspicion =>
   createSuspicion({ etaMs: 1000, pool: 'edge' }, { preset, budget: 1 }, createLatenessPool(0));
 const explained = (suspicion: Suspicion, silentMs: number): readonly string[] =>
   (['en', 'zh'] as const).map((lang) =>
-    renderText(suspicion.explain(silentMs, suspicion.phi(silentMs)), lang).replaceAll('\u00a0', ' '),
+    renderText(suspicion.explain(silentMs, suspicion.detector.phi(silentMs)), lang).replaceAll('\u00a0', ' '),
   );
 
 test('a silence is on time exactly until it raises suspicion, even right after the interval has changed', () => {
@@ -25,8 +25,9 @@ test('a silence is on time exactly until it raises suspicion, even right after t
     fc.property(fc.array(phase, { maxLength: 4 }), fc.integer({ min: 0, max: 150 }), (phases, percent) => {
       const suspicion = make();
       const silentMs = ((phases.at(-1)?.interval ?? 1000) * percent) / 100;
-      for (const { interval, count } of phases) for (let i = 0; i < count; i += 1) suspicion.learn(interval);
-      const phi = suspicion.phi(silentMs);
+      for (const { interval, count } of phases)
+        for (let i = 0; i < count; i += 1) suspicion.detector.learn(interval);
+      const phi = suspicion.detector.phi(silentMs);
       const { code } = suspicion.explain(silentMs, phi);
       assert.equal(code === 'suspicion.on-time', phi === 0, `${code} at φ ${phi}`);
     }),
@@ -35,13 +36,13 @@ test('a silence is on time exactly until it raises suspicion, even right after t
 
 test('a node that now sends every five seconds isn’t late after four', () => {
   const suspicion = make();
-  for (let i = 0; i < 230; i += 1) suspicion.learn(i < 200 ? 1000 : 5000);
+  for (let i = 0; i < 230; i += 1) suspicion.detector.learn(i < 200 ? 1000 : 5000);
   assert.equal(explained(suspicion, 4000)[0], 'Last heartbeat 4 s ago, on time.');
 });
 
 test('the explanation names how many heartbeats of the class were this late', () => {
   const suspicion = make();
-  for (let i = 0; i < 2000; i += 1) suspicion.learn(i % 500 === 499 ? 4000 : 1000);
+  for (let i = 0; i < 2000; i += 1) suspicion.detector.learn(i % 500 === 499 ? 4000 : 1000);
   assert.equal(explained(suspicion, 900)[0], 'Last heartbeat 900 ms ago, on time.');
   assert.match(
     explained(suspicion, 3000)[0] ?? '',
@@ -52,8 +53,8 @@ test('the explanation names how many heartbeats of the class were this late', ()
 
 test('the limit follows from the budget, and says so while there are too few heartbeats to support it', () => {
   const suspicion = make();
-  suspicion.learn(1000);
-  suspicion.learn(1000);
+  suspicion.detector.learn(1000);
+  suspicion.detector.learn(1000);
   const { limitedBy, poolSamples, samples } = suspicion.detail(10_000);
   assert.deepEqual([samples, poolSamples], [2, 1]);
   assert.equal(
@@ -71,7 +72,7 @@ test('the histogram contains every interval, and the curve of φ never falls', (
       fc.array(fc.integer({ min: 1, max: 90_000 }), { minLength: 1, maxLength: 200 }),
       (intervals) => {
         const suspicion = make();
-        for (const interval of intervals) suspicion.learn(interval);
+        for (const interval of intervals) suspicion.detector.learn(interval);
         const { histogram, tail } = suspicion.detail(60_000);
         assert.equal(
           histogram.reduce((sum, { count }) => sum + count, 0),

@@ -8,11 +8,12 @@ import type { LatenessPool } from './lateness-pool.ts';
 import type { NodeDetail } from './live.ts';
 import { createPhiNormal, PHI_NORMAL_LIMIT } from './phi-normal.ts';
 import type { NodePlan } from './plan.ts';
-import { createQPhi } from './q-phi.ts';
+import { QPhi } from './q-phi.ts';
 import { downLimit, limitedByEvidence } from './threshold.ts';
 
 /** Rates how suspicious a silence of one node is, with the configured detector, and explains the result. */
-export interface Suspicion extends Omit<Detector, 'describe' | 'expectedMs'> {
+export interface Suspicion {
+  readonly detector: Detector;
   /** The φ at which the node counts as down. */
   readonly downLimit: number;
   explain(silentMs: Ms, phi: number): Text;
@@ -47,11 +48,9 @@ export const createSuspicion = (
 ): Suspicion => {
   const isNormal = preset === 'phi-normal';
   const limit = isNormal ? PHI_NORMAL_LIMIT : downLimit(budget, etaMs);
-  const detector = isNormal ? createPhiNormal(etaMs) : createQPhi(etaMs, pool);
+  const detector = isNormal ? createPhiNormal(etaMs) : new QPhi(etaMs, pool);
   return {
-    learn: detector.learn,
-    phi: detector.phi,
-    timeToPhi: detector.timeToPhi,
+    detector,
     downLimit: limit,
     explain: (silentMs, phi) => {
       const expectedMs = detector.expectedMs();

@@ -3,16 +3,21 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { createTrace } from './trace.ts';
+import { Trace, TraceSteps } from './trace.ts';
 
-test('a trace holds the most recent points, oldest first, including missing values', () => {
+test('a trace holds the most recent points, oldest first, including missing values and zeros that were never set', () => {
   fc.assert(
     fc.property(
-      fc.array(fc.tuple(fc.integer(), fc.option(fc.double({ noNaN: true })))),
+      fc.array(fc.tuple(fc.integer(), fc.oneof(fc.constant(0), fc.option(fc.double({ noNaN: true }))))),
       fc.integer({ min: 1, max: 8 }),
       (pushed, size) => {
-        const trace = createTrace(size);
-        for (const [at, value] of pushed) trace.push(at, value);
+        const steps = new TraceSteps(size);
+        steps.add(0); // before the trace began
+        const trace = new Trace(steps);
+        for (const [at, value] of pushed) {
+          steps.add(at);
+          if (!Object.is(value, 0)) trace.set(value);
+        }
         assert.deepEqual(
           trace.points(),
           pushed.slice(-size).map(([at, value]) => ({ at, value })),

@@ -1,45 +1,70 @@
 import type { Ms } from '#lib/model/time.ts';
 
-/** The most recent points of a value that may be missing. */
-export interface Trace {
-  push(at: Ms, value: number | null): void;
-  /** Oldest first. */
-  points(): { readonly at: Ms; readonly value: number | null }[];
-  /** The whole trace in `steps` steps, each with its largest value; null: it has none. */
-  peaks(steps: number): (number | null)[];
+/** The times of the most recent points, which the traces of all nodes share. */
+export class TraceSteps {
+  /** How many there have been. */
+  count = 0;
+  readonly instants: Float64Array;
+
+  /** @param size how many points are kept */
+  constructor(size: number) {
+    this.instants = new Float64Array(size);
+  }
+
+  /** Adds a point to every trace. Its value is 0 unless the trace sets another one. */
+  add(at: Ms): void {
+    this.instants[this.count % this.instants.length] = at;
+    this.count += 1;
+  }
 }
 
-/**
- * A ring buffer in two typed arrays. There is one per node, and overwriting a point creates no garbage.
- * @param size how many points are kept
- */
-export const createTrace = (size: number): Trace => {
-  const instants = new Float64Array(size);
-  const values = new Float64Array(size); // NaN: missing
-  let pushed = 0;
-  const points: Trace['points'] = () =>
-    Array.from({ length: Math.min(pushed, size) }, (_, i) => {
-      const place = (Math.max(0, pushed - size) + i) % size;
-      const value = values[place] ?? Number.NaN;
-      return { at: instants[place] ?? 0, value: Number.isNaN(value) ? null : value };
+/** The most recent points of a value that is mostly 0, and may be missing. */
+export class Trace {
+  readonly #steps: TraceSteps;
+  /** A ring buffer. NaN: missing. */
+  readonly #values: Float64Array;
+  /** The first step of this trace, and the one after the last that was set. */
+  readonly #first: number;
+  #end: number;
+
+  constructor(steps: TraceSteps) {
+    this.#steps = steps;
+    this.#values = new Float64Array(steps.instants.length);
+    this.#first = steps.count;
+    this.#end = steps.count;
+  }
+
+  /** Sets the value of the newest point. */
+  set(value: number | null): void {
+    const { count } = this.#steps;
+    const size = this.#values.length;
+    for (let step = Math.max(this.#end, count - size); step < count; step += 1) this.#values[step % size] = 0;
+    this.#values[(count - 1) % size] = value ?? Number.NaN;
+    this.#end = count;
+  }
+
+  /** Oldest first. */
+  points(): { readonly at: Ms; readonly value: number | null }[] {
+    const { count, instants } = this.#steps;
+    const size = instants.length;
+    const from = Math.max(this.#first, count - size);
+    return Array.from({ length: count - from }, (_, i) => {
+      const step = from + i;
+      const value = step < this.#end ? (this.#values[step % size] ?? 0) : 0;
+      return { at: instants[step % size] ?? 0, value: Number.isNaN(value) ? null : value };
     });
-  return {
-    push: (at, value) => {
-      instants[pushed % size] = at;
-      values[pushed % size] = value ?? Number.NaN;
-      pushed += 1;
-    },
-    points,
-    peaks: (steps) => {
-      const known = points();
-      const missing = size - known.length;
-      const width = size / steps;
-      return Array.from({ length: steps }, (_, i) => {
-        const from = Math.max(0, i * width - missing);
-        const step = known.slice(from, Math.max(from, (i + 1) * width - missing));
-        const found = step.flatMap((point) => point.value ?? []);
-        return found.length === 0 ? null : Math.max(...found);
-      });
-    },
-  };
-};
+  }
+
+  /** The whole trace in so many parts, each with its largest value; null: it has none. */
+  peaks(parts: number): (number | null)[] {
+    const known = this.points();
+    const missing = this.#values.length - known.length;
+    const width = this.#values.length / parts;
+    return Array.from({ length: parts }, (_, i) => {
+      const from = Math.max(0, i * width - missing);
+      const part = known.slice(from, Math.max(from, (i + 1) * width - missing));
+      const found = part.flatMap((point) => point.value ?? []);
+      return found.length === 0 ? null : Math.max(...found);
+    });
+  }
+}

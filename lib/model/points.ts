@@ -13,6 +13,9 @@ export interface Point {
 /** The number of ascending `instants` that aren't later than `at`. Continues from an earlier search. */
 const countFrom = (instants: readonly number[], start: number, at: Ms): number => {
   let low = start > 0 && (instants[start - 1] ?? 0) <= at ? start : 0;
+  // Most searches end at the next timestamp.
+  if (low + 1 < instants.length && (instants[low + 1] ?? 0) > at)
+    return (instants[low] ?? 0) <= at ? low + 1 : low;
   let high = low;
   for (let stride = 1; high < instants.length && (instants[high] ?? 0) <= at; stride *= 2) {
     low = high + 1;

@@ -65,11 +65,18 @@ const ownBuffer = (value: unknown): Transferable[] =>
   value.byteLength === value.buffer.byteLength
     ? [value.buffer]
     : [];
-/** The large buffers of a reply: it is one itself, or has one as a member, like the answer of a query. */
+/** The large buffers of a list of pieces. Whoever returns such a list gives up their memory. */
+const piecesOf = (value: unknown): Transferable[] =>
+  Array.isArray(value) && value[0] instanceof Uint8Array
+    ? value.flatMap(({ buffer, byteOffset }: Uint8Array) =>
+        byteOffset === 0 ? ownBuffer(new Uint8Array(buffer)) : [],
+      )
+    : ownBuffer(value);
+/** The large buffers of a reply: it is one itself, or has one or a list of them as a member, like the answer of a query. */
 const transfers = (value: unknown): Transferable[] =>
   typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Uint8Array
     ? ownBuffer(value)
-    : Object.values(value).flatMap(ownBuffer);
+    : Object.values(value).flatMap(piecesOf);
 
 const asWireError = (cause: unknown): WireError => {
   const error = cause instanceof Error ? cause : new Error(String(cause));

@@ -3,11 +3,31 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { createWheel } from './wheel.ts';
+import { createWheel, Timer } from './wheel.ts';
 
 const SLOT_MS = 10;
 
-test('a key is due once, never early and at most one slot late, however the clock advances', () => {
+/** A wheel whose timers have names. */
+const createNamedWheel = () => {
+  const wheel = createWheel();
+  const timers = new Map<string, Timer>();
+  let ran: string[] = [];
+  return {
+    schedule: (at: number, key: string): void => {
+      const timer = timers.get(key) ?? new Timer(() => void ran.push(key));
+      timers.set(key, timer);
+      wheel.schedule(at, timer);
+    },
+    cancel: (key: string): void => timers.get(key)?.cancel(),
+    due: (now: number): string[] => {
+      ran = [];
+      for (const { run } of wheel.due(now)) run();
+      return ran;
+    },
+  };
+};
+
+test('a timer is due once, never early and at most one slot late, however the clock advances', () => {
   const key = fc.constantFrom('a', 'b', 'c', 'd');
   const action = fc.oneof(
     fc.record({ kind: fc.constant('schedule'), key, inMs: fc.integer({ min: -50, max: 500 }) }),
@@ -17,7 +37,7 @@ test('a key is due once, never early and at most one slot late, however the cloc
   );
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 1e6 }), fc.array(action, { maxLength: 40 }), (start, actions) => {
-      const wheel = createWheel<string>();
+      const wheel = createNamedWheel();
       const wanted = new Map<string, number>();
       let now = start;
       for (const each of [...actions, { kind: 'advance' as const, byMs: 1000 }]) {
@@ -50,9 +70,9 @@ test('a key is due once, never early and at most one slot late, however the cloc
   );
 });
 
-test('returns the keys of earlier slots first, even after a long pause', () => {
+test('returns the timers of earlier slots first, even after a long pause', () => {
   for (const pauseMs of [100, 1e9]) {
-    const wheel = createWheel<string>();
+    const wheel = createNamedWheel();
     wheel.due(0);
     for (const [key, at] of [
       ['last', 90],

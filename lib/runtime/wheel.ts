@@ -3,61 +3,81 @@ import type { Ms } from '#lib/model/time.ts';
 const SLOT_MS = 10;
 const SECOND_SLOTS = 1000 / SLOT_MS;
 
-/** A timer wheel with slots of 10 ms on the monotonic clock: O(1) per key, however many there are. */
-export const createWheel = <K>() => {
-  const slots = new Map<number, Set<K>>();
-  const slotOf = new Map<K, number>();
+/** The timers that are due at the same time. Those that were canceled or moved leave a gap. */
+interface Slot {
+  readonly timers: (Timer | null)[];
+  count: number;
+}
+
+/** Work that a wheel can schedule again and again. It knows its own place there, so that nothing is looked up. */
+export class Timer {
+  readonly run: () => void;
+  slot: Slot | null = null;
+  index = 0;
+
+  constructor(run: () => void) {
+    this.run = run;
+  }
+
+  cancel(): void {
+    const { slot } = this;
+    if (slot === null) return;
+    slot.timers[this.index] = null;
+    slot.count -= 1;
+    if (slot.count === 0) slot.timers.length = 0;
+    this.slot = null;
+  }
+}
+
+/** A timer wheel with slots of 10 ms on the monotonic clock: O(1) per timer, however many there are. */
+export const createWheel = () => {
+  const slots = new Map<number, Slot>();
   let next = Number.NEGATIVE_INFINITY;
-  const cancel = (key: K): void => {
-    const slot = slotOf.get(key);
-    if (slot === undefined) return;
-    slotOf.delete(key);
-    const keys = slots.get(slot);
-    keys?.delete(key);
-    if (keys?.size === 0) slots.delete(slot);
-  };
   return {
-    /** Schedules a key, or moves it if it is already scheduled. */
-    schedule: (atMono: Ms, key: K): void => {
-      cancel(key);
-      const slot = Math.max(next, Math.ceil(atMono / SLOT_MS));
-      slotOf.set(key, slot);
-      const keys = slots.get(slot);
-      if (keys === undefined) slots.set(slot, new Set([key]));
-      else keys.add(key);
+    /** Schedules a timer, or moves it if it is already scheduled. */
+    schedule: (atMono: Ms, timer: Timer): void => {
+      timer.cancel();
+      const number = Math.max(next, Math.ceil(atMono / SLOT_MS));
+      let slot = slots.get(number);
+      if (slot === undefined) slots.set(number, (slot = { timers: [], count: 0 }));
+      timer.slot = slot;
+      timer.index = slot.timers.push(timer) - 1;
+      slot.count += 1;
     },
-    cancel,
-    /** When to look for keys that are due: when the next one is, but at the latest after a second. */
+    /** When to look for timers that are due: when the next one is, but at the latest after a second. */
     nextAt: (nowMono: Ms): Ms => {
       const from = Math.max(next, Math.floor(nowMono / SLOT_MS));
-      let slot = from;
-      while (slot < from + SECOND_SLOTS && !slots.has(slot)) slot += 1;
-      return slot * SLOT_MS;
+      let number = from;
+      while (number < from + SECOND_SLOTS && (slots.get(number)?.count ?? 0) === 0) number += 1;
+      return number * SLOT_MS;
     },
-    /** Removes and returns every key that is due, earliest slot first. */
-    due: (nowMono: Ms): K[] => {
+    /** Removes and returns every timer that is due, earliest slot first. */
+    due: (nowMono: Ms): Timer[] => {
       const last = Math.floor(nowMono / SLOT_MS);
-      const found: K[] = [];
-      const take = (slot: number): void => {
-        for (const key of slots.get(slot) ?? []) {
-          slotOf.delete(key);
-          found.push(key);
+      const found: Timer[] = [];
+      const take = (number: number): void => {
+        for (const timer of slots.get(number)?.timers ?? []) {
+          if (timer === null) continue;
+          timer.slot = null;
+          found.push(timer);
         }
-        slots.delete(slot);
+        slots.delete(number);
       };
       // After a long stall, searching the occupied slots is cheaper than stepping through empty ones.
       if (last - next > slots.size)
-        for (const slot of [...slots.keys()].filter((at) => at <= last).sort((a, b) => a - b)) take(slot);
-      else for (let slot = next; slot <= last; slot += 1) take(slot);
+        for (const number of [...slots.keys()].filter((at) => at <= last).sort((a, b) => a - b)) take(number);
+      else for (let number = next; number <= last; number += 1) take(number);
       next = Math.max(next, last + 1);
       return found;
     },
   };
 };
 
+export type Wheel = ReturnType<typeof createWheel>;
+
 /**
- * Calls `turn` whenever a key of a wheel is due, so that a thread with nothing to do sleeps.
- * @returns `wake` must be called after keys were scheduled outside of `turn`
+ * Calls `turn` whenever a timer of a wheel is due, so that a thread with nothing to do sleeps.
+ * @returns `wake` must be called after timers were scheduled outside of `turn`
  */
 export const createWheelTimer = (
   { nextAt }: { readonly nextAt: (nowMono: Ms) => Ms },

@@ -8,7 +8,7 @@ import { runSync } from '#lib/model/task.ts';
 
 import { ApiError, respondPrometheus } from './envelope.ts';
 
-const json = (value: QueryValue): string => new TextDecoder().decode(runSync(queryJson(value)));
+const json = (value: QueryValue): string => Buffer.concat(runSync(queryJson(value))).toString();
 
 const refuse = (cause: Error) => respondPrometheus(() => Promise.reject(cause));
 

@@ -1,5 +1,6 @@
 import { messageOf } from '#lib/model/message-of.ts';
 
+import { BufferedResponse } from '../buffered-response.ts';
 import { retryHeaders } from '../problem.ts';
 
 const STATUS = {
@@ -29,17 +30,15 @@ export const invalidParameter = (name: string, message: string): ApiError =>
   new ApiError('bad_data', `invalid parameter "${name}": ${message}`);
 
 /**
- * A successful result. `data` is JSON text or UTF-8 bytes, so that timestamps keep their three decimals. Null: the
+ * A successful result. `data` is JSON text or its UTF-8 bytes in parts, so that timestamps keep their three decimals. Null: the
  * response has no body.
  */
 export interface Answer {
-  readonly data: string | Uint8Array | null;
+  readonly data: string | readonly Uint8Array[] | null;
   readonly warnings?: readonly string[];
   readonly infos?: readonly string[];
 }
 
-/** Next compresses every size, which takes longer than all the rest of a small response. */
-const MIN_COMPRESSED = 1024;
 const HEADERS = { 'content-type': 'application/json', 'cache-control': 'no-store' };
 const NOT_READY = new Set(['not-ready', 'unavailable', 'thread-dead']);
 
@@ -65,22 +64,10 @@ const errorOf = (cause: unknown): ApiError => {
 const list = (name: string, texts: readonly string[] | undefined): string =>
   texts === undefined || texts.length === 0 ? '' : `,"${name}":${JSON.stringify(texts)}`;
 
-/** A body that isn't copied: results may have many megabytes. */
-const streamOf = (parts: readonly Uint8Array[]): ReadableStream<Uint8Array> =>
-  new ReadableStream({
-    start: (controller) => {
-      for (const part of parts) controller.enqueue(part);
-      controller.close();
-    },
-  });
-
-const bytesOf = (data: string | Uint8Array): Uint8Array =>
-  typeof data === 'string' ? Buffer.from(data) : data;
+const START = Buffer.from('{"status":"success","data":');
 
 /**
- * Runs a route and responds in Prometheus's envelope. There is no `access-control-allow-origin`: pages of
- * other origins must not read monitoring data. Next compresses the response because
- * `next.config.mjs` lists its content type.
+ * Runs a route and responds in Prometheus's envelope.
  * @param work may also make a response without the envelope
  */
 export const respondPrometheus = async (work: () => Promise<Answer | Response>): Promise<Response> => {
@@ -90,10 +77,8 @@ export const respondPrometheus = async (work: () => Promise<Answer | Response>):
     const { data, warnings, infos } = answer;
     const end = `${list('warnings', warnings)}${list('infos', infos)}}`;
     if (data === null) return new Response(null, { status: 204 });
-    const parts = [Buffer.from('{"status":"success","data":'), bytesOf(data), Buffer.from(end)];
-    if (bytesOf(data).length >= MIN_COMPRESSED) return new Response(streamOf(parts), { headers: HEADERS });
-    const headers = { ...HEADERS, 'cache-control': 'no-store, no-transform' };
-    return new Response(Buffer.concat(parts), { headers });
+    const parts = typeof data === 'string' ? [Buffer.from(data)] : data;
+    return new BufferedResponse([START, ...parts, Buffer.from(end)], HEADERS);
   } catch (cause) {
     const { type, message, status } = errorOf(cause);
     const text = JSON.stringify({ status: 'error', errorType: type, error: message });

@@ -58,7 +58,7 @@ export const metricFamilies = (text: string): { readonly name: string }[] => {
   if (!read.ok) throw new Error(`our own metrics can’t be read: ${read.issue.what}`);
   const families = new Map(cache.metadata().map((metadata) => [metadata.metric, metadata]));
   const samples = Map.groupBy(
-    read.changed.refs.map((ref, i): Sample => {
+    Array.from(read.changed.refs, (ref, i): Sample => {
       const { __name__: name = '', ...labels } = series[ref] ?? {};
       return { name, labels, value: Number(read.changed.values[i]) };
     }),

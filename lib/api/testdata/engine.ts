@@ -485,7 +485,7 @@ export const engine: Engine = {
   queries: {
     query: async () => ({
       ok: true,
-      json: Buffer.from('{"resultType":"scalar","result":[1,"1"]}'),
+      json: [Buffer.from('{"resultType":"scalar","result":[1,"1"]}')],
       isTruncated: false,
       warnings: [],
       infos: [],

@@ -31,10 +31,14 @@ const headersOf = ({ headers, body, access }: HttpTarget): Readonly<Record<strin
   ...(access.authorization === null ? {} : { authorization: access.authorization }),
 });
 
+/** Most responses within a second have the same date. */
+let lastDate = { text: '', at: Number.NaN };
+
 /** When the server sent the response, by its own clock; undefined: no date, or the response came from a cache. */
 const dateOf = (date: string | null, age: string | null): Ms | undefined => {
-  const at = age === null ? Date.parse(date ?? '') : Number.NaN;
-  return Number.isNaN(at) ? undefined : at;
+  if (date === null || age !== null) return undefined;
+  if (date !== lastDate.text) lastDate = { text: date, at: Date.parse(date) };
+  return Number.isNaN(lastDate.at) ? undefined : lastDate.at;
 };
 
 const dateIn = ({ headers }: ResponseReader): Ms | undefined =>
@@ -80,7 +84,6 @@ const createPlainProber = (target: HttpTarget, options: ProberOptions): Prober =
   const confirmation = createConfirmation(() => options.connector.tcp(url.hostname, port));
   let socket: Socket | null = null;
   let current: Exchange | null = null;
-  let buffer: Buffer = Buffer.alloc(0);
   let isClosed = false;
 
   const drop = (): void => {
@@ -91,9 +94,7 @@ const createPlainProber = (target: HttpTarget, options: ProberOptions): Prober =
   const finish = ({ reader, landing }: Exchange): void => {
     current = null;
     if (!reader.isReusable) drop();
-    buffer = reader.buffer;
-    const response = { status: reader.status, date: dateIn(reader), body: Buffer.from(reader.body) };
-    landResponse(target, landing, response);
+    landResponse(target, landing, { status: reader.status, date: dateIn(reader), body: reader.body });
   };
   const fail = ({ reader, landing }: Exchange, cause: unknown): void => {
     current = null;
@@ -147,7 +148,7 @@ const createPlainProber = (target: HttpTarget, options: ProberOptions): Prober =
         if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
       });
-      const exchange = { reader: new ResponseReader(buffer, MAX_BODY_BYTES), landing };
+      const exchange = { reader: new ResponseReader(null, MAX_BODY_BYTES), landing };
       current = exchange;
       socket ??= open();
       socket.write(request);

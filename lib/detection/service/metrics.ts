@@ -43,12 +43,16 @@ export const createWatchMetrics = () => {
     'Seconds this monitor did not run when it should have.',
   );
   const evaluated = gauge('quorate_detector_evaluations', 'Node evaluations.');
+  /** Since the last text. A counter with labels takes too long for each of thousands of probes. */
+  const counts = new Map<ProbeOutcome, number>();
   return {
     probe: (outcome: ProbeOutcome, rttMs: Ms | null): void => {
-      outcomes.inc({ outcome });
+      counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
       if (rttMs !== null) rtts.observe(rttMs / 1000);
     },
     text: (now: CurrentState): Promise<string> => {
+      for (const [outcome, count] of counts) outcomes.inc({ outcome }, count);
+      counts.clear();
       skipped.set(now.probes.skipped);
       late.set(now.probes.late);
       nodes.set(now.nodes);

@@ -129,9 +129,10 @@ export const createLanding = (clock: Clock, done: (answer: ProbeAnswer) => void)
         outcome,
         rttMs: outcome === 'timeout' ? null : monoAt - sentMono,
         error,
-        body: null,
-        status: null,
-        ...more,
+        body: more.body ?? null,
+        status: more.status ?? null,
+        date: more.date,
+        accepted: more.accepted,
       });
     },
     elapsedText: () => `${((clock.mono() - sentMono) / 1000).toFixed(1)} s`,

@@ -1,4 +1,4 @@
-import { createWheel } from '#lib/runtime/wheel.ts';
+import { createWheel, Timer } from '#lib/runtime/wheel.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -40,6 +40,8 @@ export interface Probes {
 
 const LATE_MS = 100;
 const DRAIN_MS = 100;
+/** Of more endpoints, neighbors are probed together. They lie together in memory, which makes that much faster. */
+const MAX_OFFSETS = 200;
 /**
  * A server that still responds after it has closed a connection may do so with every idle one. Then this isn't a sign that
  * it died, for this long.
@@ -48,10 +50,11 @@ const CLOSES_IDLE_MS = 300_000;
 
 interface Running {
   /** What the wheel calls for the next probe on the interval, for an extra one, and when the time of a probe is up. */
-  readonly onTick: () => void;
-  readonly onExtra: () => void;
-  readonly onDeadline: () => void;
+  readonly onTick: Timer;
+  readonly onExtra: Timer;
+  readonly onDeadline: Timer;
   readonly spec: ProbeSpec;
+  isRemoved: boolean;
   /** Null: not probed yet. */
   prober: Prober | null;
   nextAt: Ms;
@@ -83,11 +86,11 @@ const sameSpec = (a: ProbeSpec, b: ProbeSpec): boolean => JSON.stringify(a) === 
  */
 export const createProbes = (options: ProbesOptions): Probes => {
   const { clock } = options;
-  const wheel = createWheel<() => void>();
+  const wheel = createWheel();
   const running = new Map<string, Running>();
   const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0 };
 
-  const start = (key: string, entry: Running, fresh: boolean): void => {
+  const start = (entry: Running, fresh: boolean): void => {
     if (entry.flight !== null) {
       counters.skipped += 1;
       return;
@@ -98,11 +101,11 @@ export const createProbes = (options: ProbesOptions): Probes => {
     const land = (answer: ProbeAnswer): void => {
       landed = true;
       entry.flight = null;
-      wheel.cancel(entry.onDeadline);
+      entry.onDeadline.cancel();
       if (answer.outcome !== 'ok') counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       entry.isReset = false;
-      if (running.get(key) === entry) options.onAnswer(spec, answer);
+      if (!entry.isRemoved) options.onAnswer(spec, answer);
     };
     try {
       entry.prober ??= options.proberOf(spec.target, {
@@ -124,7 +127,8 @@ export const createProbes = (options: ProbesOptions): Probes => {
     }
   };
 
-  const tick = (key: string, entry: Running): void => {
+  const tick = (entry: Running): void => {
+    if (entry.isRemoved) return; // while others of the same turn were probed
     const now = clock.mono();
     if (now - entry.nextAt > LATE_MS) counters.late += 1;
     const fresh = entry.freshNext;
@@ -133,7 +137,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     const missed = Math.max(0, Math.floor((now - entry.nextAt) / entry.spec.intervalMs));
     entry.nextAt += (missed + 1) * entry.spec.intervalMs;
     wheel.schedule(entry.nextAt, entry.onTick);
-    start(key, entry, fresh);
+    start(entry, fresh);
   };
 
   const deadline = (entry: Running): void => {
@@ -147,22 +151,19 @@ export const createProbes = (options: ProbesOptions): Probes => {
     flight.flight.expire();
   };
 
-  const extra = (key: string, entry: Running): void => {
-    if (entry.flight !== null) return;
+  const extra = (entry: Running): void => {
+    if (entry.isRemoved || entry.flight !== null) return;
     const fresh = entry.freshNext;
     entry.freshNext = false;
-    start(key, entry, fresh);
-  };
-  /** An endpoint may be removed while others of the same turn are probed. */
-  const whileRunning = (key: string, entry: Running, work: (key: string, entry: Running) => void): void => {
-    if (running.get(key) === entry) work(key, entry);
+    start(entry, fresh);
   };
 
   const remove = (key: string): void => {
     const entry = running.get(key);
     if (entry === undefined) return;
     running.delete(key);
-    for (const each of [entry.onTick, entry.onExtra, entry.onDeadline]) wheel.cancel(each);
+    entry.isRemoved = true;
+    for (const each of [entry.onTick, entry.onExtra, entry.onDeadline]) each.cancel();
     entry.prober?.close();
   };
 
@@ -174,13 +175,17 @@ export const createProbes = (options: ProbesOptions): Probes => {
         const spec = wanted.get(key);
         if (spec === undefined || !sameSpec(spec, entry.spec)) remove(key);
       }
-      for (const [key, spec] of wanted) {
-        if (running.has(key)) continue;
-        const nextAt = clock.mono() + options.random() * Math.min(spec.intervalMs, 1000);
+      const added = [...wanted.values()].filter(({ key }) => !running.has(key));
+      const together = Math.ceil(added.length / MAX_OFFSETS);
+      let offset = 0;
+      for (const [i, spec] of added.entries()) {
+        if (i % together === 0) offset = options.random();
+        const nextAt = clock.mono() + offset * Math.min(spec.intervalMs, 1000);
         const entry: Running = {
-          onTick: () => whileRunning(key, entry, tick),
-          onExtra: () => whileRunning(key, entry, extra),
-          onDeadline: () => deadline(entry),
+          onTick: new Timer(() => tick(entry)),
+          onExtra: new Timer(() => extra(entry)),
+          onDeadline: new Timer(() => deadline(entry)),
+          isRemoved: false,
           spec,
           prober: null,
           nextAt,
@@ -189,13 +194,13 @@ export const createProbes = (options: ProbesOptions): Probes => {
           isReset: false,
           resetsIgnoredUntil: 0,
         };
-        running.set(key, entry);
+        running.set(spec.key, entry);
         wheel.schedule(nextAt, entry.onTick);
       }
     },
     now: (key, fresh) => {
       const entry = running.get(key);
-      if (entry !== undefined && entry.flight === null) start(key, entry, fresh);
+      if (entry !== undefined && entry.flight === null) start(entry, fresh);
     },
     soon: (key, afterMs, fresh) => {
       const entry = running.get(key);
@@ -204,7 +209,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
       wheel.schedule(clock.mono() + afterMs, entry.onExtra);
     },
     turn: () => {
-      for (const run of wheel.due(clock.mono())) run();
+      for (const { run } of wheel.due(clock.mono())) run();
     },
     close: () => {
       running.forEach((_entry, key) => remove(key));

@@ -37,9 +37,9 @@ export const createWatchLink = (options: WatchLinkOptions) => {
   const { storage, onEvents } = options;
   const seriesCame = Promise.withResolvers<void>();
   let isReported = false;
-  const inbox = createInbox((batch) => {
+  const inbox = createInbox((batch, refs) => {
     try {
-      options.appender.append(batch);
+      options.appender.append(batch, refs);
     } catch (cause) {
       // `watch` must get rid of its events even if there is no room for the series of new nodes.
       if (!isReported) console.error(`quorate: series of new nodes are left out: ${String(cause)}`);

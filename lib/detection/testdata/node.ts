@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { loadConfig } from '#lib/config/load.ts';
 
 import { createLatenessPool } from '../lateness-pool.ts';
-import { createNodeRuntime } from '../node-runtime.ts';
-import type { NodeRuntime } from '../node-runtime.ts';
+import { NodeRuntime } from '../node-runtime.ts';
 import type { NodePlan } from '../plan.ts';
+import { Trace, TraceSteps } from '../trace.ts';
 
 export const PLAN: NodePlan = {
   id: 'kv-1',
@@ -22,12 +22,13 @@ export const PLAN: NodePlan = {
 export const startNode = (plan: Partial<NodePlan> = {}, config = ''): NodeRuntime => {
   const loaded = loadConfig(config, null);
   assert.ok(loaded.ok);
-  return createNodeRuntime({
+  return new NodeRuntime({
     plan: { ...PLAN, ...plan },
     detection: loaded.config.detection,
     pool: createLatenessPool(0, null),
     restored: null,
     silence: (last, now) => now - last,
+    history: new Trace(new TraceSteps(300)),
     now: 0,
   });
 };

@@ -1,6 +1,9 @@
 import type { NewEvent } from '#lib/events/event.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 
+import { createPacking, createUnpacking } from './packed-series.ts';
+import type { PackedBatch } from './packed-series.ts';
+
 /**
  * One call to `data`, repeated until it is acknowledged. Duplicates are detected by event keys and batch numbers.
  */
@@ -8,7 +11,7 @@ export interface Delivery {
   /** Unique for each start of the sender. */
   readonly boot: string;
   readonly events: readonly NewEvent[];
-  readonly series: readonly SeriesBatch[];
+  readonly series: readonly PackedBatch[];
   /** The number of batches created before the first one in `series`. */
   readonly firstSeries: number;
 }
@@ -19,7 +22,7 @@ const VALUE_BOUND = 250_000;
 const DELIVERY_EVENTS = 500;
 const DELIVERY_BATCHES = 1000;
 
-const valuesOf = ({ values, stale }: SeriesBatch): number => values.length + stale.length;
+const valuesOf = ({ values, stale }: PackedBatch): number => values.length + stale.length;
 
 /**
  * Buffers what `data` hasn't accepted yet: at most 10,000 events and 250,000 values of series. The oldest are
@@ -28,18 +31,20 @@ const valuesOf = ({ values, stale }: SeriesBatch): number => values.length + sta
  */
 export const createOutbox = (boot: string) => {
   let events: NewEvent[] = [];
-  let series: SeriesBatch[] = [];
+  const pack = createPacking();
+  let series: PackedBatch[] = [];
   let madeSeries = 0;
   let heldValues = 0;
   let dropped = 0;
   return {
     add: (madeEvents: readonly NewEvent[], madeBatches: readonly SeriesBatch[]): void => {
+      if (madeEvents.length + madeBatches.length === 0) return;
       events.push(...madeEvents);
       if (events.length > EVENT_BOUND) {
         dropped += events.length - EVENT_BOUND;
         events = events.slice(-EVENT_BOUND);
       }
-      for (const batch of madeBatches) {
+      for (const batch of madeBatches.map(pack)) {
         series.push(batch);
         madeSeries += 1;
         heldValues += valuesOf(batch);
@@ -79,13 +84,17 @@ export const createOutbox = (boot: string) => {
 
 export type Outbox = ReturnType<typeof createOutbox>;
 
-/** The receiving end of an outbox. A delivery whose response came too late is sent again, and must not count twice. */
-export const createInbox = (add: (batch: SeriesBatch) => void) => {
+/**
+ * The receiving end of an outbox. A delivery whose response came too late is sent again, and must not count twice.
+ * @param add also gets the same list of references for each batch with the same labels
+ */
+export const createInbox = (add: (batch: SeriesBatch, refs: (number | null)[]) => void) => {
+  const unpack = createUnpacking();
   let taken = { boot: '', count: 0 };
   return {
     take: ({ boot, series, firstSeries }: Delivery): void => {
       const known = taken.boot === boot ? taken.count - firstSeries : 0;
-      for (const batch of series.slice(Math.max(0, known))) add(batch);
+      for (const batch of series.slice(Math.max(0, known))) add(...unpack(batch));
       taken = { boot, count: firstSeries + Math.max(known, series.length) };
     },
   };

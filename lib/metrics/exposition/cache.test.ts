@@ -34,7 +34,9 @@ const createTarget = (limits = NO_LIMITS) => {
     const answer = runSync(cache.scrape(typeof body === 'string' ? bytes(body) : body));
     if (!answer.ok) return answer;
     for (const ref of answer.stale) now.delete(keyOf(ref));
-    answer.changed.refs.forEach((ref, i) => now.set(keyOf(ref), Number(answer.changed.values[i])));
+    Array.from(answer.changed.refs).forEach((ref, i) =>
+      now.set(keyOf(ref), Number(answer.changed.values[i])),
+    );
     return answer;
   };
   return { scrape, now };
@@ -133,14 +135,14 @@ test('returns only changed values, and reports removed series as stale', () => {
   scrape('a 1\nb 2\nc 3\n');
   const second = scrape('a 1\nb 25\nc 3\n');
   assert.ok(second.ok);
-  assert.deepEqual(second.changed.values, [25]);
+  assert.deepEqual(Array.from(second.changed.values), [25]);
   const third = scrape('a 1\nc 3\n');
   assert.ok(third.ok);
   assert.equal(third.stale.length, 1);
-  assert.deepEqual(third.changed.refs, []);
+  assert.deepEqual(Array.from(third.changed.refs), []);
   const back = scrape('a 1\nb 25\nc 3\n');
   assert.ok(back.ok);
-  assert.deepEqual(back.changed.values, [25]);
+  assert.deepEqual(Array.from(back.changed.values), [25]);
 });
 
 test('a rejected body changes nothing, and the error has line, column and reason', () => {
@@ -153,7 +155,7 @@ test('a rejected body changes nothing, and the error has line, column and reason
   assert.deepEqual([...now.values()], [1, 2]);
   const good = scrape('a 1\nb 3\n');
   assert.ok(good.ok);
-  assert.deepEqual(good.changed.values, [3]);
+  assert.deepEqual(Array.from(good.changed.values), [3]);
 });
 
 test('rejects a scrape that exceeds a limit, and names the limit', () => {

@@ -114,13 +114,17 @@ export const createExpositionCache = (
   let last: { readonly body: Uint8Array; readonly format: ExpositionFormat } | null = null;
   let held: Held | null = null;
 
-  /** Reads a body that only has other values than the last one, as most have; null: it needs `scrape`. */
+  /**
+   * Reads a body that only has other values than the last one, as most have; null: it needs `scrape`. The result is
+   * valid until any cache reads another body.
+   */
   const update = (body: Uint8Array, format: ExpositionFormat): AcceptedScrape | null => {
     const before = held;
     if (before === null || before.format !== format) return null;
     const delta = deltaOf(before, body, series.values);
     if (delta === null) return null;
-    for (const { line, length } of delta.lengths) before.lines.length[line] = length;
+    const { lengths } = delta;
+    for (let i = 0; i < lengths.length; i += 2) before.lines.length[lengths[i] ?? 0] = lengths[i + 1] ?? 0;
     held = { ...before, body };
     last = { body, format };
     const { samples, kept } = before;

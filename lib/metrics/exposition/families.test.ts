@@ -18,7 +18,7 @@ const samplesOf = (body: Uint8Array): string[] => {
   );
   const scrape = runSync(cache.scrape(body));
   assert.ok(scrape.ok, Buffer.from(body).toString());
-  return scrape.changed.refs.map((ref, i) => `${keys[ref]} ${scrape.changed.values[i]}`);
+  return Array.from(scrape.changed.refs).map((ref, i) => `${keys[ref]} ${scrape.changed.values[i]}`);
 };
 
 test('a page that was reduced to some metrics has exactly their samples, however its lines are spaced', () => {

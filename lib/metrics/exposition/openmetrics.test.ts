@@ -35,7 +35,7 @@ const createTarget = (format: TextFormat, settings: HistogramSettings = CLASSIC_
       const answer = runSync(cache.scrape(Buffer.from(text), format));
       if (!answer.ok) return `${answer.issue.line}:${answer.issue.column} ${answer.issue.what}`;
       for (const ref of answer.stale) values.delete(nameOf(ref));
-      answer.changed.refs.forEach((ref, i) => values.set(nameOf(ref), answer.changed.values[i]));
+      Array.from(answer.changed.refs).forEach((ref, i) => values.set(nameOf(ref), answer.changed.values[i]));
       for (const { ref } of answer.stamped) values.delete(nameOf(ref)); // a sample with its own time ends the plain ones
       return {
         values: Object.fromEntries(values),

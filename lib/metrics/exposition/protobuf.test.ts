@@ -39,7 +39,9 @@ const read = (body: Uint8Array, settings = NATIVE) => {
   if (!answer.ok) return answer.issue.what;
   const nameOf = (ref: number): string => printLabels(series[ref] ?? {});
   return {
-    values: Object.fromEntries(answer.changed.refs.map((ref, i) => [nameOf(ref), answer.changed.values[i]])),
+    values: Object.fromEntries(
+      Array.from(answer.changed.refs).map((ref, i) => [nameOf(ref), answer.changed.values[i]]),
+    ),
     exemplars: answer.exemplars.map(({ ref, exemplars }) => [nameOf(ref), exemplars]),
     metadata: cache.metadata(),
   };

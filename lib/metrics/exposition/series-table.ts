@@ -48,18 +48,21 @@ export class SeriesTable implements KnownSeries {
 
   readonly isDropped = (local: number): boolean => this.#dropped.has(local);
 
-  /** Applies changed values. */
+  /** Applies changed values. The result takes over the columns of the delta. */
   update({ locals, values }: Delta): AcceptedScrape['changed'] {
-    const refs: number[] = [];
-    for (const [i, local] of locals.entries()) {
-      this.values[local] = values[i] ?? 0;
-      refs.push(this.#refs[local] ?? 0);
+    let kept = 0;
+    for (let i = 0; i < locals.length; i += 1) {
+      const local = locals[i] ?? 0;
+      const ref = this.#refs[local] ?? DROPPED;
+      const value = values[i] ?? 0;
+      this.values[local] = value;
+      if (ref === DROPPED) continue;
+      locals[kept] = ref;
+      values[kept++] = value;
     }
-    if (this.#dropped.size === 0) return { refs, values };
-    return {
-      refs: refs.filter((ref) => ref !== DROPPED),
-      values: values.filter((_value, i) => refs[i] !== DROPPED),
-    };
+    return kept === locals.length
+      ? { refs: locals, values }
+      : { refs: locals.subarray(0, kept), values: values.subarray(0, kept) };
   }
 
   /** The exemplars of series that aren't dropped, by reference. */

@@ -29,7 +29,7 @@ const createParser = (limits = NO_LIMITS) => {
     const answer = runSync(cache.scrape(body));
     if (!answer.ok) return answer;
     for (const ref of answer.stale) values.delete(ref);
-    answer.changed.refs.forEach((ref, i) => values.set(ref, Number(answer.changed.values[i])));
+    Array.from(answer.changed.refs).forEach((ref, i) => values.set(ref, Number(answer.changed.values[i])));
     for (const { ref } of answer.stamped) values.delete(ref); // a sample with its own time ends the plain ones
     const plain = [...refs].flatMap(([key, ref]) => (values.has(ref) ? [`${key} ${values.get(ref)}`] : []));
     return { values: plain.sort(), scraped: answer.scraped, kept: answer.kept };

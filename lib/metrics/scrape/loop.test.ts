@@ -72,7 +72,7 @@ const scrape = async (
       }
       const { refs, values } = scrape.changed;
       seen.good += 1;
-      refs.forEach((ref, i) => seen.values.set(names[ref] ?? '', Number(values[i])));
+      Array.from(refs).forEach((ref, i) => seen.values.set(names[ref] ?? '', Number(values[i])));
       for (const ref of scrape.stale) seen.stale.push(names[ref] ?? '');
     },
     report: (_refs, values) => seen.up.push(values[0] ?? -1),

@@ -5,7 +5,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { createWheel, createWheelTimer } from '#lib/runtime/wheel.ts';
+import { createWheel, createWheelTimer, Timer } from '#lib/runtime/wheel.ts';
+import type { Wheel } from '#lib/runtime/wheel.ts';
 
 import type { HttpClient, HttpRequest, HttpResult, PendingRequest } from './client.ts';
 import { createResponses } from './responses.ts';
@@ -48,8 +49,8 @@ interface Running extends Scraped {
   readonly offsetMs: Ms;
   nextAt: Ms;
   /** What the wheel calls when the next scrape starts, and when the time for a response is up. */
-  readonly onTick: () => void;
-  readonly onDeadline: () => void;
+  readonly onTick: Timer;
+  readonly onDeadline: Timer;
   pending: {
     readonly request: PendingRequest;
     readonly startedMono: Ms;
@@ -141,20 +142,20 @@ const entryOf = (
  */
 const createLeaving = (
   { clock }: Pick<ScrapeLoopOptions, 'clock'>,
-  wheel: ReturnType<typeof createWheel<() => void>>,
+  wheel: Wheel,
   responses: Pick<ReturnType<typeof createResponses>, 'isTaking'>,
 ) => {
-  const entries = new Map<string, { readonly entry: Running; readonly end: () => void }>();
+  const entries = new Map<string, { readonly entry: Running; readonly end: Timer }>();
   let former = 0;
   const add = (key: string, entry: Running): void => {
-    const end = (): void => {
+    const end = new Timer(() => {
       if (responses.isTaking(entry.ingest)) {
         wheel.schedule(clock.mono() + DRAIN_MS, end);
         return;
       }
       entries.delete(key);
       entry.ingest.stale(tickAfter(clock.wall(), entry.offsetMs, entry.target.intervalMs));
-    };
+    });
     entries.set(key, { entry, end });
     wheel.schedule(clock.mono() + entry.target.intervalMs * 2.1, end);
   };
@@ -167,7 +168,7 @@ const createLeaving = (
       const left = entries.get(key);
       if (left === undefined) return;
       entries.delete(key);
-      wheel.cancel(left.end);
+      left.end.cancel();
     },
   };
 };
@@ -177,7 +178,7 @@ const createLeaving = (
  */
 export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
   const { clock } = options;
-  const wheel = createWheel<() => void>();
+  const wheel = createWheel();
   const running = new Map<string, Running>();
   /** Targets that couldn't be started because of an internal error. The next configuration change retries them. */
   const unstarted = new Map<string, ScrapeStatus>();
@@ -195,7 +196,7 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
     if (pending === null) return;
     entry.pending = null;
     if (running.get(key) !== entry) return;
-    wheel.cancel(entry.onDeadline);
+    entry.onDeadline.cancel();
     const durationMs = clock.mono() - pending.startedMono;
     responses.take(entry, result, pending.stamp, durationMs, () => running.get(key) === entry);
   };
@@ -242,15 +243,15 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
   };
 
   const turn = (): void => {
-    for (const run of wheel.due(clock.mono())) run();
+    for (const { run } of wheel.due(clock.mono())) run();
   };
 
   const timer = createWheelTimer(wheel, () => clock.mono(), turn);
 
   const stop = (key: string, entry: Running): void => {
     running.delete(key);
-    wheel.cancel(entry.onTick);
-    wheel.cancel(entry.onDeadline);
+    entry.onTick.cancel();
+    entry.onDeadline.cancel();
     entry.pending?.request.expire();
     entry.client.close();
   };
@@ -266,8 +267,8 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
     const ingest = isReadAlike ? before.ingest : createTargetIngest(target, options.appenderOf(target));
     const entry: Running = {
       ...entryOf(target, ingest, before?.status ?? UNSCRAPED, options),
-      onTick: () => start(key, entry),
-      onDeadline: () => deadline(entry),
+      onTick: new Timer(() => start(key, entry)),
+      onDeadline: new Timer(() => deadline(entry)),
     };
     if (kept !== undefined) stop(key, kept);
     leaving.remove(key);

@@ -15,8 +15,11 @@ import type { SeriesIndex, SeriesInfo } from './series-index.ts';
 
 /** Adds samples by their labels, for rules and for the metrics that this monitor derives. */
 export interface Appender {
-  /** @throws TooManySeries if there is no room for all of its series; then nothing is added */
-  append(batch: SeriesBatch): void;
+  /**
+   * @param refs where the series of its values are noted, so that a later batch with the same labels finds them at once
+   * @throws TooManySeries if there is no room for all of its series; then nothing is added
+   */
+  append(batch: SeriesBatch, refs?: (number | null)[]): void;
   /**
    * Adds samples with timestamps of their own, in the order of each series.
    * @returns how many were added, and why others weren't
@@ -29,7 +32,7 @@ export interface Appender {
 /** What one scrape changed. All other series of the target keep their values. */
 export interface ScrapeChanges {
   /** Parallel arrays. */
-  readonly changed: { readonly refs: readonly number[]; readonly values: readonly SampleValue[] };
+  readonly changed: { readonly refs: ArrayLike<number>; readonly values: ArrayLike<SampleValue> };
   /** Samples with timestamps from the target. */
   readonly stamped: readonly { readonly ref: number; readonly atMs: Ms; readonly value: SampleValue }[];
   /** The exemplars of series, by reference. */
@@ -137,17 +140,22 @@ const createServiceAppender = ({
     return ref;
   };
   return {
-    append: ({ at, values, stale }) => {
-      const known = values.map(({ labels }) => find(labels, null));
-      const added = known.filter((ref) => ref === null).length;
+    append: ({ at, values, stale }, refs = []) => {
+      let added = 0;
+      const lost: number[] = [];
+      for (const [i, { labels }] of values.entries()) {
+        const ref = refs[i] ?? null;
+        if (ref !== null && index.isWrittenBy(ref, writer)) continue;
+        lost.push(i);
+        refs[i] = find(labels, null);
+        if (refs[i] === null) added += 1;
+      }
       if (added > 0 && index.onClock(writer).size + added > most()) throw new TooManySeries(most());
       if (values.length + stale.length > 0) segments.changed(now());
       const { open } = segments;
-      for (const [i, { labels, value, histogram }] of values.entries()) {
-        const ref = known[i] ?? seriesOf(labels, null);
-        index.assign(ref, writer);
-        open.point(ref, at, histogram ?? value, false);
-      }
+      for (const i of lost) index.assign((refs[i] ??= seriesOf(values[i]?.labels ?? {}, null)), writer);
+      for (const [i, { value, histogram }] of values.entries())
+        open.point(refs[i] ?? 0, at, histogram ?? value, false);
       for (const labels of stale) {
         const ref = find(labels, null);
         if (ref !== null) open.point(ref, at, 0, true);
@@ -278,7 +286,16 @@ export const createAppenders = (
         if (scrape === null) return;
         for (const ref of scrape.stale) finish(ref, ordinal);
         const { refs, values } = scrape.changed;
-        for (let i = 0; i < refs.length; i += 1) write(refs[i] ?? 0, ordinal, values[i] ?? 0);
+        const { log } = segments.open;
+        for (let i = 0; i < refs.length; i += 1) {
+          const ref = refs[i] ?? 0;
+          const value = values[i] ?? 0;
+          if (typeof value === 'object') write(ref, ordinal, value);
+          else {
+            log.push(ref, ordinal, value);
+            alive.setNumber(ref, value);
+          }
+        }
         for (const { ref, atMs, value } of scrape.stamped) point(ref, atMs, value);
         for (const { ref, exemplars } of scrape.exemplars) {
           const info = index.get(ref);

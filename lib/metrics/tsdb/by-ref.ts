@@ -22,8 +22,12 @@ export class EntriesByRef {
     return this.get(ref) >= 0;
   }
 
-  set(ref: number, entry: number): void {
-    (this.#pages[ref >>> PAGE_BITS] ??= new Int32Array(PAGE_SIZE))[ref & IN_PAGE] = entry + 1;
+  /** @returns the entry until now; −1: none */
+  replace(ref: number, entry: number): number {
+    const page = (this.#pages[ref >>> PAGE_BITS] ??= new Int32Array(PAGE_SIZE));
+    const before = (page[ref & IN_PAGE] ?? 0) - 1;
+    page[ref & IN_PAGE] = entry + 1;
+    return before;
   }
 
   /** In ascending order. */
@@ -66,19 +70,21 @@ export class ValuesByRef {
   }
 
   set(ref: number, value: SampleValue): void {
+    this.setNumber(ref, typeof value === 'object' ? Number.NaN : value);
+    if (typeof value === 'object') this.#histograms.set(ref, value);
+  }
+
+  setNumber(ref: number, value: number): void {
     const page = (this.#pages[ref >>> PAGE_BITS] ??= {
       values: new Float64Array(PAGE_SIZE),
       has: new Uint8Array(PAGE_SIZE),
     });
-    if (page.has[ref & IN_PAGE] === 0) this.#size += 1;
-    page.has[ref & IN_PAGE] = 1;
-    if (typeof value === 'object') {
-      this.#histograms.set(ref, value);
-      page.values[ref & IN_PAGE] = Number.NaN;
-      return;
-    }
-    if (this.#histograms.size > 0) this.#histograms.delete(ref);
-    page.values[ref & IN_PAGE] = value;
+    const at = ref & IN_PAGE;
+    if (page.has[at] === 0) {
+      this.#size += 1;
+      page.has[at] = 1;
+    } else if (Number.isNaN(page.values[at])) this.#histograms.delete(ref);
+    page.values[at] = value;
   }
 
   /** @returns whether there was a value */
@@ -111,13 +117,15 @@ export class ValuesByRef {
     const [ref, value] = [new Int32Array(this.#size), new Float64Array(this.#size)];
     const histograms = new Map<number, Histogram>();
     let next = 0;
-    for (const each of this.keys()) {
-      const histogram = this.#histograms.get(each);
-      if (histogram !== undefined) histograms.set(next, histogram);
-      ref[next] = each;
-      value[next] = this.#pages[each >>> PAGE_BITS]?.values[each & IN_PAGE] ?? 0;
-      next += 1;
-    }
+    for (const [at, page] of this.#pages.entries())
+      for (let i = 0; page !== undefined && i < PAGE_SIZE; i += 1) {
+        if (page.has[i] === 0) continue;
+        const histogram = Number.isNaN(page.values[i]) ? this.#histograms.get(at * PAGE_SIZE + i) : undefined;
+        if (histogram !== undefined) histograms.set(next, histogram);
+        ref[next] = at * PAGE_SIZE + i;
+        value[next] = page.values[i] ?? 0;
+        next += 1;
+      }
     return { ref, value, histograms };
   }
 

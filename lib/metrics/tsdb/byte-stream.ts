@@ -1,3 +1,5 @@
+const MAX_VARINT_BYTES = 10;
+
 /** Bytes that grow. */
 export class Writer {
   #bytes: Uint8Array<ArrayBuffer>;
@@ -21,12 +23,13 @@ export class Writer {
   }
   /** Unsigned, up to 2^53. */
   varint(value: number): void {
+    if (this.#at + MAX_VARINT_BYTES > this.#bytes.length) this.#grow(MAX_VARINT_BYTES);
+    const bytes = this.#bytes;
+    let at = this.#at;
     let rest = value;
-    while (rest >= 0x80) {
-      this.byte((rest % 0x80) | 0x80);
-      rest = Math.floor(rest / 0x80);
-    }
-    this.byte(rest);
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = rest | 0x80; // keeps the lowest bits
+    bytes[at++] = rest;
+    this.#at = at;
   }
   /** UTF-8, after its length. */
   text(value: string): void {

@@ -1,5 +1,17 @@
 import { EntriesByRef } from './by-ref.ts';
 
+const CHUNK_BITS = 14;
+const CHUNK_SIZE = 2 ** CHUNK_BITS;
+const IN_CHUNK = CHUNK_SIZE - 1;
+
+/** A part of a log, in parallel columns. */
+export class LogChunk {
+  readonly ref = new Int32Array(CHUNK_SIZE);
+  readonly ordinal = new Int32Array(CHUNK_SIZE);
+  readonly value = new Float64Array(CHUNK_SIZE);
+  readonly previous = new Int32Array(CHUNK_SIZE);
+}
+
 /**
  * Changed values, in the order in which they were added. The entries of each series form a linked list, newest first.
  */
@@ -7,54 +19,70 @@ export class ChangeLog {
   length = 0;
   /** The newest entry of each series. */
   readonly tail = new EntriesByRef();
-  #refs = new Int32Array(256);
-  #ordinals = new Int32Array(256);
-  #values = new Float64Array(256);
-  #previous = new Int32Array(256);
+  readonly #chunks: LogChunk[] = [];
+  readonly #spare: LogChunk[];
+
+  /**
+   * @param spare chunks of earlier logs, which are used first. With new ones, V8 would collect the whole heap for each
+   *   64 MB of samples
+   */
+  constructor(spare: LogChunk[] = []) {
+    this.#spare = spare;
+  }
 
   /** @param ordinal negative (−1 − ordinal) where the series became stale */
   push(ref: number, ordinal: number, value: number): void {
     const entry = this.length;
-    if (entry === this.#refs.length) this.#grow();
-    this.#refs[entry] = ref;
-    this.#ordinals[entry] = ordinal;
-    this.#values[entry] = value;
-    this.#previous[entry] = this.tail.get(ref);
-    this.tail.set(ref, entry);
+    const chunk = this.#chunks[entry >>> CHUNK_BITS] ?? this.#grow();
+    const at = entry & IN_CHUNK;
+    chunk.ref[at] = ref;
+    chunk.ordinal[at] = ordinal;
+    chunk.value[at] = value;
+    chunk.previous[at] = this.tail.replace(ref, entry);
     this.length = entry + 1;
   }
 
   /** The entry of the same series before this one; −1: none. */
   before(entry: number): number {
-    return this.#previous[entry] ?? -1;
+    return this.#chunks[entry >>> CHUNK_BITS]?.previous[entry & IN_CHUNK] ?? -1;
   }
 
   ordinal(entry: number): number {
-    return this.#ordinals[entry] ?? 0;
+    return this.#chunks[entry >>> CHUNK_BITS]?.ordinal[entry & IN_CHUNK] ?? 0;
   }
 
   value(entry: number): number {
-    return this.#values[entry] ?? 0;
+    return this.#chunks[entry >>> CHUNK_BITS]?.value[entry & IN_CHUNK] ?? 0;
   }
 
+  /** A copy of the entries from `from` on, before `to`. */
   slice(from: number, to: number): { ref: Int32Array; ordinal: Int32Array; value: Float64Array } {
-    const end = Math.min(to, this.length);
-    return {
-      ref: this.#refs.slice(from, end),
-      ordinal: this.#ordinals.slice(from, end),
-      value: this.#values.slice(from, end),
+    const count = Math.min(to, this.length) - from;
+    const copy = {
+      ref: new Int32Array(count),
+      ordinal: new Int32Array(count),
+      value: new Float64Array(count),
     };
+    for (let done = 0; done < count;) {
+      const chunk = this.#chunks[(from + done) >>> CHUNK_BITS];
+      if (chunk === undefined) break;
+      const start = (from + done) & IN_CHUNK;
+      const end = Math.min(CHUNK_SIZE, start + count - done);
+      for (const column of ['ref', 'ordinal', 'value'] as const)
+        copy[column].set(chunk[column].subarray(start, end), done);
+      done += end - start;
+    }
+    return copy;
   }
 
-  #grow(): void {
-    const longer = <A extends Int32Array | Float64Array>(column: A, larger: A): A => {
-      larger.set(column);
-      return larger;
-    };
-    const size = this.length * 2;
-    this.#refs = longer(this.#refs, new Int32Array(size));
-    this.#ordinals = longer(this.#ordinals, new Int32Array(size));
-    this.#values = longer(this.#values, new Float64Array(size));
-    this.#previous = longer(this.#previous, new Int32Array(size));
+  /** Leaves its memory to later logs. It can't be read afterwards. */
+  release(): void {
+    this.#spare.splice(0, this.#spare.length, ...this.#chunks.splice(0));
+  }
+
+  #grow(): LogChunk {
+    const chunk = this.#spare.pop() ?? new LogChunk();
+    this.#chunks.push(chunk);
+    return chunk;
   }
 }

@@ -13,7 +13,8 @@ const CHANGE_BYTES = 12;
 /** Writes integers that are mostly close to the one before. */
 const writeInts = (out: Writer, ints: Int32Array): void => {
   let before = 0;
-  for (const int of ints) {
+  for (let i = 0; i < ints.length; i += 1) {
+    const int = ints[i] ?? 0;
     out.signed(int - before);
     before = int;
   }

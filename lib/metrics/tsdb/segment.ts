@@ -99,7 +99,7 @@ const numberOf = (value: SampleValue): number => (typeof value === 'object' ? Nu
 export class Segment {
   readonly clocks = new Map<number, ClockTimes>();
   /** The changes of series on a clock. */
-  readonly log = new ChangeLog();
+  readonly log: ChangeLog;
   readonly histograms = new Map<number, Histogram>();
   readonly ownRef = ints();
   readonly ownAt = floats();
@@ -126,8 +126,9 @@ export class Segment {
   /** The memory of all histograms, counted in changes of a number. */
   #histogramWeight = 0;
 
-  constructor(anchors = new ValuesByRef()) {
+  constructor(anchors = new ValuesByRef(), log = new ChangeLog()) {
     this.anchors = anchors;
+    this.log = log;
   }
 
   get entries(): number {
@@ -156,12 +157,12 @@ export class Segment {
 
   point(ref: number, at: Ms, value: SampleValue, stale: boolean): void {
     if (typeof value === 'object') this.#keep(this.ownHistograms, this.ownRef.length, value);
-    const before = this.ownTail.get(ref);
-    const newest = this.ownUnordered.get(ref) ?? before;
+    const before = this.ownTail.replace(ref, this.ownRef.length);
+    const unordered = this.ownUnordered.size === 0 ? undefined : this.ownUnordered.get(ref);
+    const newest = unordered ?? before;
     if (newest >= 0 && at <= this.ownAt.at(newest)) this.ownUnordered.set(ref, newest);
-    else if (this.ownUnordered.has(ref)) this.ownUnordered.set(ref, this.ownRef.length);
+    else if (unordered !== undefined) this.ownUnordered.set(ref, this.ownRef.length);
     this.ownPrevious.push(before);
-    this.ownTail.set(ref, this.ownRef.length);
     this.ownRef.push(ref);
     this.ownAt.push(at);
     this.ownValue.push(numberOf(value));

@@ -4,6 +4,8 @@ import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ValuesByRef } from './by-ref.ts';
+import { ChangeLog } from './change-log.ts';
+import type { LogChunk } from './change-log.ts';
 import type { RefSet } from './ref-set.ts';
 import type { SteadySamples } from './page.ts';
 import { expandClocked, expandLast, expandOwn, NO_CHANGES, Segment, steadySamples } from './segment.ts';
@@ -64,7 +66,9 @@ const expand = (
 
 /** The samples in memory: one segment that is written, and closed ones that aren't on disk yet. */
 export class Segments {
-  open = new Segment();
+  /** The memory of the last dropped segment. */
+  readonly #spare: LogChunk[] = [];
+  open = new Segment(undefined, new ChangeLog(this.#spare));
   #closed: readonly Segment[] = [];
   /** Series that aren't in the journal yet. */
   #unrecorded: SeriesInfo[] = [];
@@ -94,7 +98,7 @@ export class Segments {
   /** @param anchors the current values when the segment starts */
   begin(anchors?: ValuesByRef): void {
     if (this.open.firstAt !== null) this.#closed = [...this.#closed, this.open];
-    this.open.following = new Segment(anchors);
+    this.open.following = new Segment(anchors, new ChangeLog(this.#spare));
     this.open = this.open.following;
   }
 
@@ -243,6 +247,7 @@ export class Segments {
         drop: () => {
           this.#closed = this.#closed.filter((each) => each !== segment);
           this.dropped += 1;
+          segment.log.release();
         },
       };
     });

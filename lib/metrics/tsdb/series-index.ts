@@ -1,6 +1,7 @@
 import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import { ValuesByRef } from './by-ref.ts';
 import type { SeriesTest } from './matcher.ts';
 import { MetricSeries } from './metric-series.ts';
 
@@ -53,7 +54,7 @@ export class SeriesIndex {
   readonly #byName = new Map<string, MetricSeries>();
   readonly #byClock = new Map<number, Set<number>>();
   /** For a series without a clock: the clock that identifies its writer. */
-  readonly #writers = new Map<number, number>();
+  readonly #writers = new ValuesByRef();
   /** The first series reference and the first clock that were never used. */
   #next = { ref: 0, clock: 0 };
 
@@ -106,7 +107,7 @@ export class SeriesIndex {
   assign(ref: number, clock: number): void {
     const before = this.#writers.get(ref);
     if (before === clock) return;
-    if (before !== undefined) this.#leave(ref, before);
+    if (typeof before === 'number') this.#leave(ref, before);
     this.#writers.set(ref, clock);
     this.#join(ref, clock);
   }
@@ -139,7 +140,7 @@ export class SeriesIndex {
     if (others.length === 0) this.#byKey.delete(info.key);
     else this.#byKey.set(info.key, others);
     const clock = info.clock ?? this.#writers.get(info.ref);
-    if (clock !== undefined) this.#leave(info.ref, clock);
+    if (typeof clock === 'number') this.#leave(info.ref, clock);
     this.#writers.delete(info.ref);
     info.mayRepeat = true;
   }

@@ -13,11 +13,16 @@ import { multiplied } from './histogram-math.ts';
 import { chain } from './operations.ts';
 import { Matrix, RowWriter } from './row.ts';
 import { reachOf, type FetchedSeries, type QuerySteps, type Selection } from './selection.ts';
-import { Window, type HeldSeries, type Span } from './window.ts';
+import { Window, type HeldSeries, type HistogramPoint, type Span } from './window.ts';
 import { samplesOfHistogram, type Work } from './work.ts';
 
 /** As many inner steps of a subquery are evaluated together, about as many steps as a range query has at most. */
 const MAX_STEPS = 10_000;
+/** So many numbers of a window take about as long as other work takes for one sample. */
+const NUMBERS_PER_SAMPLE = 8;
+
+const samplesOfAll = (points: readonly HistogramPoint[]): number =>
+  points.reduce((sum, { histogram }) => sum + samplesOfHistogram(histogram), 0);
 
 /**
  * Evaluates expressions one series after another, each at all steps: so labels are read and grouped once per query,
@@ -206,24 +211,27 @@ export class Evaluator implements Evaluation {
     const results = inner.kind === 'subquery' ? yield* this.#subquery(inner, spans) : null;
     const series: Iterable<HeldSeries | null> =
       selector === null ? (results?.series ?? []) : selection.series(selector, this.#isRepeated);
+    /** Visits steps until it is time to pause. Such a loop is much slower in a generator. @returns the next step */
+    const slide = (window: Window, first: number): number => {
+      for (let step = first; step < spans.length; step += 1) {
+        const span = spans[step];
+        if (span === undefined) break;
+        window.moveTo(span, reaches[step] ?? span, closedWindows);
+        const { count, histograms } = window;
+        if (count + histograms.length === 0) continue;
+        read[step] = (read[step] ?? 0) + count + (histograms.length === 0 ? 0 : samplesOfAll(histograms));
+        visit(window, step);
+        if (work.touch(1 + Math.floor(count / NUMBERS_PER_SAMPLE) + histograms.length)) return step + 1;
+      }
+      return Number.POSITIVE_INFINITY;
+    };
     for (const one of series) {
       if (one === null) {
         yield;
         continue;
       }
       const window = new Window(one, extended);
-      for (let step = 0; step < times.length; step += 1) {
-        const span = spans[step];
-        if (span === undefined) break;
-        window.moveTo(span, reaches[step] ?? span, closedWindows);
-        const { count, histograms } = window;
-        if (count + histograms.length === 0) continue;
-        let samples = count;
-        for (const { histogram } of histograms) samples += samplesOfHistogram(histogram);
-        read[step] = (read[step] ?? 0) + samples;
-        visit(window, step);
-        if (work.touch(count + histograms.length)) yield;
-      }
+      for (let step = slide(window, 0); step <= spans.length; step = slide(window, step)) yield;
       onEnd(one.labels);
       if (work.touch()) yield;
     }

@@ -3,17 +3,14 @@ import type { Ms } from '#lib/model/time.ts';
 import { PromqlEvalError } from './error.ts';
 import { formatInstant, formatValue, isSpecial } from './format-value.ts';
 
-/** Most responses are small. Others get a larger memory for what comes next. */
-const [FIRST_BYTES, MAX_PIECE_BYTES] = [4096, 262_144];
+/** Most responses are small. Each further piece of a response is larger. */
+const [FIRST_BYTES, MAX_PIECE_BYTES] = [1024, 1024 * 1024];
 /** The caller pauses after about this much. */
 const BYTES_BETWEEN_RESTS = 65_536;
-/** Limit for one response, which needs three times as much memory until it is sent. */
+/** Limit for one response, which stays in memory until it is sent. */
 const MAX_BYTES = 128 * 1024 * 1024;
 
-/**
- * Collects a response as UTF-8 bytes. They are written into the same memory again and again: new large buffers would
- * make V8 collect the whole heap.
- */
+/** Collects a response as UTF-8 bytes, in pieces. Each has memory of its own, so that it can be moved to another thread. */
 export class JsonBytes {
   #piece = Buffer.allocUnsafeSlow(FIRST_BYTES);
   #length = 0;
@@ -37,9 +34,9 @@ export class JsonBytes {
    * @param most how many at most
    * @param write writes them from a place on, and returns the place after the last one
    */
-  write(most: number, write: (bytes: Uint8Array, at: number) => number): void {
+  write(most: number, write: (bytes: DataView, at: number) => number): void {
     this.#reserve(most);
-    this.#length = write(this.#piece, this.#length);
+    this.#length = write(new DataView(this.#piece.buffer), this.#length);
   }
 
   /** @returns whether the caller should yield. @throws PromqlEvalError if the response becomes too large */
@@ -50,16 +47,10 @@ export class JsonBytes {
   }
 
   /** Ends the response. */
-  take(): Uint8Array {
+  take(): Uint8Array[] {
     this.#count();
     this.#flush();
-    const all = new Uint8Array(this.#size);
-    let at = 0;
-    for (const piece of this.#full) {
-      all.set(piece, at);
-      at += piece.length;
-    }
-    return all;
+    return this.#full;
   }
 
   #count(): void {
@@ -71,7 +62,7 @@ export class JsonBytes {
   }
 
   #flush(): void {
-    this.#full.push(new Uint8Array(this.#piece.subarray(0, this.#length))); // a copy
+    this.#full.push(new Uint8Array(this.#piece.buffer, 0, this.#length));
     this.#size += this.#length;
     this.#length = 0;
   }
@@ -79,69 +70,100 @@ export class JsonBytes {
   #reserve(bytes: number): void {
     if (this.#length + bytes <= this.#piece.length) return;
     this.#flush();
-    const size = Math.max(bytes, Math.min(MAX_PIECE_BYTES, 8 * this.#piece.length));
-    if (size > this.#piece.length) this.#piece = Buffer.allocUnsafeSlow(size);
+    const size = Math.max(bytes, Math.min(MAX_PIECE_BYTES, 4 * this.#piece.length));
+    this.#piece = Buffer.allocUnsafeSlow(size);
   }
 }
 
 /** As many steps as a range query may have. */
 const MAX_INSTANTS = 11_000;
 
+/** Enough for the start of a point at any time that `@` and `offset` can reach: `,[-9223372036854775.807,"`. */
+const START_BYTES = 32;
+
+/** ASCII text as doubles, which copy it eight bytes at a time. None of them is NaN, which needs a byte above 127. */
+interface Start {
+  readonly length: number;
+  readonly words: readonly number[];
+}
+
 /** Formats the start of each point: `,[1700000000,"`. The series of a result share most of their timestamps. */
 class PointStarts {
   readonly #instants: Ms[] = [];
-  readonly #texts: Uint8Array[] = [];
+  readonly #starts: Start[] = [];
   readonly #places = new Map<Ms, number>();
   #next = 0;
 
-  at(instant: Ms): Uint8Array {
+  at(instant: Ms): Start {
     // Series usually have the same timestamps in the same order.
-    if (this.#instants[this.#next] !== instant) {
-      const place = this.#places.get(instant);
-      if (place === undefined) return this.#add(instant);
-      this.#next = place;
-    }
-    return this.#texts[this.#next++] ?? new Uint8Array();
+    const place = this.#instants[this.#next] === instant ? this.#next : this.#places.get(instant);
+    const start = place === undefined ? undefined : this.#starts[place];
+    if (place === undefined || start === undefined) return this.#add(instant);
+    this.#next = place + 1;
+    return start;
   }
 
-  #add(instant: Ms): Uint8Array {
-    const text = Buffer.from(`,[${formatInstant(instant)},"`);
-    if (this.#texts.length === MAX_INSTANTS) return text;
-    this.#places.set(instant, this.#texts.length);
+  #add(instant: Ms): Start {
+    const text = Buffer.alloc(START_BYTES);
+    const length = text.write(`,[${formatInstant(instant)},"`);
+    const start: Start = {
+      length,
+      words: Array.from({ length: Math.ceil(length / 8) }, (_, i) => text.readDoubleLE(8 * i)),
+    };
+    if (this.#starts.length === MAX_INSTANTS) return start;
+    this.#places.set(instant, this.#starts.length);
     this.#instants.push(instant);
-    this.#next = this.#texts.push(text);
-    return text;
+    this.#next = this.#starts.push(start);
+    return start;
   }
 }
 
-const [QUOTE, COMMA, OPEN, CLOSE] = [0x22, 0x2c, 0x5b, 0x5d];
+const [COMMA, OPEN] = [0x2c, 0x5b];
+/** `"]`, the first character in the lower byte. */
+const POINT_END = 0x5d22;
 const POINTS_AT_ONCE = 1000;
 /** `,[-1700000000.123,"-1.2345678901234567e+100"]` and some more. */
 const POINT_BYTES = 64;
+
+/** The numbers of a part as JSON, with room to read a word beyond its end. */
+const numbers = Buffer.alloc(POINTS_AT_ONCE * POINT_BYTES);
+const numberWords = new DataView(numbers.buffer, numbers.byteOffset);
+
+/** Sets the highest bit of the first byte of a word that is a comma, and of none before it (Mycroft's test). */
+const commasIn = (word: number): number => {
+  const others = word ^ 0x2c2c2c2c;
+  return (others - 0x01010101) & ~others & 0x80808080;
+};
 
 /** Writes points as `[[1700000000,"1"],[1700000015,"2"]]`. */
 export const createPointWriter = (out: JsonBytes) => {
   const starts = new PointStarts();
 
-  const writePart = (instants: readonly Ms[], values: readonly number[], bytes: Uint8Array, from: number) => {
+  const writePart = (instants: readonly Ms[], values: readonly number[], bytes: DataView, from: number) => {
     // One call is many times as fast as one for each number. Their texts are then copied up to the next comma.
-    const digits = Buffer.from(JSON.stringify(values), 'latin1');
+    numbers[numbers.write(JSON.stringify(values), 'latin1') - 1] = COMMA;
     let at = from;
     let digit = 1;
     for (let i = 0; i < values.length; i += 1) {
-      const start = starts.at(instants[i] ?? 0);
-      for (let k = 0; k < start.length; k += 1) bytes[at++] = start[k] ?? 0;
-      const before = at;
-      for (; digits[digit] !== COMMA && digits[digit] !== CLOSE; digit += 1) bytes[at++] = digits[digit] ?? 0;
-      digit += 1;
+      const { length, words } = starts.at(instants[i] ?? 0);
+      for (let k = 0; k < words.length; k += 1) bytes.setFloat64(at + 8 * k, words[k] ?? 0, true);
+      at += length;
+      let size = 0;
+      let commas = 0;
+      for (; commas === 0; size += 4) {
+        const word = numberWords.getInt32(digit + size, true);
+        bytes.setInt32(at + size, word, true);
+        commas = commasIn(word);
+      }
+      size += ((31 - Math.clz32(commas & -commas)) >> 3) - 4;
+      digit += size + 1;
       const value = values[i] ?? Number.NaN;
       if (isSpecial(value)) {
         const text = formatValue(value);
-        at = before;
-        for (let k = 0; k < text.length; k += 1) bytes[at++] = text.charCodeAt(k);
+        for (size = 0; size < text.length; size += 1) bytes.setUint8(at + size, text.charCodeAt(size));
       }
-      bytes[at++] = QUOTE;
-      bytes[at++] = CLOSE;
+      bytes.setUint16(at + size, POINT_END, true);
+      at += size + 2;
     }
     return at;
   };
@@ -154,7 +176,7 @@ export const createPointWriter = (out: JsonBytes) => {
       const times = isWhole ? instants : instants.slice(i, i + POINTS_AT_ONCE);
       out.write(part.length * POINT_BYTES, (bytes, from) => {
         const end = writePart(times, part, bytes, from);
-        if (i === 0) bytes[from] = OPEN; // instead of the comma
+        if (i === 0) bytes.setUint8(from, OPEN); // instead of the comma
         return end;
       });
       if (out.pause()) yield;

@@ -10,7 +10,7 @@ import { queryJson } from './json.ts';
 import type { QueryValue } from './value.ts';
 
 const textOf = (value: QueryValue, more = ''): string =>
-  new TextDecoder().decode(runSync(queryJson(value, more)));
+  Buffer.concat(runSync(queryJson(value, more))).toString();
 
 /** The format of the HTTP API in Prometheus's documentation: times in seconds, values as text. */
 test('formats each type of result like Prometheus', () => {
@@ -86,7 +86,9 @@ test('a response of any size is one valid document, and its size is reported whi
     value: i,
   }));
   let reported = 0;
-  const bytes = runSync(queryJson({ type: 'vector', samples }, '', (size) => (reported += size)));
+  const bytes = Buffer.concat(
+    runSync(queryJson({ type: 'vector', samples }, '', (size) => (reported += size))),
+  );
   assert.equal(reported, bytes.length);
   const { result } = JSON.parse(new TextDecoder().decode(bytes)) as { result: { metric: object }[] }; // as above
   assert.deepEqual([result.length, result.at(-1)?.metric], [5000, { i: '4999', n: '数据库' }]);

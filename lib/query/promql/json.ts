@@ -82,7 +82,7 @@ function* write(value: QueryValue, out: JsonBytes): Task<void> {
 }
 
 /**
- * Formats the `data` of a query response as UTF-8 JSON, as a cooperative task. Doesn't use `JSON.stringify`,
+ * Formats the `data` of a query response as UTF-8 JSON in pieces, as a cooperative task. Doesn't use `JSON.stringify`,
  * because timestamps need no fraction or exactly three decimals.
  * @param more additional members, as `,"name":…`
  * @param onBytes called with the size of each piece
@@ -92,7 +92,7 @@ export function* queryJson(
   value: QueryValue,
   more = '',
   onBytes: (bytes: number) => void = () => undefined,
-): Task<Uint8Array> {
+): Task<Uint8Array[]> {
   const out = new JsonBytes(onBytes);
   out.add(`{"resultType":"${value.type}","result":`);
   yield* write(value, out);

@@ -241,9 +241,13 @@ export class Uniqueness {
   }
 }
 
-/** The points of a series, without the steps where it has none. */
-const pointsOf = ({ has, values, histograms }: Row, times: readonly Ms[]): PointColumns => {
-  if (histograms.size === 0 && !has.includes(0)) return new PointColumns([...times], [...values]);
+/** The points of a series, without the steps where it has none. @param times shared by all that have every step */
+const pointsOf = ({ has, values, histograms }: Row, times: Ms[]): PointColumns => {
+  if (histograms.size === 0 && !has.includes(0)) {
+    const numbers = [...times]; // an array of the right size and kind, which is several times as fast as `[...values]`
+    for (let step = 0; step < values.length; step += 1) numbers[step] = values[step] ?? 0;
+    return new PointColumns(times, numbers);
+  }
   const points = new PointColumns();
   for (let step = 0; step < has.length; step += 1)
     if (has[step] === 1)
@@ -257,8 +261,11 @@ const pointsOf = ({ has, values, histograms }: Row, times: readonly Ms[]): Point
 /** Joins the points of two series with the same labels. @throws PromqlEvalError if both have one at the same time */
 const joined = (a: PointColumns, b: PointColumns): PointColumns => {
   if ((a.instants.at(-1) ?? 0) < (b.instants[0] ?? 0)) {
-    for (const { at, value, histogram } of b) a.push(at, histogram ?? value);
-    return a;
+    const histograms = new Map([
+      ...a.histograms,
+      ...Array.from(b.histograms, ([i, one]) => [a.length + i, one] as const),
+    ]);
+    return new PointColumns(a.instants.concat(b.instants), a.values.concat(b.values), histograms);
   }
   const points = new PointColumns();
   let before = Number.NEGATIVE_INFINITY;
@@ -274,6 +281,7 @@ const joined = (a: PointColumns, b: PointColumns): PointColumns => {
 export class Matrix {
   readonly #holding: Holding;
   readonly #byKey = new Map<string, HeldSeries>();
+  #times: { readonly given: readonly Ms[]; readonly copy: Ms[] } = { given: [], copy: [] };
 
   constructor(work: Work) {
     this.#holding = new Holding(work);
@@ -289,7 +297,8 @@ export class Matrix {
 
   /** @param labels those in the result */
   add(row: Row, times: readonly Ms[], labels = row.labels): void {
-    const points = pointsOf(row, times);
+    if (this.#times.given !== times) this.#times = { given: times, copy: [...times] };
+    const points = pointsOf(row, this.#times.copy);
     const key = keyOf(labels);
     const known = this.#byKey.get(key);
     let size = points.length;

@@ -55,7 +55,7 @@ export class Window implements WindowSamples {
   /** All histograms of the series, and their times. They lie apart, so that functions of numbers stay fast. */
   readonly #all: { readonly histograms: HistogramPoint[]; readonly times: PointColumns } | null = null;
   /** Those that `pairs` counted last. */
-  #counted = { first: 0, end: 0, pairs: 0 };
+  readonly #counted = { first: 0, end: 0, pairs: 0 };
 
   constructor({ labels, points }: HeldSeries, extended: VectorSelector['extended'] = null) {
     this.labels = labels;
@@ -95,13 +95,17 @@ export class Window implements WindowSamples {
    */
   pairs(differs: Comparison): number {
     const { values } = this.numbers;
-    let { first, end, pairs } = this.#counted;
-    if (this.first < first || this.first >= end || this.end < end)
-      [first, end, pairs] = [this.first, this.first + 1, 0];
+    const counted = this.#counted;
+    const isNear = this.first >= counted.first && this.first < counted.end && this.end >= counted.end;
+    let first = isNear ? counted.first : this.first;
+    let end = isNear ? counted.end : this.first + 1;
+    let pairs = isNear ? counted.pairs : 0;
     for (; end < this.end; end += 1) if (differs(values[end - 1] ?? 0, values[end] ?? 0)) pairs += 1;
     for (; first < this.first; first += 1)
       if (differs(values[first] ?? 0, values[first + 1] ?? 0)) pairs -= 1;
-    this.#counted = { first, end, pairs };
+    counted.first = first;
+    counted.end = end;
+    counted.pairs = pairs;
     return pairs;
   }
 

@@ -98,7 +98,7 @@ interface Data {
 const dataOf = async (queries: QueryReads, request: QueryRequest, shown = plain): Promise<Data | string> => {
   const answer = await queries.query(request, shown, never);
   if (!answer.ok) return `${answer.kind}: ${answer.message}`;
-  return JSON.parse(new TextDecoder().decode(answer.json)) as Data; // the documented shape
+  return JSON.parse(Buffer.concat(answer.json).toString()) as Data; // the documented shape
 };
 /** The values of an instant query, the timestamps of a range, or the error. */
 const query = async (
@@ -351,7 +351,7 @@ test('returns at most as many elements as requested, and says whether there are 
   ] as const) {
     const answer = await queries.query(request, { limit, stats: 'none' }, never);
     assert.ok(answer.ok);
-    const { result }: Data = JSON.parse(new TextDecoder().decode(answer.json)); // the documented shape
+    const { result }: Data = JSON.parse(Buffer.concat(answer.json).toString()); // the documented shape
     assert.deepEqual(
       [result.length, answer.isTruncated],
       [count, isTruncated],

@@ -12,11 +12,11 @@ import { labelOf, labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Point } from '#lib/model/points.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Expr } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
 import { queryJson } from '#lib/query/promql/json.ts';
 import {
   instantQuery,
-  parsePromql,
   PromqlError,
   PromqlEvalError,
   rangeQuery,
@@ -28,6 +28,7 @@ import type { HeadStats } from '#lib/metrics/service/head-stats.ts';
 import type { EvalOptions, Queryable, QueryResult, QueryValue } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 
+import { createParsing } from './parsing.ts';
 import { SAMPLE_BYTES } from './query-memory.ts';
 import type { MemoryBounds } from './query-memory.ts';
 import { QueryStopped } from './query-runner.ts';
@@ -73,11 +74,11 @@ export interface QueryRejection {
   readonly message: string;
 }
 
-/** The value of a query as UTF-8 JSON, with its annotations. */
+/** The value of a query as UTF-8 JSON in pieces, with its annotations. */
 export type QueryAnswer =
   | {
       readonly ok: true;
-      readonly json: Uint8Array;
+      readonly json: readonly Uint8Array[];
       readonly isTruncated: boolean;
       readonly warnings: readonly string[];
       readonly infos: readonly string[];
@@ -152,13 +153,13 @@ const rejectionOf = (text: string, cause: unknown): QueryRejection => {
 const stepsOf = (request: QueryRequest): Parameters<typeof selectedRanges>[1] =>
   'at' in request ? { from: request.at, to: request.at, stepMs: 0 } : request;
 
-/** Parses and evaluates a query. @throws PromqlError, WrongQuery, PromqlEvalError */
+/** @throws WrongQuery, PromqlEvalError */
 const evaluation = (
+  expr: Expr,
   request: QueryRequest,
   queryable: Queryable,
   options: Partial<EvalOptions>,
 ): Task<QueryResult> => {
-  const expr = parsePromql(request.text);
   if ('at' in request) return instantQuery(expr, queryable, request.at, options);
   const type = typeOf(expr);
   if (type === 'string' || type === 'range vector')
@@ -225,6 +226,7 @@ function* remoteSeries(
 export const createQueries = (sources: QuerySources) => {
   const { runner, clock, assertReady } = sources;
   const { selection, exemplars } = sources.samples;
+  const parse = createParsing();
 
   /** Evaluates a query and builds its response, both as cooperative tasks. */
   const answered = async <T>(
@@ -247,14 +249,14 @@ export const createQueries = (sources: QuerySources) => {
     function* work(memory: MemoryBounds): Task<T> {
       timings.mark('begin');
       const options = { ...memory, onPhase: timings.mark, ...lookback };
-      const result = yield* evaluation(request, queryable, options);
+      const result = yield* evaluation(parse(text), request, queryable, options);
       timings.mark('end');
       if (logFile !== null) entry.stats = JSON.parse(statsJson(result.work, timings, null));
       return yield* make({ ...result, warnings: [...damaged, ...result.warnings] }, timings, memory);
     }
     try {
       if (sources.remote?.isUsed() === true) {
-        const ranges = selectedRanges(parsePromql(text), stepsOf(request), lookback);
+        const ranges = selectedRanges(parse(text), stepsOf(request), lookback);
         queryable = await sources.remote.read(ranges, own, signal, (warning) => damaged.add(warning));
       }
       return await runner.run({ timeoutMs, signal }, work);

@@ -7,6 +7,7 @@ const START = 'HTTP/1.';
 const MAX_HEAD_BYTES = 65_536;
 /** A little room, so that a body that grows slowly needs no new buffer each time. */
 const SLACK_BYTES = 1024;
+const EMPTY = Buffer.alloc(0);
 
 /** The response isn't valid HTTP/1.1. */
 export class MalformedResponse extends Error {}
@@ -63,17 +64,19 @@ export class ResponseReader {
   #head = '';
   #part: Part | null = null;
   #buffer: Buffer;
+  readonly #isKept: boolean;
   readonly #maxBytes: number;
 
-  /** @param buffer for the body; it is replaced if it is too small */
-  constructor(buffer: Buffer, maxBytes: number) {
-    this.#buffer = buffer;
+  /** @param buffer for the body; it is replaced if it is too small. Null: the body is only needed for a moment */
+  constructor(buffer: Buffer | null, maxBytes: number) {
+    this.#buffer = buffer ?? EMPTY;
+    this.#isKept = buffer !== null;
     this.#maxBytes = maxBytes;
   }
 
   /** The body as far as it was read. It shares memory with the buffer. */
   get body(): Buffer {
-    return this.#buffer.subarray(0, this.bytes);
+    return this.#buffer.length === this.bytes ? this.#buffer : this.#buffer.subarray(0, this.bytes);
   }
 
   /** The memory that the body is in. */
@@ -193,8 +196,9 @@ export class ResponseReader {
 
   #reserve(bytes: number): void {
     if (bytes <= this.#buffer.length) return;
-    const larger = Buffer.allocUnsafeSlow(Math.max(bytes + SLACK_BYTES, this.bytes * 2));
-    this.#buffer.copy(larger, 0, 0, this.bytes);
+    const size = Math.max(bytes, this.bytes * 2);
+    const larger = this.#isKept ? Buffer.allocUnsafeSlow(size + SLACK_BYTES) : Buffer.allocUnsafe(size);
+    if (this.bytes > 0) this.#buffer.copy(larger, 0, 0, this.bytes);
     this.#buffer = larger;
   }
 }

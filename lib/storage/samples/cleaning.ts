@@ -8,7 +8,7 @@ import { compileTombs, remaining } from '#lib/metrics/tsdb/tomb.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { bytesOf, pageOfRow, pageStartsOf, pagesWith, tombsIn } from './rows.ts';
+import { bytesOf, pageOfRow, pageStartsOf, pagesWith, prepareTombs } from './rows.ts';
 import { allSeries } from './series.ts';
 
 type Spans = ReadonlyMap<number, readonly Pick<Tomb, 'from' | 'to'>[]>;
@@ -71,7 +71,7 @@ export const removeDeleted = async (
   alone: (file: string, work: () => Promise<void>) => Promise<void>,
   memoryFrom: Ms,
 ): Promise<void> => {
-  const tombs = tombsIn(head);
+  const tombs = prepareTombs(head)();
   if (tombs.length === 0) return;
   const deleted = await deletedSeries(head, tombs);
   const blocks = head.prepare('SELECT id, file, min_ms, max_ms FROM block ORDER BY id').all();

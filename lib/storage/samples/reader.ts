@@ -2,6 +2,8 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
 
+import { LRUCache } from 'lru-cache';
+
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
@@ -21,7 +23,7 @@ import { decodeSeries } from '#lib/metrics/tsdb/series-list.ts';
 import { heldAtSteps, TIER_WINDOWS_MS } from '#lib/metrics/tsdb/thinning.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
 
-import { bytesOf, LabelsSchema, pageOfRow, pageStartsOf, pagesWith, tombsIn } from './rows.ts';
+import { bytesOf, LabelsSchema, pageOfRow, pageStartsOf, pagesWith, prepareTombs } from './rows.ts';
 import type { PageStarts } from './rows.ts';
 import { POSITION } from './schema.ts';
 import { activeSeries, nextNumbers } from './series.ts';
@@ -159,14 +161,11 @@ const endedLists = (where: string): string =>
 
 /** Queries read the same blocks again and again, so it remembers where their pages start. */
 const createPageStarts = () => {
-  const known = new Map<string, PageStarts>();
+  const known = new LRUCache<string, PageStarts>({ max: KNOWN_BLOCKS });
   return ({ db, file, id }: Block): PageStarts => {
     const key = `${file} ${id}`;
     const starts = known.get(key) ?? pageStartsOf(db, id);
-    known.delete(key); // the one that was used last is the last in the map
     known.set(key, starts);
-    const [oldest] = known.keys();
-    if (known.size > KNOWN_BLOCKS && oldest !== undefined) known.delete(oldest);
     return starts;
   };
 };
@@ -331,7 +330,7 @@ export const openSampleReader = (folder: string): SampleReader => {
       const first = head.prepare('SELECT min(min_ms) AS first FROM block').get()?.first;
       return typeof first === 'number' ? first : null;
     },
-    tombs: () => tombsIn(head),
+    tombs: prepareTombs(head),
     positions: () =>
       new Map(
         head

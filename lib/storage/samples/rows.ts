@@ -28,17 +28,17 @@ export const pageOfRow = (
   data: bytesOf(row?.data),
 });
 
-/** What was deleted, but may still be in blocks or in memory. */
-export const tombsIn = (head: DatabaseSync): (Tomb & { readonly id: number })[] =>
-  head
-    .prepare('SELECT id, matchers, min_ms, max_ms FROM tomb ORDER BY id')
-    .all()
-    .map((row) => ({
+/** Returns a function that reads what was deleted, but may still be in blocks or in memory. */
+export const prepareTombs = (head: DatabaseSync): (() => (Tomb & { readonly id: number })[]) => {
+  const select = head.prepare('SELECT id, matchers, min_ms, max_ms FROM tomb ORDER BY id');
+  return () =>
+    select.all().map((row) => ({
       id: Number(row.id),
       matchers: matchers.parse(JSON.parse(String(row.matchers))),
       from: Number(row.min_ms),
       to: Number(row.max_ms),
     }));
+};
 
 /** Where the pages of a block start, in ascending order. It never changes. */
 export interface PageStarts {

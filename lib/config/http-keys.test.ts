@@ -28,7 +28,7 @@ const problemsOf = (job: string): string => {
 };
 
 test('redirects are followed unless the job forbids it', () => {
-  assert.deepEqual(httpOf('enable_http2: true'), {
+  assert.deepEqual(httpOf('scheme: http'), {
     followRedirects: true,
     headers: {},
     proxy: null,
@@ -84,4 +84,30 @@ test('settings that contradict each other or are forbidden have their line', () 
   assert.match(problemsOf('http_headers: { Host: { values: [a] } }'), /:3:\d+: .*this header can’t be set/);
   assert.match(problemsOf('http_headers: { X: { files: [none] } }'), /:3:\d+: none cannot be read/);
   assert.match(problemsOf('proxy_url: ftp://p'), /isn’t the URL of a proxy/);
+});
+
+test('settings without effect are one warning each with their line, also inside of other blocks', () => {
+  const loaded = loadConfig(
+    `scrape_configs:
+  - job_name: a
+    enable_http2: true
+    http_sd_configs: [{ url: "http://sd.example", enable_http2: true }]
+    kubernetes_sd_configs:
+      - role: pod
+        http_headers: { X-Team: { values: [a] } }
+        tls_config: { min_version: TLS13 }
+  - { job_name: b, enable_http2: true }
+remote_write:
+  - { url: "http://far.example", queue_config: { capacity: 10 } }
+storage:
+  retention: { time: 1d }
+  tsdb: { retention: { time: 2d } }
+`,
+    'q.yml',
+  );
+  assert.ok(loaded.ok);
+  assert.deepEqual(
+    loaded.warnings.map(({ line, message }) => `${line} ${message.split(' ')[0]}`),
+    ['3 enable_http2', '4 enable_http2', '7 http_headers', '8 min_version', '11 capacity', '14 retention'],
+  );
 });

@@ -33,8 +33,6 @@ export const httpKeys = {
   ...accessKeys,
   ...proxyKeys,
   follow_redirects: flag.default(true),
-  /** Requests use HTTP/1.1 in any case. */
-  enable_http2: flag.optional(),
   http_headers: z
     .record(
       z.string().refine((name) => !RESERVED.test(name), 'this header can’t be set'),

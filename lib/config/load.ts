@@ -21,6 +21,7 @@ import { createReading, issueProblems, parseConfig, typeError } from './reading.
 import type { Places, Reading } from './reading.ts';
 import { forwardKeys, forwards, readFrom, readFromKeys, remoteReads, remoteWrites } from './remote-keys.ts';
 import { detectionKeys, globalKeys, rootKeys } from './schema.ts';
+import { scrapeClasses } from './scrape-classes.ts';
 import { scrapeJobsInFiles } from './scrape-config-files.ts';
 import { scrapeJobs, sourcesOf } from './scrape-jobs.ts';
 
@@ -187,9 +188,17 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
     problems.push(
       places(['global', 'scrape_timeout'], 'scrape_timeout is longer than scrape_interval; make it shorter'),
     );
-  const own = scrapeJobs(root.scrape_configs ?? [], global, reading);
-  const scrapes = [...own, ...scrapeJobsInFiles(root.scrape_config_files ?? [], own, global, reading)];
+  const defaults = { global, classes: scrapeClasses(root.scrape_classes ?? [], reading) };
+  const own = scrapeJobs(root.scrape_configs ?? [], defaults, reading);
+  const scrapes = [...own, ...scrapeJobsInFiles(root.scrape_config_files ?? [], own, defaults, reading)];
   const retention = root.storage?.retention ?? root.storage?.tsdb?.retention;
+  if (root.storage?.retention !== undefined && root.storage.tsdb?.retention !== undefined)
+    warnings.push(
+      places(
+        ['storage', 'tsdb', 'retention'],
+        'retention has no effect here, because storage.retention replaces it',
+      ),
+    );
   // As in Prometheus, a limit for the size replaces the default time, and 0 stands for no limit.
   const isLimited = Boolean(retention?.size) || Boolean(retention?.percentage) || retention?.time === 0;
   const config: Config = {
@@ -263,6 +272,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
   };
   problems.push(
     ...duplicates(own, 'scrape_configs', 'scrape job', places),
+    ...duplicates(root.scrape_classes ?? [], 'scrape_classes', 'scrape class', places),
     ...duplicates(config.clusters, 'clusters', 'cluster', places),
     ...duplicates(config.heartbeats, 'heartbeats', 'heartbeat job', places),
   );

@@ -42,19 +42,14 @@ const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
       warned.add(id);
       at.delete(key);
     }
+    for (const { key, value } of at.items) {
+      if (!isScalar(key)) continue;
+      const inner = name === '' ? String(key.value) : `${name}.${String(key.value)}`;
+      if (Object.keys(INERT).some((each) => each.startsWith(inner)))
+        sweep(value, [...path, String(key.value)], inner);
+    }
   };
   sweep(document.contents, [], '');
-  for (const path of [
-    ['global'],
-    ['storage'],
-    ['storage', 'tsdb'],
-    ['scrape_configs'],
-    ['alerting', 'alertmanagers'],
-    ['remote_write'],
-    ['remote_read'],
-    ['otlp'],
-  ])
-    sweep(document.getIn(path), path, path.join('.'));
   return warnings;
 };
 

@@ -262,6 +262,7 @@ test('every documented key of Prometheus is accepted, and those without effect a
       ...['query_max_duration', 'query_max_samples_read', 'query_max_series', 'runtime', 'tracing'],
       ...['chunk_encoding', 'stale_series_compaction_threshold'],
       ...['azuread', 'sigv4', 'sigv4', 'convert_nhcb_to_classic', 'round_robin_dns'],
+      ...['enable_http2', 'capacity'],
     ].toSorted(),
   );
   const { externalLabels, scrapes, alerting, remoteWrites, storage } = loaded.config;

@@ -21,8 +21,6 @@ const remoteKeys = {
 
 const queueKeys = z
   .strictObject({
-    /** Batches are read from the store when they are sent, so that none wait in memory. */
-    capacity: count.optional(),
     max_shards: count.default(50),
     min_shards: count.default(1),
     max_samples_per_send: count.default(2000),

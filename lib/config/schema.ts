@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { DISCOVERY_KINDS } from '#lib/discovery/registry.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import { ESCAPING_SCHEMES, SCRAPE_PROTOCOLS } from '#lib/metrics/exposition/negotiate.ts';
 import { hostPort } from '#lib/model/host-port.ts';
@@ -78,8 +79,20 @@ const formatKeys = {
   extra_scrape_metrics: flag.optional(),
 };
 
+const scrapeClassKeys = z.strictObject({
+  name: z.string().min(1),
+  /** Whether it applies to the jobs that name no class. */
+  default: flag.default(false),
+  tls_config: accessKeys.tls_config,
+  authorization: accessKeys.authorization,
+  relabel_configs: relabelList,
+  metric_relabel_configs: relabelList,
+  fallback_scrape_protocol: z.enum(SCRAPE_PROTOCOLS).optional(),
+});
+
 const scrapeKeys = z.strictObject({
   job_name: z.string().min(1),
+  scrape_class: z.string().min(1).optional(),
   scrape_interval: positive.optional(),
   scrape_timeout: positive.optional(),
   scheme: scheme.default('http'),
@@ -177,6 +190,7 @@ export const detectionKeys = z.strictObject({
 export const rootKeys = z.strictObject({
   global: globalKeys.nullish(),
   scrape_configs: z.array(scrapeKeys).nullish(),
+  scrape_classes: z.array(scrapeClassKeys).nullish(),
   scrape_config_files: z.array(z.string().min(1)).nullish(),
   clusters: z.array(clusterKeys).nullish(),
   heartbeats: z.array(heartbeatKeys).nullish(),
@@ -283,6 +297,25 @@ const FOREIGN_SD = [
   'vultr_sd_configs',
 ];
 
+/** Of every HTTP client. Requests use HTTP/1.1 in any case. */
+const HTTP_INERT = ['enable_http2'];
+
+/** The keys without effect in the `*_sd_configs` of a list of jobs. */
+const discoveryInert = (jobs: string): Record<string, readonly string[]> => ({
+  ...Object.fromEntries(
+    DISCOVERY_KINDS.filter(({ hasAccess }) => hasAccess).map(({ key }) => [`${jobs}.*.${key}.*`, HTTP_INERT]),
+  ),
+  // The client library of Kubernetes makes its own requests.
+  [`${jobs}.*.kubernetes_sd_configs.*`]: [
+    ...HTTP_INERT,
+    'oauth2',
+    'http_headers',
+    'follow_redirects',
+    'proxy_connect_header',
+  ],
+  [`${jobs}.*.kubernetes_sd_configs.*.tls_config`]: ['min_version', 'max_version'],
+});
+
 /**
  * Prometheus keys that are accepted but have no effect yet, with one warning each. Keyed by path, where `*` stands
  * for any index (Prometheus documentation, "Configuration").
@@ -294,7 +327,7 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   global: ['query_max_series', 'query_max_samples_read', 'query_max_duration'],
   // Our blocks are encoded in another way, and series that have ended leave memory by themselves.
   'storage.tsdb': ['chunk_encoding', 'stale_series_compaction_threshold'],
-  'scrape_configs.*': FOREIGN_SD,
+  'scrape_configs.*': [...FOREIGN_SD, ...HTTP_INERT],
   // The rest concerns the sign-in of three cloud providers.
   'remote_write.*': [
     'convert_nhcb_to_classic',
@@ -303,7 +336,17 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
     'sigv4',
     'azuread',
     'google_iam',
+    ...HTTP_INERT,
   ],
-  'remote_read.*': ['chunked_read_limit'],
-  'alerting.alertmanagers.*': [...FOREIGN_SD, 'sigv4'],
+  // Batches are read from the store when they are sent, so that none wait in memory.
+  'remote_write.*.queue_config': ['capacity'],
+  'remote_read.*': ['chunked_read_limit', ...HTTP_INERT],
+  'alerting.alertmanagers.*': [...FOREIGN_SD, 'sigv4', ...HTTP_INERT],
+  'forward.traces.*': HTTP_INERT,
+  'forward.logs.*': HTTP_INERT,
+  'read_from.traces.*': HTTP_INERT,
+  'read_from.logs.*': HTTP_INERT,
+  ...discoveryInert('scrape_configs'),
+  ...discoveryInert('heartbeats'),
+  ...discoveryInert('alerting.alertmanagers'),
 };

@@ -1,15 +1,13 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 
-import type { z } from 'zod';
-
 import type { Path } from './access.ts';
 import type { ScrapeJob } from './config.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { scrapeFileKeys } from './schema.ts';
-import type { globalKeys } from './schema.ts';
 import { scrapeJobs } from './scrape-jobs.ts';
+import type { ScrapeDefaults } from './scrape-jobs.ts';
 
 /**
  * The jobs in files that `scrape_config_files` names by patterns. Their own file names are relative to them
@@ -19,7 +17,7 @@ import { scrapeJobs } from './scrape-jobs.ts';
 export const scrapeJobsInFiles = (
   patterns: readonly string[],
   known: readonly ScrapeJob[],
-  global: z.infer<typeof globalKeys>,
+  defaults: ScrapeDefaults,
   { access, problems, warnings }: Reading,
 ): ScrapeJob[] => {
   const names = new Set(known.map(({ name }) => name));
@@ -33,7 +31,7 @@ export const scrapeJobsInFiles = (
     }
     const reading = createReading(parsed.document, parsed.lines, file);
     const keys = scrapeFileKeys.safeParse(parsed.document.toJS() ?? {}, { error: typeError });
-    const jobs = scrapeJobs(keys.data?.scrape_configs ?? [], global, reading);
+    const jobs = scrapeJobs(keys.data?.scrape_configs ?? [], defaults, reading);
     for (const issue of keys.error?.issues ?? []) problems.push(...issueProblems(issue, reading.places));
     jobs.forEach(({ name }, index) => {
       if (names.has(name))

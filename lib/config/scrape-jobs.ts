@@ -16,6 +16,8 @@ import { discoveriesOf, httpAccess } from './discovery-keys.ts';
 import { pathText } from './reading.ts';
 import type { Reading } from './reading.ts';
 import type { globalKeys, limitKeys, rootKeys } from './schema.ts';
+import { accessWithClass, classOf, withClass } from './scrape-classes.ts';
+import type { ScrapeClass } from './scrape-classes.ts';
 
 const DEFAULT_BODY_BYTES = 64 * 1024 * 1024;
 const DEFAULT_SAMPLES = 1_000_000;
@@ -93,15 +95,23 @@ const expositionOf = (job: ScrapeKeys, global: GlobalKeys): ExpositionSettings =
 
 const TIMEOUT_MS = 10_000;
 
+/** What the jobs of all files inherit. */
+export interface ScrapeDefaults {
+  readonly global: GlobalKeys;
+  readonly classes: readonly ScrapeClass[];
+}
+
 /** The scrape jobs of one file. */
 export const scrapeJobs = (
   jobs: NonNullable<Root['scrape_configs']>,
-  global: GlobalKeys,
+  { global, classes }: ScrapeDefaults,
   reading: Reading,
 ): ScrapeJob[] => {
   const { problems, places, access } = reading;
   const globalTimeoutMs = global.scrape_timeout ?? Math.min(TIMEOUT_MS, global.scrape_interval);
-  return jobs.map((job, index) => {
+  return jobs.map((written, index) => {
+    const scrapeClass = classOf(written, ['scrape_configs', index], classes, reading);
+    const job = scrapeClass === null ? written : withClass(written, scrapeClass);
     const intervalMs = job.scrape_interval ?? global.scrape_interval;
     const timeoutMs = job.scrape_timeout ?? Math.min(globalTimeoutMs, intervalMs);
     if (timeoutMs > intervalMs)
@@ -122,6 +132,7 @@ export const scrapeJobs = (
         ),
       );
     const { discoveries, relabel } = sourcesOf(job, ['scrape_configs', index], reading);
+    const own = httpAccess(job, ['scrape_configs', index], access);
     return {
       name: job.job_name,
       intervalMs,
@@ -134,7 +145,7 @@ export const scrapeJobs = (
       compression: job.enable_compression,
       exposition,
       failureLog: failureLog === undefined ? null : path.resolve(access.folder, failureLog),
-      access: httpAccess(job, ['scrape_configs', index], access),
+      access: scrapeClass === null ? own : accessWithClass(job, own, scrapeClass),
       limits: {
         bodyBytes: limitOf('body_size_limit') || DEFAULT_BODY_BYTES,
         samples: limitOf('sample_limit') || DEFAULT_SAMPLES,

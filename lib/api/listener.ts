@@ -16,6 +16,7 @@ import { guard } from './guard.ts';
 import { acceptTail } from './loki/web-socket.ts';
 import { malformedPath } from './malformed-path.ts';
 import { retryHeaders } from './problem.ts';
+import { withoutPrefix } from './prometheus/prefix.ts';
 import { unready } from './prometheus/unready.ts';
 
 /** Its routes check the sender by `push-access` instead, before they read the body. */
@@ -71,7 +72,8 @@ const listen = getRequestListener(app.fetch, {
  * @returns false for pages and their files
  */
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
-  if (!isApiPath((incoming.url ?? '').split('?', 1)[0] ?? '')) return false;
+  incoming.url = withoutPrefix(incoming.url ?? '');
+  if (!isApiPath(incoming.url.split('?', 1)[0] ?? '')) return false;
   void listen(incoming, outgoing);
   return true;
 };

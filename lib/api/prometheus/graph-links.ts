@@ -48,21 +48,37 @@ export const exploreAddress = (link: URLSearchParams): string => {
 };
 
 const HTML = 'text/html; charset=utf-8';
-const opened = async ({ request }: { readonly request: Request }): Promise<Response> =>
-  new Response(null, {
+/** The first table of Prometheus's page about its store: the metrics with the most series. */
+const MOST_SERIES = 'topk(10, count by (__name__) ({__name__!=""}))';
+
+/** @param address our page for the parameters of a link */
+const redirect = (address: (link: URLSearchParams) => string) =>
+  ({
     status: 302,
-    headers: { location: exploreAddress(new URL(request.url).searchParams), 'content-type': HTML },
-  });
-const definition = { status: 302, answer: 'text/html', handle: opened } as const;
+    answer: 'text/html',
+    handle: async ({ request }: { readonly request: Request }): Promise<Response> =>
+      new Response(null, {
+        status: 302,
+        headers: { location: address(new URL(request.url).searchParams), 'content-type': HTML },
+      }),
+  }) as const;
 
 /** Links to Prometheus's own pages, as in Grafana and in the notifications of its rules. */
 export const graphLinkRoutes = [
   route('get /graph', {
     summary: 'Opens a link to a graph of Prometheus on the Explore page',
-    ...definition,
+    ...redirect(exploreAddress),
   }),
   route('get /query', {
     summary: 'Opens a link to a query of Prometheus on the Explore page',
-    ...definition,
+    ...redirect(exploreAddress),
+  }),
+  route('get /targets', {
+    summary: 'Opens the page of the targets',
+    ...redirect(() => '/settings/targets'),
+  }),
+  route('get /tsdb-status', {
+    summary: 'Opens the metrics with the most series on the Explore page',
+    ...redirect(() => `/explore?${new URLSearchParams({ expr: MOST_SERIES, view: 'table' })}`),
   }),
 ];

@@ -1,3 +1,5 @@
+import { fetch, Headers } from 'undici';
+import type { RequestInit, Response } from 'undici';
 import { z } from 'zod';
 
 const status = z.object({
@@ -38,8 +40,12 @@ const demo = z.object({
 });
 const problem = z.object({ message: z.string() });
 
-/** Requests a path of a running instance. @throws if it can't be reached, or responds with an error */
-export const call = async (url: string, path: string, init: RequestInit = {}): Promise<unknown> => {
+/**
+ * Sends a request to a running instance.
+ * @returns its response, with the body still to be read
+ * @throws if it can't be reached, or responds with an error
+ */
+export const send = async (url: string, path: string, init: RequestInit = {}): Promise<Response> => {
   let response: Response;
   const token = process.env.QUORATE_TOKEN;
   const headers = new Headers(init.headers);
@@ -49,10 +55,15 @@ export const call = async (url: string, path: string, init: RequestInit = {}): P
   } catch {
     throw new Error(`can’t reach Quorate at ${url}; start it with "npm run up", or name it with --url`);
   }
-  const text = await response.text();
-  const body: unknown = text === '' ? null : JSON.parse(text);
-  if (!response.ok) throw new Error(problem.safeParse(body).data?.message ?? `${path}: ${response.status}`);
-  return body;
+  if (response.ok) return response;
+  const body: unknown = await response.json().catch(() => null);
+  throw new Error(problem.safeParse(body).data?.message ?? `${path}: ${response.status}`);
+};
+
+/** Like `send`. @returns the JSON of the response; null if there is none */
+export const call = async (url: string, path: string, init: RequestInit = {}): Promise<unknown> => {
+  const text = await (await send(url, path, init)).text();
+  return text === '' ? null : JSON.parse(text);
 };
 
 const showStatus = async (url: string): Promise<number> => {

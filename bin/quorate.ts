@@ -24,6 +24,8 @@ const USAGE = `quorate [serve]              start the dashboard
 quorate check-config FILE      check a configuration file; with --url, also which scrape targets would change there
 quorate check-rules FILE…      check rule files
 quorate test-rules FILE…       run unit tests of rules, in Prometheus's format
+quorate backup FILE            write all data of a running instance to a new file; with --data, of a stopped one
+quorate restore FILE           replace all data of a running instance, which restarts; with --data, of a stopped one
 quorate status                 show the status of a running instance
 quorate demo list|heal|stop    the sample cluster's processes and faults; heal all faults; end it
 quorate demo fault KIND NODE [PEER] [both|to|from] [VALUE]
@@ -195,6 +197,17 @@ const main = async (): Promise<number> => {
     case 'test-rules':
       if (rest.length === 0) return fail('test-rules needs a file of unit tests');
       return (await import('./rules.ts')).testRules(rest);
+    case 'backup':
+    case 'restore': {
+      if (rest[0] === undefined) return fail(`${command} needs a file`);
+      if (values.data !== undefined && values.url !== undefined)
+        return fail('give --data or --url, not both');
+      const place =
+        values.data === undefined
+          ? { url: values.url ?? DEFAULT_URL }
+          : { folder: path.resolve(values.data) };
+      return (await import('./backup.ts'))[command](rest[0], place);
+    }
     case 'version':
       console.log('quorate 0.1.0');
       return 0;

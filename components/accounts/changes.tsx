@@ -33,6 +33,8 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   reload: 'audit.configuration',
   delete_series: 'audit.samples',
   clean_tombstones: 'audit.samples',
+  backup: 'audit.backup',
+  restore: 'audit.restore',
   sessions: 'audit.session',
   session: 'audit.session',
 };

@@ -27,6 +27,7 @@ export const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> =
   read: ['read'],
   write: ['read', 'ingest', 'write'],
   ingest: ['ingest'],
+  administer: ROLE_PERMISSIONS.administrator,
 };
 
 /** Everybody who reaches Quorate while it has no accounts. */

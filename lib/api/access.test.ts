@@ -6,6 +6,7 @@ import { after, test } from 'node:test';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { setEngine } from '#lib/engine/handle.ts';
+import type { Scope } from '#lib/model/role.ts';
 
 import { handle, routes } from './api.ts';
 import { mayOpenPage } from './login-page.ts';
@@ -73,6 +74,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'post /api/tokens',
     'delete /api/tokens/{token}',
     'get /api/audit',
+    'post /api/backup',
+    'put /api/restore/file',
+    'post /api/restore',
     ...['delete_series', 'clean_tombstones', 'snapshot'].flatMap((name) => [
       `post /api/v1/admin/tsdb/${name}`,
       `put /api/v1/admin/tsdb/${name}`,
@@ -114,20 +118,21 @@ const SENDERS = [
   'the token of an embed',
   'an expired token',
   'a revoked token',
+  'a token to administer',
 ] as const;
 type Sender = (typeof SENDERS)[number];
 
 /** The answers to `SENDERS`, in their order. 0: the request reaches the handler. */
 const ANSWERS: Readonly<Record<Access, readonly number[]>> = {
-  open: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-  push: [0, 0, 0, 0, 0, 401, 401, 401, 401, 401, 401, 401], // push jobs have tokens of their own
-  embed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-  read: [401, 0, 0, 0, 0, 0, 0, 403, 403, 401, 401, 401],
-  user: [401, 401, 0, 0, 0, 403, 403, 403, 403, 401, 401, 401],
-  ingest: [401, 401, 403, 0, 0, 403, 0, 0, 403, 401, 401, 401],
-  write: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401],
-  loopback: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401],
-  administer: [401, 401, 403, 403, 0, 403, 403, 403, 403, 401, 401, 401],
+  open: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
+  push: [0, 0, 0, 0, 0, 401, 401, 401, 401, 401, 401, 401, 401], // push jobs have tokens of their own
+  embed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
+  read: [401, 0, 0, 0, 0, 0, 0, 403, 403, 401, 401, 401, 0],
+  user: [401, 401, 0, 0, 0, 403, 403, 403, 403, 401, 401, 401, 403],
+  ingest: [401, 401, 403, 0, 0, 403, 0, 0, 403, 401, 401, 401, 0],
+  write: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0],
+  loopback: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0],
+  administer: [401, 401, 403, 403, 0, 403, 403, 403, 403, 401, 401, 401, 0],
 };
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-access-'));
@@ -151,7 +156,7 @@ const sessionOf = (role: 'viewer' | 'editor') =>
   cookie(accounts.sessions.open(accounts.users.create(role, role), CLIENT));
 const tokenFor = (
   name: string,
-  scope: 'read' | 'write' | 'ingest',
+  scope: Scope,
   { expiresAt = null, cluster = null }: { expiresAt?: number | null; cluster?: string | null } = {},
 ) => {
   const { token, secret } = accounts.tokens.create({ name, scope, cluster, expiresAt, createdBy: 'x' });
@@ -172,6 +177,7 @@ const HEADERS: Readonly<Record<Sender, Readonly<Record<string, string>>>> = {
   'the token of an embed': { authorization: 'Bearer token' },
   'an expired token': tokenFor('expired', 'write', { expiresAt: Date.now() - 1 }).headers,
   'a revoked token': revoked.headers,
+  'a token to administer': tokenFor('administer', 'administer').headers,
 };
 
 const nameOf = ({ method, path: at }: Route): string => `${method} ${at}`;
@@ -237,5 +243,6 @@ test('pages open for those who may read all clusters', () => {
     'an administrator',
     'a token to read',
     'a token to write',
+    'a token to administer',
   ]);
 });

@@ -35,6 +35,7 @@ import { respond, route } from './route.ts';
 import type { Route } from './route.ts';
 import { accountRoutes } from './routes/accounts.ts';
 import { alertRoutes } from './routes/alerts.ts';
+import { backupRoutes } from './routes/backups.ts';
 import { dashboardRoutes } from './routes/dashboards.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
@@ -85,6 +86,7 @@ export const routes: readonly Route[] = [
   ...accountRoutes,
   ...oidcRoutes,
   ...passkeyRoutes,
+  ...backupRoutes,
   ...processRoutes,
   route('get /api/v1/openapi.yaml', {
     summary: 'This document, at the place where Prometheus has its own',

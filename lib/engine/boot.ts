@@ -32,8 +32,10 @@ import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { makePrivate } from '#lib/runtime/private-folder.ts';
+import { finishRestore } from '#lib/storage/backup/replace.ts';
 import { createSampleHost, withSample } from '#demo/host.ts';
 import { createRuleSandbox } from '#lib/alerting/service/sandbox.ts';
+import { createBackups } from './backups.ts';
 import { engineOrNull, setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
 import { threadRestarted } from '#lib/events/main-event.ts';
@@ -63,6 +65,12 @@ const fail = (message: string): never => {
   process.exit(1);
 };
 
+/** Replaces this process with a new one of the same command. Its ID stays, so a supervisor notices nothing. */
+const restartProcess = (): void => {
+  process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)]);
+  fail('start Quorate again to finish the restore');
+};
+
 /**
  * Starts the engine: reads the configuration, locks the data folder, starts the threads and publishes the engine to
  * all handlers. Next's instrumentation hook calls this once per process.
@@ -86,6 +94,9 @@ export const boot = async (): Promise<void> => {
   );
   try {
     lockFolder(folder); // held until the process exits
+    const aside = finishRestore(folder);
+    if (aside !== null)
+      console.warn(`quorate: a backup was restored; the data that it replaced is in ${aside}`);
     const opened = makePrivate(folder);
     if (opened !== null) console.warn(`quorate: ${opened}`);
   } catch (cause) {
@@ -101,13 +112,16 @@ export const boot = async (): Promise<void> => {
   lowerPriority(PAGES_NICE);
 
   let isStopping = false;
-  const stop = async (): Promise<void> => {
+  let end = (): void => process.exit(0);
+  const stop = async (then = (): void => process.exit(0)): Promise<void> => {
+    end = then; // a signal during a restart ends the process
     if (isStopping) return;
     isStopping = true;
-    setTimeout(() => process.exit(0), STOP_ALL_MS).unref();
+    setTimeout(() => end(), STOP_ALL_MS).unref();
     await running.stop();
-    process.exit(0);
+    end();
   };
+  void running.mustRestart.then(() => (isStopping ? undefined : stop(restartProcess)));
   process.on('SIGTERM', () => void stop());
   process.on('SIGINT', () => void stop());
   process.on('SIGHUP', () => void running.reload().catch(() => undefined)); // failures are recorded as events
@@ -116,6 +130,8 @@ export const boot = async (): Promise<void> => {
 interface RunningEngine {
   /** Reads the configuration again. @throws Error with every problem if it is rejected */
   reload(): Promise<void>;
+  /** Resolves when a backup is staged, which replaces the data at the next start. */
+  readonly mustRestart: Promise<void>;
   /** Ends all live streams, the sample cluster and the threads. */
   stop(): Promise<void>;
 }
@@ -232,6 +248,7 @@ export const startEngine = async (
   });
 
   const ruleSandbox = createRuleSandbox(requestMs, REQUEST_WAIT_MS);
+  const restart = Promise.withResolvers<void>();
   setEngine({
     ...services,
     ruleSandbox,
@@ -245,6 +262,7 @@ export const startEngine = async (
     embeds,
     accounts,
     audit: openAuditLog(folder),
+    backups: createBackups(folder, () => services.admin.snapshot(false, stopping.signal), restart.resolve),
     oidc: createOidc(connector.agent(), () => configManager.current().auth.oidc, systemClock.wall),
     dashboards: openDashboards(folder, systemClock.wall),
     savedViews: openSavedViews(folder),
@@ -266,6 +284,7 @@ export const startEngine = async (
 
   return {
     reload: configManager.reload,
+    mustRestart: restart.promise,
     stop: async () => {
       stopping.abort(); // ends all live streams
       await Promise.all([sample.shutDown(), ruleSandbox.stop(), threads.stop()]);

@@ -12,6 +12,7 @@ import type { Sandbox } from '#lib/runtime/sandbox.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
 import type { ConfigCheck } from '#lib/targets/config-check.ts';
 
+import type { Backups } from './backups.ts';
 import type { RemoteServices } from './services.ts';
 
 /** Everything that the API layer can access of the running engine. */
@@ -30,6 +31,7 @@ export interface Engine extends RemoteServices {
   readonly embeds: Embeds;
   readonly accounts: Accounts;
   readonly audit: AuditLog;
+  readonly backups: Backups;
   readonly oidc: Oidc;
   readonly dashboards: Dashboards;
   readonly savedViews: SavedViews;

@@ -1865,6 +1865,7 @@ export interface MessageParams {
   'accounts.scope.read': NoParams;
   'accounts.scope.write': NoParams;
   'accounts.scope.ingest': NoParams;
+  'accounts.scope.administer': NoParams;
   'accounts.created-by': NoParams;
   'accounts.expires': NoParams;
   'accounts.in-days': { count: number };
@@ -1909,6 +1910,8 @@ export interface MessageParams {
   'audit.password': NoParams;
   'audit.acknowledgement': NoParams;
   'audit.configuration': NoParams;
+  'audit.backup': NoParams;
+  'audit.restore': NoParams;
   'audit.samples': NoParams;
   'accounts.exposed': NoParams;
   'accounts.exposed-note': NoParams;

@@ -3,7 +3,7 @@ export const ROLES = ['viewer', 'editor', 'administrator'] as const;
 export type Role = (typeof ROLES)[number];
 
 /** What an API token is for. */
-export const SCOPES = ['read', 'write', 'ingest'] as const;
+export const SCOPES = ['read', 'write', 'ingest', 'administer'] as const;
 export type Scope = (typeof SCOPES)[number];
 
 /** What the audit log records. */

@@ -40,6 +40,9 @@ const readRecords = (file: Buffer): Content => {
   return { records, end, damaged: damaged + (end < file.length ? 1 : 0) };
 };
 
+/** The content of a journal without the record that was still being written when it was read. */
+export const completeRecords = (file: Buffer): Buffer => file.subarray(0, readRecords(file).end);
+
 /**
  * Opens a journal for appending, which creates it if it doesn't exist.
  * @returns also the records that it has, and how many were left out because they are damaged

@@ -41,6 +41,7 @@ export const processRoutes = [
     answer: 'text/plain',
     handle: async () => {
       try {
+        if (live().stopping.aborted) return notReady('it is stopping');
         const { ready, waitingFor } = await readStatus({ lang: 'en' });
         if (ready) return new Response('Quorate is ready.\n');
         return notReady(

@@ -302,6 +302,12 @@ export const engine: Engine = {
   }),
   configText: () => 'scrape_configs: [{ job_name: x }]\n',
   reload: async () => undefined,
+  backups: {
+    create: async () => new Blob([]).stream(),
+    upload: async () => undefined,
+    stage: async () => undefined,
+    restart: () => undefined,
+  },
   checkConfig: async () => ({ problems: [], warnings: [], changes: [], undiscovered: [] }),
   metrics: async () => 'up 1\n',
   stall: async () => undefined,

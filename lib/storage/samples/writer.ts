@@ -10,12 +10,12 @@ import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { StoredSeries } from '#lib/metrics/tsdb/series-index.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
 
+import { takeSnapshot } from '../backup/snapshot.ts';
 import { begin, openBlockFile, rollBack } from './block-file.ts';
 import { removeDeleted } from './cleaning.ts';
 import { mergeNext } from './merging.ts';
 import { POSITION, prepare } from './schema.ts';
 import { addSeries, endSeries } from './series.ts';
-import { takeSnapshot } from './snapshot.ts';
 
 export interface JournalRecord {
   /**
@@ -247,7 +247,7 @@ export const openSampleWriter = (folder: string): SampleWriter => {
     },
     merge: () => rearrange(merge),
     clean: (memoryFrom) => rearrange(() => removeDeleted(folder, head, alone, memoryFrom)),
-    snapshot: (skipHead) => rearrange(() => takeSnapshot(folder, head, skipHead)),
+    snapshot: (skipHead) => rearrange(() => takeSnapshot(folder, skipHead)),
     close: () => head.close(),
   };
 };

@@ -1,0 +1,102 @@
+import { createReadStream, existsSync } from 'node:fs';
+import { rename, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+
+import { Agent } from 'undici';
+
+import { lockFolder } from '#lib/runtime/folder-lock.ts';
+import { readArchive } from '#lib/storage/backup/archive.ts';
+import { finishRestore, syncFolder } from '#lib/storage/backup/replace.ts';
+import { backupOf } from '#lib/storage/backup/send.ts';
+import { takeSnapshot } from '#lib/storage/backup/snapshot.ts';
+import { stageRestore } from '#lib/storage/backup/stage.ts';
+
+import { send } from './client.ts';
+
+/** A running instance, or the data folder of a stopped one. */
+type Place = { readonly url: string } | { readonly folder: string };
+
+/** Reverse proxies often accept no more. */
+const PART_BYTES = 1024 * 1024;
+const RESTART_MS = 300_000;
+/** Copying or checking much data takes long. */
+const PATIENT = { dispatcher: new Agent({ headersTimeout: 0, bodyTimeout: 0 }) };
+
+/** Reads a whole backup. @throws Error that says what is wrong with it */
+const verify = (file: string): Promise<void> =>
+  readArchive(file, async (_name, _size, content) => {
+    for await (const chunk of content) void chunk;
+  });
+
+/** Locks a data folder until the command ends, and finishes a restore that was interrupted. */
+const takeOver = (folder: string): void => {
+  process.umask(0o077);
+  lockFolder(folder);
+  finishRestore(folder);
+};
+
+const archiveOf = async (place: Place): Promise<AsyncIterable<Uint8Array> | ''> => {
+  if ('url' in place)
+    return (await send(place.url, '/api/backup', { ...PATIENT, method: 'POST' })).body ?? '';
+  const { folder } = place;
+  if (existsSync(folder)) takeOver(folder);
+  if (!existsSync(path.join(folder, 'state.db'))) throw new Error(`${folder} isn’t a data folder of Quorate`);
+  return backupOf(folder, await takeSnapshot(folder, false));
+};
+
+/** Writes a backup to a new file, which only appears when it is complete and checked. @returns the exit code */
+export const backup = async (file: string, place: Place): Promise<number> => {
+  if (existsSync(file)) throw new Error(`${file} exists already; choose another name`);
+  const partial = `${file}.${process.pid}.partial`;
+  try {
+    await writeFile(partial, await archiveOf(place), { flag: 'wx', mode: 0o600, flush: true });
+    await verify(partial);
+    await rename(partial, file);
+    syncFolder(path.dirname(file));
+  } finally {
+    await rm(partial, { force: true });
+  }
+  console.log(`The backup is in ${file}. It contains passwords and keys: keep it private.`);
+  return 0;
+};
+
+const waitUntilReady = async (url: string): Promise<void> => {
+  const end = performance.now() + RESTART_MS;
+  while ((await send(url, '/-/ready').catch(() => null)) === null) {
+    if (performance.now() > end)
+      throw new Error(`${url} accepted the backup, but isn’t ready yet; see its output`);
+    await pause(250);
+  }
+};
+
+const restoreRunning = async (file: string, url: string): Promise<void> => {
+  let bytes = 0;
+  const parts: AsyncIterable<Buffer> = createReadStream(file, { highWaterMark: PART_BYTES });
+  for await (const part of parts) {
+    await send(url, `/api/restore/file?offset=${bytes}`, { method: 'PUT', body: part });
+    bytes += part.length;
+  }
+  await send(url, '/api/restore', {
+    ...PATIENT,
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ bytes }),
+  });
+  await waitUntilReady(url);
+};
+
+/** Replaces all data with that of a backup. @returns the exit code */
+export const restore = async (file: string, place: Place): Promise<number> => {
+  await verify(file);
+  if ('url' in place) {
+    await restoreRunning(file, place.url);
+    console.log(`${place.url} runs with the backup. The replaced data is in its data folder, as replaced-….`);
+    return 0;
+  }
+  takeOver(place.folder);
+  await stageRestore(place.folder, file);
+  const aside = finishRestore(place.folder);
+  console.log(`${place.folder} has the backup.${aside === null ? '' : ` The replaced data is in ${aside}.`}`);
+  return 0;
+};

@@ -1,0 +1,63 @@
+import 'server-only';
+
+import { finished } from 'node:stream';
+
+import { z } from 'zod';
+
+import { currentResponse } from '#lib/runtime/http-server.ts';
+
+import { live } from '../live.ts';
+import { principal } from '../principal.ts';
+import { parameter } from '../query.ts';
+import { bytesOf } from '../request.ts';
+import { route } from '../route.ts';
+
+/** A whole backup may take longer to arrive than a request may. */
+const PART_BYTES = 4 * 1024 * 1024;
+
+/** Keeps the connection open while nothing is sent, however large the data is. */
+const patiently = async <T>(work: Promise<T>): Promise<T> => {
+  const response = currentResponse();
+  const limit = response?.socket?.timeout ?? 0;
+  response?.setTimeout(0);
+  return work.finally(() => response?.setTimeout(limit));
+};
+
+/** A backup contains secrets, and a restore replaces the accounts, so both are for administrators. */
+export const backupRoutes = [
+  route('post /api/backup', {
+    summary: 'All stored data as one tar archive, including secrets',
+    access: 'administer',
+    answer: 'application/x-tar',
+    handle: async ({ request }) =>
+      new Response(await patiently(live().backups.create(request.signal)), {
+        headers: { 'content-type': 'application/x-tar', 'cache-control': 'no-store, no-transform' },
+      }),
+  }),
+  route('put /api/restore/file', {
+    summary: 'Uploads the backup to restore, in parts of up to 4 MiB',
+    access: 'administer',
+    isDryRun: true,
+    query: {
+      offset: parameter('how many bytes the parts before have; absent: this is the first', (value, reject) =>
+        /^\d{1,15}$/.test(value) ? Number(value) : reject(`"${value}" is not a number of bytes`),
+      ),
+    },
+    handle: async ({ request, query }) =>
+      live().backups.upload(query.offset ?? 0, await bytesOf(request, PART_BYTES)),
+  }),
+  route('post /api/restore', {
+    summary:
+      'Checks the uploaded backup, and restarts with its data. The replaced data stays in the data folder',
+    access: 'administer',
+    body: z.strictObject({ bytes: z.int().min(1).describe('the size of the backup') }),
+    handle: async ({ body }) => {
+      const { backups } = live();
+      const { name, kind } = principal();
+      const response = currentResponse();
+      await patiently(backups.stage(body.bytes, { actor: name, by: kind }));
+      if (response === null) backups.restart();
+      else finished(response, backups.restart);
+    },
+  }),
+];

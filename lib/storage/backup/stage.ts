@@ -1,0 +1,86 @@
+import { existsSync, statSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, rename, rm, statfs, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+
+import { messageOf } from '#lib/model/message-of.ts';
+import { refusal } from '#lib/model/refusal.ts';
+
+import { prepare } from '../samples/schema.ts';
+import { openStateWriter } from '../state/sqlite.ts';
+
+import { invalidBackup, readArchive } from './archive.ts';
+import { BLOCK_FILE, JOURNALLED_FOLDERS } from './contents.ts';
+import { SCRATCH, STAGED, syncFolder } from './replace.ts';
+
+/** What a restore leaves free for the monitor that runs meanwhile. */
+const SPARE_BYTES = 64 * 1024 * 1024;
+
+/** @throws Error with code `too-large` if the disk of a folder can't take so many more bytes */
+export const assertRoom = async (folder: string, bytes: number): Promise<void> => {
+  const { bavail, bsize } = await statfs(folder);
+  if (bytes + SPARE_BYTES > bavail * bsize)
+    throw refusal('too-large', 'the disk of the data folder has no room for this backup');
+};
+
+/** Data is replaced by renaming it, which only works within a file system. */
+const assertMovable = (folder: string): void => {
+  const { dev } = statSync(folder);
+  for (const name of JOURNALLED_FOLDERS)
+    if ((statSync(path.join(folder, name), { throwIfNoEntry: false })?.dev ?? dev) !== dev)
+      throw refusal(
+        'conflict',
+        `${name} is on another file system than the data folder; restore into a new folder with --data instead`,
+      );
+};
+
+/** Opens the databases that Quorate can't start without. */
+const checkDatabases = async (folder: string): Promise<void> => {
+  for (const name of ['state.db', 'head.db'])
+    if (!existsSync(path.join(folder, name))) throw new Error(`it has no ${name}`);
+  await (await openStateWriter(folder)).close();
+  const head = new DatabaseSync(path.join(folder, 'head.db'));
+  try {
+    prepare(head, 'head');
+    // The store opens and deletes the files of its blocks.
+    for (const { file } of head.prepare('SELECT DISTINCT file FROM block').all())
+      if (!BLOCK_FILE.test(String(file)) || !existsSync(path.join(folder, String(file))))
+        throw new Error('it refers to samples that it doesn’t contain');
+  } finally {
+    head.close();
+  }
+};
+
+/**
+ * Unpacks and checks a backup beside the data of a folder, which may be in use. `finishRestore` then replaces the data.
+ * @param amend may change the unpacked data, in the folder that it gets
+ * @throws Error that says why the backup can't be restored; nothing has changed then
+ */
+export const stageRestore = async (
+  folder: string,
+  file: string,
+  amend: (unpacked: string) => void = () => undefined,
+): Promise<void> => {
+  assertMovable(folder);
+  await mkdir(path.join(folder, SCRATCH), { recursive: true, mode: 0o700 });
+  const unpacked = await mkdtemp(path.join(folder, SCRATCH, 'unpacked-'));
+  try {
+    await readArchive(file, async (name, size, content) => {
+      await assertRoom(folder, size);
+      const target = path.join(unpacked, name);
+      await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
+      await writeFile(target, content, { flag: 'wx', mode: 0o600, flush: true });
+    });
+    await checkDatabases(unpacked).catch((cause: unknown) => {
+      throw invalidBackup(messageOf(cause));
+    });
+    amend(unpacked);
+    for (const name of await readdir(unpacked))
+      if (JOURNALLED_FOLDERS.includes(name)) syncFolder(path.join(unpacked, name));
+    syncFolder(unpacked);
+    await rename(unpacked, path.join(folder, STAGED));
+    syncFolder(folder);
+  } finally {
+    await rm(unpacked, { recursive: true, force: true });
+  }
+};

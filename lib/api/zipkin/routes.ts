@@ -66,8 +66,9 @@ const services = async (): Promise<string[]> => lowerCase(await live().traces.se
 
 /** Names of services, spans or tags. */
 const names = async (found: readonly string[] | Promise<readonly string[]>): Promise<Response> => {
-  const isCached = (await services()).length > FEW_SERVICES;
-  return Response.json(await found, {
+  const [all, list] = await Promise.all([services(), found]);
+  const isCached = all.length > FEW_SERVICES;
+  return Response.json(list, {
     headers: isCached ? { 'cache-control': 'max-age=300, must-revalidate' } : {},
   });
 };

@@ -26,12 +26,14 @@ export const assertRoom = async (folder: string, bytes: number): Promise<void> =
 /** Data is replaced by renaming it, which only works within a file system. */
 const assertMovable = (folder: string): void => {
   const { dev } = statSync(folder);
-  for (const name of JOURNALLED_FOLDERS)
-    if ((statSync(path.join(folder, name), { throwIfNoEntry: false })?.dev ?? dev) !== dev)
+  for (const name of JOURNALLED_FOLDERS) {
+    const inner = path.join(/* turbopackIgnore: true */ folder, name);
+    if ((statSync(/* turbopackIgnore: true */ inner, { throwIfNoEntry: false })?.dev ?? dev) !== dev)
       throw refusal(
         'conflict',
         `${name} is on another file system than the data folder; restore into a new folder with --data instead`,
       );
+  }
 };
 
 /** Opens the databases that Quorate can't start without. */

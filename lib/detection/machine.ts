@@ -24,7 +24,12 @@ export type Input =
    * `loopCounters` are counters that the other threads of this process advance many times a second. A counter that
    * stands still means that its thread is stalled.
    */
-  | { readonly kind: 'tick'; readonly loopCounters: Readonly<Record<string, number>> }
+  | {
+      readonly kind: 'tick';
+      readonly loopCounters: Readonly<Record<string, number>>;
+      /** Whether there was nothing to monitor since the last tick, so that ticks and counters came every `IDLE_MS`. */
+      readonly wasIdle?: boolean;
+    }
   /** A probe ended. */
   | { readonly kind: 'answer'; readonly key: string; readonly answer: ProbeAnswer }
   /** The held connection of an endpoint closed between two probes. */

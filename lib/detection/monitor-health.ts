@@ -6,6 +6,8 @@ export interface HealthTick {
   readonly wall: Ms;
   /** How far the counters of other threads advanced since the previous tick; the largest of them. */
   readonly othersAdvanced: number;
+  /** How long after the previous tick this one was due, and the interval of those counters; absent: as usual. */
+  readonly idleMs?: Ms | undefined;
 }
 
 export interface HealthFinding {
@@ -40,15 +42,15 @@ export const createMonitorHealth = (tickMs: Ms, heartbeatMs: Ms) => {
     cleanSince = at;
   };
   return {
-    tick: ({ mono, wall, othersAdvanced }: HealthTick): HealthFinding => {
+    tick: ({ mono, wall, othersAdvanced, idleMs }: HealthTick): HealthFinding => {
       if (last === null) {
         last = { mono, wall };
         cleanSince = mono;
         return { stall: null, clockJumpMs: null };
       }
-      const lateMs = mono - last.mono - tickMs;
+      const from = last.mono + (idleMs ?? tickMs);
+      const lateMs = mono - from;
       const jump = wall - last.wall - (mono - last.mono);
-      const from = last.mono + tickMs;
       last = { mono, wall };
       if (lateMs > DEGRADED_MS) worse(mono);
       else if (mono - cleanSince >= CLEAN_MS) {
@@ -58,7 +60,7 @@ export const createMonitorHealth = (tickMs: Ms, heartbeatMs: Ms) => {
       if (lateMs <= LATE_MS) return { stall: null, clockJumpMs: Math.abs(jump) > JUMP_MS ? jump : null };
       stalledMs += lateMs;
       // If the other threads stood still too, the process or the machine was suspended.
-      const suspended = lateMs >= 1000 && othersAdvanced * heartbeatMs < lateMs / 2;
+      const suspended = lateMs >= 1000 && othersAdvanced * (idleMs ?? heartbeatMs) < lateMs / 2;
       hold = Math.max(
         hold,
         mono + (suspended || lateMs > 1000 ? FREEZE_MS : Math.min(FREEZE_MS, 2 * lateMs)),

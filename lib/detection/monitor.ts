@@ -83,8 +83,8 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   let evaluatedAt = 0;
   let fullyEvaluatedAt = 0;
 
-  const tick = (loopCounters: Readonly<Record<string, number>>, at: Instant): void => {
-    const slept = health.tick(loopCounters, at);
+  const tick = ({ loopCounters, wasIdle }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
+    const slept = health.tick(loopCounters, at, wasIdle);
     if (planning.config() === null || slept) return; // read pending responses from the sockets first
     follow(at);
     const isFull = at.mono - fullyEvaluatedAt >= FULL_EVALUATION_MS;
@@ -126,7 +126,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const take = (input: Input, at: Instant): void => {
     switch (input.kind) {
       case 'tick':
-        return tick(input.loopCounters, at);
+        return tick(input, at);
       case 'answer': {
         const { spec, entry } = probed.get(input.key) ?? {};
         if (spec === undefined) return;

@@ -93,3 +93,21 @@ test('a monitor that is late again and again says so, until it ran well for ten 
   run(50);
   assert.deepEqual(log(), ['12200 Quorate is running normally again.']);
 });
+
+test('slow ticks while there is nothing to monitor aren’t pauses, but a pause in that time is one', () => {
+  const output = createOutput('m', 'b');
+  const health = createSelfMonitoring(output);
+  const kinds = (mono: Ms, main: number, wasIdle: boolean): string[] => {
+    const at = { mono, wall: mono };
+    output.begin(at);
+    health.tick({ main }, at, wasIdle);
+    return output.end().events.map(({ kind }) => kind);
+  };
+  // The heartbeat of the other thread may come just before one tick and just after the next.
+  const idle = [0, 1, 1, 3, 4].flatMap((main, second) => kinds(1000 * second, main, true));
+  const busyAgain = Array.from({ length: 30 }, (_, i) => kinds(4050 + 50 * i, i < 20 ? 4 : i, false));
+  assert.deepEqual([...idle, ...busyAgain.flat()], []);
+  assert.equal(health.stallSeconds(), 0);
+  assert.deepEqual(kinds(9500, 40, true), ['monitor.stall']);
+  assert.equal(health.stallSeconds(), 3);
+});

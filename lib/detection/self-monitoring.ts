@@ -12,6 +12,8 @@ import type { MonitoredNode } from './monitored-node.ts';
 export const TICK_MS = 50;
 /** How often the other threads advance their event-loop heartbeat. */
 export const LOOP_HEARTBEAT_MS = 250;
+/** Both intervals while there is nothing to monitor. */
+export const IDLE_MS = 1000;
 /** The thread that evaluates nodes, and the thread that receives pushed heartbeats. */
 const OWN = 'watch';
 const PUSHED_THROUGH = 'main';
@@ -39,6 +41,7 @@ export const createSelfMonitoring = (output: Output) => {
   const wayOf = ({ liveness }: Pick<NodePlan, 'liveness'>) => (liveness === null ? pushed : probed);
   const otherStalls = createStallWatch(MIN_REPORTED_STALL_MS);
   let degraded = false;
+  let idleAt = Number.NEGATIVE_INFINITY;
   let restUntil = Number.NEGATIVE_INFINITY;
   let settlingSince: Ms | null = null;
   let settlingUntil = Number.NEGATIVE_INFINITY;
@@ -62,14 +65,25 @@ export const createSelfMonitoring = (output: Output) => {
     /**
      * Runs one self-check.
      * @param loopCounters event-loop heartbeats of each of the other threads
+     * @param wasIdle whether this tick and those heartbeats were due after `IDLE_MS`
      * @returns true after a long stall: pending responses must be read from the sockets before any node is evaluated
      */
-    tick: (loopCounters: Readonly<Record<string, number>>, { mono, wall }: Instant): boolean => {
+    tick: (
+      loopCounters: Readonly<Record<string, number>>,
+      { mono, wall }: Instant,
+      wasIdle = false,
+    ): boolean => {
       let othersAdvanced = 0;
       for (const [thread, count] of Object.entries(loopCounters))
         othersAdvanced = Math.max(othersAdvanced, count - (before[thread] ?? 0));
       before = loopCounters;
-      const { stall, clockJumpMs } = health.tick({ mono, wall, othersAdvanced });
+      const { stall, clockJumpMs } = health.tick({
+        mono,
+        wall,
+        othersAdvanced,
+        idleMs: wasIdle ? IDLE_MS : undefined,
+      });
+      if (wasIdle) idleAt = mono;
       const stalledMs = stall === null ? 0 : stall.to - stall.from;
       if (stalledMs >= MIN_REPORTED_STALL_MS) settlingUntil = mono + SETTLING_MS;
       if (stalledMs >= MAX_SETTLING_MS || mono >= settlingUntil) settlingSince = null;
@@ -94,7 +108,9 @@ export const createSelfMonitoring = (output: Output) => {
         );
       const blockedSince = otherStalls.stalledSince(PUSHED_THROUGH, mono);
       if (blockedSince !== null) pushed.stalls.add(blockedSince, mono);
-      for (const other of otherStalls.evaluate(loopCounters, mono))
+      // The others return to their usual interval with their next heartbeat.
+      const slackMs = mono - idleAt <= 2 * IDLE_MS ? 2 * IDLE_MS : 0;
+      for (const other of otherStalls.evaluate(loopCounters, mono, slackMs))
         emitStall('monitor.stall', other.from, other.to, other.thread);
       emitDegraded();
       return false;

@@ -13,13 +13,16 @@ interface Stall {
 export const createStallWatch = (stallMs: Ms) => {
   const seen = new Map<string, { count: number; at: Ms }>();
   return {
-    /** @returns stalls that ended since the last evaluation */
-    evaluate: (counts: Readonly<Record<string, number>>, at: Ms): Stall[] => {
+    /**
+     * @param slackMs how much longer than usual a counter may stand still
+     * @returns stalls that ended since the last evaluation
+     */
+    evaluate: (counts: Readonly<Record<string, number>>, at: Ms, slackMs: Ms = 0): Stall[] => {
       const ended: Stall[] = [];
       for (const [thread, count] of Object.entries(counts)) {
         const before = seen.get(thread);
         if (before === undefined || count !== before.count) {
-          if (before !== undefined && at - before.at >= stallMs)
+          if (before !== undefined && at - before.at >= stallMs + slackMs)
             ended.push({ thread, from: before.at, to: at });
           seen.set(thread, { count, at });
         }

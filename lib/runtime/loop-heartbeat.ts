@@ -1,7 +1,7 @@
 import { createHistogram } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 
-import { LOOP_HEARTBEAT_MS } from '#lib/detection/self-monitoring.ts';
+import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/detection/self-monitoring.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The threads whose event loops are monitored, in the order of their counters in shared memory. */
@@ -10,13 +10,20 @@ export type ThreadName = (typeof THREADS)[number];
 
 /** Threads that detection doesn't depend on. Their heartbeat only measures their delay, so it may wake them seldom. */
 export const BACKGROUND: readonly ThreadName[] = ['history', 'telemetry'];
-const BACKGROUND_HEARTBEAT_MS = 1000;
+const BACKGROUND_HEARTBEAT_MS = 5000;
 /** Thread `watch` reads the counters, so nobody needs its own. */
 const isCompared = (thread: ThreadName): boolean => thread !== 'watch' && !BACKGROUND.includes(thread);
 
 /** One counter per thread, in shared memory. If a counter stops increasing, that event loop is stalled. */
 export const createLoopCounters = (): SharedArrayBuffer =>
-  new SharedArrayBuffer(THREADS.length * Int32Array.BYTES_PER_ELEMENT);
+  new SharedArrayBuffer((THREADS.length + 1) * Int32Array.BYTES_PER_ELEMENT);
+
+/** The place after the counters: 1 while there is nothing to monitor. */
+const IS_IDLE = THREADS.length;
+
+/** Tells all threads whether their heartbeats may be `IDLE_MS` apart. */
+export const setIdle = (loopCounters: SharedArrayBuffer, isIdle: boolean): void =>
+  void Atomics.store(new Int32Array(loopCounters), IS_IDLE, Number(isIdle));
 
 export const loopCountOf = (loopCounters: SharedArrayBuffer, thread: ThreadName): number =>
   Atomics.load(new Int32Array(loopCounters), THREADS.indexOf(thread));
@@ -42,16 +49,19 @@ export const startLoopHeartbeat = (
   const index = THREADS.indexOf(thread);
   /** In microseconds. Node's own monitor would wake the thread much more often. */
   const delays = createHistogram();
-  const intervalMs = isCompared(thread) ? LOOP_HEARTBEAT_MS : BACKGROUND_HEARTBEAT_MS;
-  let dueAt = performance.now() + intervalMs;
-  const timer = setInterval(() => {
-    Atomics.add(counters, index, 1);
-    const now = performance.now();
-    delays.record(Math.max(1, Math.round((now - dueAt) * 1000)));
-    dueAt = now + intervalMs;
-  }, intervalMs);
-  timer.unref();
-  signal.addEventListener('abort', () => clearInterval(timer), { once: true });
+  let timer: NodeJS.Timeout | undefined;
+  const wait = (): void => {
+    const usualMs = Atomics.load(counters, IS_IDLE) === 1 ? IDLE_MS : LOOP_HEARTBEAT_MS;
+    const intervalMs = isCompared(thread) ? usualMs : BACKGROUND_HEARTBEAT_MS;
+    const dueAt = performance.now() + intervalMs;
+    timer = setTimeout(() => {
+      Atomics.add(counters, index, 1);
+      delays.record(Math.max(1, Math.round((performance.now() - dueAt) * 1000)));
+      wait();
+    }, intervalMs).unref();
+  };
+  wait();
+  signal.addEventListener('abort', () => clearTimeout(timer), { once: true });
   return () => ({
     loopDelayP99Ms: delays.percentile(99) / 1000,
     heapBytes: getHeapStatistics().total_heap_size,

@@ -3,7 +3,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { HostedThread } from './host.ts';
 import type { ThreadVitals } from './loop-heartbeat.ts';
 
-const VITALS_MS: Ms = 2000;
+const VITALS_MS: Ms = 10_000;
 
 /**
  * Asks all threads for their vitals until the signal aborts.

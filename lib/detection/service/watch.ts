@@ -3,18 +3,18 @@ import type { MessagePort } from 'node:worker_threads';
 import type { TargetGroup } from '#lib/detection/config.ts';
 import type { Effects, Input } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { IDLE_MS, TICK_MS } from '#lib/detection/self-monitoring.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
 import type { EventDraft } from '#lib/events/event.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Clock, Instant } from '#lib/model/time.ts';
+import type { Clock, Instant, Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from './probe.ts';
 
 import type { Config } from '#lib/config/config.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
-import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
+import { BACKGROUND, loopCountOf, setIdle, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { createDeliveryWay } from './delivery.ts';
@@ -134,16 +134,40 @@ export const createWatch = (
     plan,
   });
 
+  let isIdle = false;
+  let ticks: NodeJS.Timeout | undefined;
+  const tickEvery = (ms: Ms): void => {
+    clearInterval(ticks);
+    ticks = setInterval(() => contain(null, turn), ms);
+  };
+  /** Lets all threads sleep longer while there are no nodes. */
+  const pace = (): void => {
+    const isEmpty =
+      startup.isPlanned() &&
+      config.clusters.length + config.heartbeats.length === 0 &&
+      monitor.state.projection().monitor.isolatedSince === null;
+    if (isEmpty === isIdle) return;
+    isIdle = isEmpty;
+    setIdle(options.loopCounters, isIdle);
+    tickEvery(isIdle ? IDLE_MS : TICK_MS);
+  };
+
   const turn = (): void => {
-    probes.turn();
+    if (!isIdle) probes.turn();
     startup.planWhenReady();
     step({
       kind: 'tick',
+      wasIdle: isIdle,
       loopCounters: Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(options.loopCounters, name)])),
     });
     for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
     void delivery.deliver();
+    pace();
+  };
+  /** Acts on a change at once instead of at the next idle tick. */
+  const wake = (): void => {
+    if (isIdle) contain(null, turn);
   };
 
   const detection: DetectionService = {
@@ -163,13 +187,17 @@ export const createWatch = (
     },
   };
   const control: WatchControl = {
-    record: ({ actor, ...event }) => void step({ kind: 'event', event: { ...event, cluster: null }, actor }),
+    record: ({ actor, ...event }) => {
+      step({ kind: 'event', event: { ...event, cluster: null }, actor });
+      wake();
+    },
     configure: (next, found) => {
       config = next;
       connector.configure(config.unblockedAddresses);
       discovered = new Map(found);
       seeds.sync(config);
       if (startup.isPlanned()) plan();
+      wake();
     },
     metrics: () =>
       metrics.text({
@@ -197,10 +225,12 @@ export const createWatch = (
       new Promise<void>((resolve) => {
         seeds.sync(config);
         const wait = setTimeout(() => startup.begin(null), RESTORE_WAIT_MS);
-        const timer = setInterval(() => contain(null, turn), TICK_MS);
+        setIdle(options.loopCounters, false); // the thread may have been restarted
+        tickEvery(TICK_MS);
         const end = (): void => {
           clearTimeout(wait);
-          clearInterval(timer);
+          clearInterval(ticks);
+          isIdle = false;
           void stop().then(resolve);
         };
         signal.addEventListener('abort', end, { once: true });

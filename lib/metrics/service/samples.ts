@@ -56,7 +56,7 @@ const MAX_EXEMPLARS = 100_000;
 /**
  * @param maxSeries limit for all writers together, in memory
  * @param maxExemplars how many to keep
- * @param outOfOrderMs how much older than the newest one a written sample of a series may be
+ * @param outOfOrderMs how much older than the newest one of the store a written sample may be that is out of order
  */
 export const createSamples = (
   now: () => Ms,

@@ -51,8 +51,21 @@ test('a written sample may be as much older than the newest one as the configura
   assert.deepEqual(write(0, 100, 50), ['100:100', ['out of order sample']]);
   assert.deepEqual(write(60, 100, 50, 39, 60, 110, 120, 55), [
     '50:50 60:60 100:100 110:110 120:120',
-    ['out of order sample', 'out of order sample'],
+    ['too old sample', 'too old sample'],
   ]);
+  assert.deepEqual(write(60, -4_000_000), ['', ['too old sample']]);
+  assert.deepEqual(write(0, -4_000_000), ['', ['out of bounds']]);
+});
+
+test('the window for samples out of order ends at the newest sample of any series', () => {
+  const appender = createHead({ now: () => 100, maxSeries: () => 10, outOfOrderMs: () => 60 }).appender();
+  const rejected = (name: string, at: number): unknown[] => [
+    ...appender
+      .write([{ labels: { __name__: name }, samples: [{ at, value: 1, stale: false }] }])
+      .rejected.keys(),
+  ];
+  const all = [rejected('a', 100), rejected('b', 30), rejected('b', 20), rejected('b', 35)];
+  assert.deepEqual(all, [[], [], ['too old sample'], []]);
 });
 
 test('a failed scrape marks all series except reports as stale, and the next good one resumes them', () => {

@@ -22,6 +22,7 @@ export type Rejection =
   | 'out of order sample'
   | 'duplicate sample for timestamp'
   | 'out of bounds'
+  | 'too old sample'
   | 'too many series';
 
 export interface Written {
@@ -54,30 +55,37 @@ export class OrderedWrites {
   readonly #segments: Segments;
   readonly #now: Ms;
   readonly #outOfOrderMs: Ms;
+  /** The newest timestamp of all series before these writes. */
+  readonly #lastAt: Ms;
   readonly #rejected = new Map<Rejection, number>();
   #samples = 0;
   #histograms = 0;
 
-  /** @param outOfOrderMs how much older than the newest one of its series a sample may be */
+  /** @param outOfOrderMs how much older than the newest one of the store a sample may be that is out of order */
   constructor(segments: Segments, now: Ms, outOfOrderMs: Ms) {
     this.#segments = segments;
     this.#now = now;
     this.#outOfOrderMs = outOfOrderMs;
+    this.#lastAt = segments.lastAt;
     segments.changed(now);
   }
 
-  /** @param ref null: there is no room for the series */
-  add(ref: number | null, at: Ms, value: SampleValue, stale: boolean): void {
+  /**
+   * @param ref null: there is no room for the series
+   * @returns whether the sample was added
+   */
+  add(ref: number | null, at: Ms, value: SampleValue, stale: boolean): boolean {
     const reason = ref === null ? 'too many series' : this.#reasonAgainst(ref, at, value, stale);
-    if (reason === 'repeated') return;
+    if (reason === 'repeated') return false;
     if (ref === null || reason !== null) {
       const counted = reason ?? 'too many series';
       this.#rejected.set(counted, (this.#rejected.get(counted) ?? 0) + 1);
-      return;
+      return false;
     }
     this.#segments.open.point(ref, at, value, stale);
     if (typeof value === 'object') this.#histograms += 1;
     else this.#samples += 1;
+    return true;
   }
 
   /** What has been added so far. */
@@ -86,11 +94,15 @@ export class OrderedWrites {
   }
 
   #reasonAgainst(ref: number, at: Ms, value: SampleValue, stale: boolean): Rejection | 'repeated' | null {
-    if (!isInBounds(at, this.#now, this.#outOfOrderMs)) return 'out of bounds';
+    if (!isInBounds(at, this.#now, this.#outOfOrderMs))
+      return this.#outOfOrderMs > 0 && at < this.#now ? 'too old sample' : 'out of bounds';
     if (at > this.#segments.newestOwnAt(ref)) return null;
     const newest = this.#segments.newestOwn(ref);
     if (newest === null) return null;
-    if (at < newest.at) return newest.at - at <= this.#outOfOrderMs ? null : 'out of order sample';
+    if (at < newest.at) {
+      if (this.#outOfOrderMs === 0) return 'out of order sample';
+      return Math.max(newest.at, this.#lastAt) - at <= this.#outOfOrderMs ? null : 'too old sample';
+    }
     return isSameValue(value, valueOf(newest)) && stale === newest.stale
       ? 'repeated'
       : 'duplicate sample for timestamp';

@@ -123,10 +123,12 @@ const createWritten = (outOfOrderMs: number) => {
       if (isIn) entries.push([at, given]);
       return isIn;
     },
-    write: (at: number, given: SampleValue | 'end', now: number): string => {
-      if (!isInBounds(at, now, outOfOrderMs)) return 'out of bounds';
+    write: (at: number, given: SampleValue | 'end', now: number, lastAt: number): string => {
+      if (!isInBounds(at, now, outOfOrderMs))
+        return outOfOrderMs > 0 && at < now ? 'too old sample' : 'out of bounds';
       const newestAt = Math.max(...entries.map(([other]) => other));
-      if (at < newestAt - outOfOrderMs) return 'out of order sample';
+      if (at < newestAt && outOfOrderMs === 0) return 'out of order sample';
+      if (at < newestAt && at < Math.max(newestAt, lastAt) - outOfOrderMs) return 'too old sample';
       if (at === newestAt) {
         const [, newest = 'end'] = entries.find(([other]) => other === at) ?? [];
         const isSame = newest === 'end' || given === 'end' ? newest === given : isSameValue(newest, given);
@@ -206,7 +208,7 @@ test('returns numbers and histograms as they were scraped and written, across se
                 labels: { __name__: name },
                 samples: minutes.map((offset): Sample => {
                   const at = now + offset * MINUTE;
-                  const outcome = ownOf(name).write(at, given, now);
+                  const outcome = ownOf(name).write(at, given, now, head.lastAt ?? 0);
                   expected.push(outcome);
                   if (outcome === 'number' || outcome === 'histogram') follows.push(`${name} ${at}`);
                   return typeof given === 'object'

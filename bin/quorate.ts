@@ -3,7 +3,12 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { enableFeatures, PERMANENT_FEATURES, PROMQL_FEATURES } from '#lib/query/promql/features.ts';
+import {
+  enableFeatures,
+  INGESTION_FEATURES,
+  PERMANENT_FEATURES,
+  PROMQL_FEATURES,
+} from '#lib/query/promql/features.ts';
 
 // Each command imports what it needs, because `serve` should start quickly.
 
@@ -17,7 +22,7 @@ const USAGE = `quorate [serve]              start the dashboard
   --demo                       start the sample cluster beside it
   --insecure                   let everybody who reaches it change everything, without accounts
   --enable-feature NAME,…      optional parts, by Prometheus's names; also for checks of rules:
-                               ${PROMQL_FEATURES.join(',\n                               ')}
+                               ${[...PROMQL_FEATURES, ...INGESTION_FEATURES].join(',\n                               ')}
   --web.cors.origin REGEX      let pages of these sites query metrics; by default, none may
   --web.enable-admin-api       allow /api/v1/admin/tsdb to delete samples
   --no-web.enable-lifecycle    don't reload the configuration by POST /-/reload
@@ -165,7 +170,12 @@ const main = async (): Promise<number> => {
   });
   const [command = 'serve', ...rest] = positionals;
   const features = values['enable-feature'].flatMap((names) => names.split(','));
-  const known: readonly string[] = [...PROMQL_FEATURES, ...PERMANENT_FEATURES, 'search-api'];
+  const known: readonly string[] = [
+    ...PROMQL_FEATURES,
+    ...INGESTION_FEATURES,
+    ...PERMANENT_FEATURES,
+    'search-api',
+  ];
   const unknown = features.filter((name) => !known.includes(name));
   if (unknown.length > 0) console.error(`quorate: --enable-feature: unknown: ${unknown.join(', ')}`);
   enableFeatures(features);

@@ -23,7 +23,7 @@ const REASONS: readonly Reason[] = [
   {
     what: /stats=/,
     place: /\.samples\./,
-    why: 'statistics: samplesRead and seriesTouched are missing, the peak is counted otherwise, and samples per step need no feature flag',
+    why: 'statistics: the peak is counted otherwise, and samples per step need no feature flag',
   },
   {
     what: /\/\/values|v1\/nothing|DELETE|GET \/-\/reload/,

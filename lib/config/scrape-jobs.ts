@@ -5,6 +5,7 @@ import type { z } from 'zod';
 import type { TargetGroup } from '#lib/detection/config.ts';
 import { SCRAPE_PROTOCOLS } from '#lib/metrics/exposition/negotiate.ts';
 import { TEXT_PROTOCOLS } from '#lib/metrics/exposition/settings.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/histogram.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
@@ -74,7 +75,9 @@ const expositionOf = (job: ScrapeKeys, global: GlobalKeys): ExpositionSettings =
     job.metric_name_validation_scheme === undefined ? global.metric_name_escaping_scheme : undefined;
   return {
     protocols:
-      job.scrape_protocols ?? global.scrape_protocols ?? (readsNative ? SCRAPE_PROTOCOLS : TEXT_PROTOCOLS),
+      job.scrape_protocols ??
+      global.scrape_protocols ??
+      (readsNative || readsStarts() ? SCRAPE_PROTOCOLS : TEXT_PROTOCOLS),
     fallbackProtocol: job.fallback_scrape_protocol ?? null,
     escaping:
       job.metric_name_escaping_scheme ?? inherited ?? (hasLegacyNames ? 'underscores' : 'allow-utf-8'),

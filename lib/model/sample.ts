@@ -9,7 +9,12 @@ export interface Sample {
   readonly value: number;
   readonly stale: boolean;
   readonly histogram?: Histogram | undefined;
+  /** Since when a counter has been counting. Only samples that are received or sent have it. */
+  readonly start?: Ms | undefined;
 }
+
+/** Returns the start timestamp of a series' sample by the time of the sample; 0: it has none. */
+export type StartLookup = (at: Ms) => Ms;
 
 /** A series with its samples, oldest first. */
 export interface SeriesPoints {

@@ -127,7 +127,8 @@ test('data points that can’t be stored are counted in the response', async () 
   assert.deepEqual(JSON.parse(text), {
     partialSuccess: {
       rejectedDataPoints: '1',
-      errorMessage: 'only cumulative temporality is supported; set it in the exporter (1)',
+      errorMessage:
+        'only cumulative temporality is supported; set it in the exporter, or enable otlp-deltatocumulative (1)',
     },
   });
 });

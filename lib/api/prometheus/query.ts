@@ -34,6 +34,9 @@ const stats = z
     samples: z.object({
       totalQueryableSamplesPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
       totalQueryableSamples: z.number(),
+      samplesReadPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
+      samplesRead: z.number(),
+      seriesTouched: z.number(),
       peakSamples: z.number(),
     }),
   })

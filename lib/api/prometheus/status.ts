@@ -105,6 +105,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'promql-binop-fill-modifiers': ['fill', 'fill_left', 'fill_right'],
   'promql-experimental-functions': [], // listed with the functions
   'promql-extended-range-selectors': ['anchored', 'smoothed'],
+  'use-start-timestamps': [], // Prometheus doesn't list it
 };
 
 const namesOf = (option: string): readonly string[] =>
@@ -141,8 +142,12 @@ const featureTable = (): Record<string, Record<string, boolean>> => {
     },
     rules: allOn(['keep_firing_for', 'query_offset']),
     prometheus: { agent_mode: false, auto_reload_config: true, server_mode: true },
-    scrape: { extra_scrape_metrics: true },
-    tsdb: { exemplar_storage: true, native_histograms: true },
+    otlp_receiver: { delta_conversion: features.includes('otlp-deltatocumulative') },
+    scrape: {
+      extra_scrape_metrics: true,
+      start_timestamp_zero_ingestion: features.includes('created-timestamp-zero-ingestion'),
+    },
+    tsdb: { exemplar_storage: true, native_histograms: true, st_storage: features.includes('st-storage') },
     service_discovery_providers: allOn([
       'static',
       ...DISCOVERY_KINDS.map(({ key }) => key.replace(/_sd_configs$/, '')),

@@ -12,6 +12,7 @@ import { familyMetadata, readFamilies } from './protobuf.ts';
 import type { HistogramSettings } from './histogram-settings.ts';
 import { CLASSIC_HISTOGRAMS } from './settings.ts';
 import { SeriesTable } from './series-table.ts';
+import { startsBySeries, startsIn } from './starts.ts';
 import { keysIn, Lines, readLines } from './text-body.ts';
 import type { Held } from './text-body.ts';
 import { deltaOf } from './text-delta.ts';
@@ -142,7 +143,10 @@ export const createExpositionCache = (
     if (format === 'protobuf') yield* readFamilies(body, histograms, draft);
     else if (histograms.convertsClassic) yield* readJoined(body, format, histograms.keepsClassic, draft);
     else lines = yield* readLines(body, format, held?.format === format ? held : null, draft);
-    const accepted = yield* series.accept(draft.finish(), lines);
+    draft.finish();
+    const starts = draft.offsets === null ? null : yield* startsIn(body, format);
+    let accepted = yield* series.accept(draft, lines);
+    if (starts !== null) accepted = { ...accepted, starts: startsBySeries(starts, draft, series) };
     const { kept } = accepted;
     held =
       format === 'protobuf' || histograms.convertsClassic

@@ -2,6 +2,7 @@ import type { Exemplar } from '#lib/model/exemplar.ts';
 import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 
 import type { SampleLimits, SeriesSink } from './cache.ts';
 import { fitted } from './histogram-settings.ts';
@@ -74,6 +75,8 @@ export class Draft implements ReadSamples {
   readonly exemplars = new Map<number, readonly Exemplar[]>();
   readonly found = new Map<string, Labels | null>();
   readonly keys = new Map<string, number>();
+  /** Where each sample is in the body; null unless start timestamps are read. */
+  readonly offsets: number[] | null = readsStarts() ? [] : null;
   readonly #known: KnownSeries;
   readonly #sink: SeriesSink;
   readonly #limits: SampleLimits;
@@ -124,6 +127,7 @@ export class Draft implements ReadSamples {
     const value =
       typeof sample.value === 'number' ? sample.value : fitted(sample.value, this.#histograms, at);
     this.samples.push({ key: local < 0 ? key : null, local, value, stampMs });
+    this.offsets?.push(at);
     if (local >= 0) this.keys.set(key, local);
     return local;
   }

@@ -18,7 +18,15 @@ import { latin1, Rejected } from './text-key.ts';
 
 /** Field numbers of `io.prometheus.client.MetricFamily` and the messages in it. */
 const FAMILY = { name: 1, help: 2, type: 3, metric: 4, unit: 5 } as const;
-const METRIC = { label: 1, gauge: 2, counter: 3, summary: 4, untyped: 5, stampMs: 6, histogram: 7 } as const;
+export const METRIC = {
+  label: 1,
+  gauge: 2,
+  counter: 3,
+  summary: 4,
+  untyped: 5,
+  stampMs: 6,
+  histogram: 7,
+} as const;
 const NATIVE: Readonly<Record<number, HistogramPart>> = {
   1: 'count',
   2: 'sum',
@@ -54,7 +62,7 @@ interface Family {
 }
 
 /** Reads the family that follows, and skips its metrics. */
-const readFamily = (reader: BinaryReader): Family => {
+export const readFamily = (reader: BinaryReader): Family => {
   let [name, help, unit, type] = ['', '', '', 0];
   const metrics: number[] = [];
   readMessage(reader, (field, wire) => {
@@ -85,7 +93,8 @@ const readLabel = (reader: BinaryReader): readonly [string, string] => {
   return pair;
 };
 
-const readTime = (reader: BinaryReader): Ms => {
+/** Reads a `google.protobuf.Timestamp`. */
+export const readTime = (reader: BinaryReader): Ms => {
   let [seconds, nanos] = [0, 0];
   readMessage(reader, (field) => {
     if (field === 1) seconds = Number(reader.int64());

@@ -3,7 +3,7 @@ import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { AcceptedScrape, SeriesSink } from './cache.ts';
-import type { KnownSeries, ReadSamples } from './draft.ts';
+import type { KnownSeries, ReadSample, ReadSamples } from './draft.ts';
 import { NO_VALUE } from './text-body.ts';
 import type { Lines } from './text-body.ts';
 import type { Delta } from './text-delta.ts';
@@ -60,6 +60,12 @@ export class SeriesTable implements KnownSeries {
       refs: refs.filter((ref) => ref !== DROPPED),
       values: values.filter((_value, i) => refs[i] !== DROPPED),
     };
+  }
+
+  /** The reference of a sample in the body that was just accepted; null: it is dropped. */
+  refOf({ key, local }: ReadSample): number | null {
+    const ref = this.#refs[key === null ? local : (this.keys.get(key) ?? -1)] ?? DROPPED;
+    return ref < 0 ? null : ref;
   }
 
   /** The exemplars of series that aren't dropped, by reference. */

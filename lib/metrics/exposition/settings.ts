@@ -28,7 +28,7 @@ export const CLASSIC_HISTOGRAMS: HistogramSettings = {
   maxSchema: MAX_SCHEMA,
 };
 
-/** Protobuf is only better for native histograms. */
+/** Protobuf is only better for native histograms and start timestamps. */
 export const TEXT_PROTOCOLS = SCRAPE_PROTOCOLS.filter((name) => name !== 'PrometheusProto');
 
 /** The settings of a job that has none. */

@@ -39,8 +39,14 @@ const exemplar = z.object({
 export type OtlpExemplar = z.infer<typeof exemplar>;
 const exemplars = z.array(exemplar).default([]);
 
-const point = { attributes, timeUnixNano: nanoseconds, flags: z.number().default(0) };
+const point = {
+  attributes,
+  startTimeUnixNano: nanoseconds,
+  timeUnixNano: nanoseconds,
+  flags: z.number().default(0),
+};
 const numberPoint = z.object({ ...point, exemplars, asDouble: number.optional(), asInt: number.optional() });
+export type NumberPoint = z.infer<typeof numberPoint>;
 const temporality = z.union([z.number(), z.string()]).default(0);
 const points = <T extends z.ZodType>(of: T) => z.array(of).default([]);
 

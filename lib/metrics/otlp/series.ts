@@ -5,6 +5,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 import { formatPlain } from '#lib/query/promql/format-value.ts';
 
 import { labelName, metricName, unitName } from './names.ts';
@@ -118,17 +119,26 @@ const createSeries = () => {
     { readonly labels: Labels; readonly samples: Sample[]; readonly exemplars: Exemplar[] }
   >();
   return {
-    /** @param value null: the series ends */
-    add: (labels: Labels, at: Ms, value: SampleValue | null, exemplars: readonly Exemplar[] = []): void => {
+    /**
+     * @param value null: the series ends
+     * @param start 0: unknown
+     */
+    add: (
+      labels: Labels,
+      at: Ms,
+      value: SampleValue | null,
+      exemplars: readonly Exemplar[] = [],
+      start: Ms = 0,
+    ): void => {
       const key = labelsKey(labels);
       const series = all.get(key) ?? { labels, samples: [], exemplars: [] };
       all.set(key, series);
       series.exemplars.push(...exemplars);
-      series.samples.push(
+      const sample: Sample =
         typeof value === 'object' && value !== null
           ? { at, value: Number.NaN, histogram: value, stale: false }
-          : { at, value: value ?? Number.NaN, stale: value === null },
-      );
+          : { at, value: value ?? Number.NaN, stale: value === null };
+      series.samples.push(start === 0 ? sample : { ...sample, start });
     },
     result: (): Converted['series'] =>
       [...all.values()].map(({ labels, samples, exemplars }) => ({
@@ -140,7 +150,12 @@ const createSeries = () => {
 };
 type Series = ReturnType<typeof createSeries>;
 
-type Point = { readonly attributes: readonly Attribute[]; readonly timeUnixNano: Ms; readonly flags: number };
+type Point = {
+  readonly attributes: readonly Attribute[];
+  readonly startTimeUnixNano: Ms;
+  readonly timeUnixNano: Ms;
+  readonly flags: number;
+};
 
 interface Described {
   readonly name: string;
@@ -154,6 +169,7 @@ const addMetric = (
   convertsHistograms: boolean,
   series: Series,
 ): void => {
+  const withStarts = readsStarts();
   const add = (
     point: Point,
     suffix: string,
@@ -166,6 +182,7 @@ const addMetric = (
       point.timeUnixNano,
       (point.flags & NO_VALUE) === 0 ? value : null,
       exemplars,
+      withStarts ? point.startTimeUnixNano : 0,
     );
   for (const point of metric.gauge?.dataPoints ?? []) add(point, '', point.asDouble ?? point.asInt ?? 0);
   for (const point of metric.sum?.dataPoints ?? [])
@@ -221,7 +238,7 @@ const problemOf = ({ sum, histogram, exponentialHistogram: exponential }: OtlpMe
   const temporality = (sum ?? histogram ?? exponential)?.aggregationTemporality;
   return temporality === undefined || CUMULATIVE.includes(temporality)
     ? null
-    : 'only cumulative temporality is supported; set it in the exporter';
+    : 'only cumulative temporality is supported; set it in the exporter, or enable otlp-deltatocumulative';
 };
 
 const addTargetInfo = (

@@ -6,7 +6,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';
 
 import { writeHistogram } from './encode-histogram.ts';
-import { FIELDS } from './write-request.ts';
+import { FIELDS, HISTOGRAM_START, SAMPLE_START } from './write-request.ts';
 import type { SentSeries, WriteVersion } from './write-request.ts';
 
 /** The NaN that ends a series. Its bits are written, because JavaScript doesn't preserve them in a number. */
@@ -35,17 +35,21 @@ const writeExemplars = (
 };
 
 const writeSamples = (out: BinaryWriter, samples: readonly Sample[], version: WriteVersion): void => {
-  for (const { at, value, stale, histogram } of samples) {
+  for (const { at, value, stale, histogram, start = 0 } of samples) {
+    const hasStart = start !== 0 && version === 2;
     if (histogram !== undefined) {
       out.tag(FIELDS[version].histograms, BYTES).fork();
       writeHistogram(out, at, histogram);
+      if (hasStart) out.tag(HISTOGRAM_START, VARINT).int64(start);
       out.join();
       continue;
     }
     out.tag(2, BYTES).fork().tag(1, BITS_64);
     if (stale) out.fixed64(STALE);
     else out.double(value);
-    out.tag(2, VARINT).int64(Math.round(at)).join();
+    out.tag(2, VARINT).int64(Math.round(at));
+    if (hasStart) out.tag(SAMPLE_START, VARINT).int64(start);
+    out.join();
   }
 };
 

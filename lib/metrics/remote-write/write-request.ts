@@ -9,6 +9,8 @@ import { isLabelName } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 
 /** A series with everything that was written to it. */
 export interface WrittenSeries extends SeriesPoints {
@@ -34,6 +36,8 @@ export type WriteVersion = keyof typeof FIELDS;
 
 const [LABEL_NAME, LABEL_VALUE] = [1, 2];
 const [SAMPLE_VALUE, SAMPLE_AT] = [1, 2];
+/** The start timestamps, which only version 2 has. */
+export const [SAMPLE_START, HISTOGRAM_START] = [3, 17];
 const [EXEMPLAR_LABELS, EXEMPLAR_VALUE, EXEMPLAR_AT] = [1, 2, 3];
 const HISTOGRAM: Readonly<Record<number, HistogramPart>> = {
   1: 'count',
@@ -98,6 +102,8 @@ export function* decodeWriteRequest(body: Uint8Array, version: WriteVersion): Ta
   const symbols: string[] = [];
   const series: WrittenSeries[] = [];
   let invalid = 0;
+  const withStarts = version === 2 && readsStarts();
+  const started = (sample: Sample, start: Ms): Sample => (start === 0 ? sample : { ...sample, start });
 
   const message = (read: Parameters<typeof readMessage>[1]): void => readMessage(reader, read);
   const isStaleMarker = (): boolean => {
@@ -105,32 +111,34 @@ export function* decodeWriteRequest(body: Uint8Array, version: WriteVersion): Ta
     return view.getBigUint64(reader.pos, true) === STALE;
   };
   const sample = (): Sample => {
-    let [at, value, stale] = [0, 0, false];
+    let [at, value, stale, start] = [0, 0, false, 0];
     message((field) => {
       if (field === SAMPLE_VALUE) {
         stale = isStaleMarker();
         value = reader.double();
       } else if (field === SAMPLE_AT) at = Number(reader.int64());
+      else if (field === SAMPLE_START && withStarts) start = Number(reader.int64());
       else return false;
       return true;
     });
-    return { at, value: stale ? 0 : value, stale };
+    return started({ at, value: stale ? 0 : value, stale }, start);
   };
   /** Null: its parts contradict each other. */
   const histogram = (): Sample | null => {
     const found = new HistogramMessage(reader);
-    let [at, stale] = [0, false];
+    let [at, stale, start] = [0, false, 0];
     message((field, type) => {
       const part = HISTOGRAM[field];
       if (field === HISTOGRAM_SUM) stale = isStaleMarker();
       if (part !== undefined) found.read(part, type);
       else if (field === HISTOGRAM_AT) at = Number(reader.int64());
+      else if (field === HISTOGRAM_START && withStarts) start = Number(reader.int64());
       else return false;
       return true;
     });
     if (stale) return { at, value: 0, stale };
     try {
-      return { at, value: Number.NaN, stale, histogram: found.toHistogram() };
+      return started({ at, value: Number.NaN, stale, histogram: found.toHistogram() }, start);
     } catch (cause) {
       if (cause instanceof RangeError) return null;
       throw cause;

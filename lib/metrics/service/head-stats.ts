@@ -1,6 +1,7 @@
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import type { SeriesInfo } from '#lib/metrics/tsdb/series-index.ts';
 import { RefSet } from '#lib/metrics/tsdb/ref-set.ts';
+import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -24,7 +25,7 @@ export interface HeadStats {
 }
 
 const SERIES_BETWEEN_YIELDS = 500;
-const ALL = { name: null, acceptsName: () => true, required: [], acceptsLabels: () => true };
+const ALL = compileMatchers([]);
 
 const most = (counts: Iterable<readonly [string, number]>, limit: number): Counted[] =>
   Array.from(counts, ([name, value]) => ({ name, value }))

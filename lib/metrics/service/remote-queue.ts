@@ -7,6 +7,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { hasFeature } from '#lib/query/promql/features.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
 import type { Destination } from './remote-destination.ts';
@@ -112,6 +113,7 @@ export const createRemoteQueue = (options: QueueOptions) => {
       }
   };
 
+  const sendsStarts = (): boolean => hasFeature('st-storage') && destination.version() === 2;
   type IsWanted = (series: SelectedSeries, at: Ms) => boolean;
   const converted = (series: SelectedSeries, isWanted: IsWanted): SeriesPoints | null => {
     const labels = relabel({ ...options.externalLabels(), ...series.labels });
@@ -119,7 +121,8 @@ export const createRemoteQueue = (options: QueueOptions) => {
     follow();
     const wanted: Sample[] = [];
     for (const sample of series.samples)
-      if (isWanted(series, sample.at) && !includes(late, series, sample.at)) wanted.push(sample);
+      if (isWanted(series, sample.at) && !includes(late, series, sample.at))
+        wanted.push(series.startOf === undefined ? sample : { ...sample, start: series.startOf(sample.at) });
     return wanted.length === 0 ? null : { labels, samples: wanted };
   };
   /** The next batch of a span. Empty at its end. */
@@ -167,7 +170,7 @@ export const createRemoteQueue = (options: QueueOptions) => {
     for (const group of byAge.values()) {
       const ranges = new Map(group);
       const to = ranges.values().reduce((last, range) => Math.max(last, range.to), 0);
-      yield* samples.selection.referenced(ranges, startOf(ranges.values()), to);
+      yield* samples.selection.referenced(ranges, startOf(ranges.values()), to, sendsStarts());
     }
   }
 
@@ -208,7 +211,7 @@ export const createRemoteQueue = (options: QueueOptions) => {
           (await sendAll(lateSeries(), (series, at) => includes(sending, series, at), signal))) &&
         (to === from ||
           (await sendAll(
-            samples.selection.select([], from, to, null),
+            samples.selection.select([], from, to, null, sendsStarts()),
             (_series, at) => at > from && at <= to,
             signal,
           )));

@@ -2,6 +2,7 @@ import { KnownSeries } from '#lib/metrics/remote-write/known-series.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { decodePlainRequest } from '#lib/metrics/remote-write/plain-request.ts';
 import type { WriteVersion, WrittenSeries } from '#lib/metrics/remote-write/write-request.ts';
+import { DeltaTotals } from '#lib/metrics/otlp/delta-totals.ts';
 import { decodeOtlpRequest } from '#lib/metrics/otlp/request.ts';
 import type { OtlpRequest } from '#lib/metrics/otlp/request.ts';
 import { seriesOfOtlp } from '#lib/metrics/otlp/series.ts';
@@ -10,6 +11,7 @@ import type { Rejection, Written, WrittenNumbers } from '#lib/metrics/tsdb/order
 import { messageOf } from '#lib/model/message-of.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
+import type { Clock } from '#lib/model/time.ts';
 import { hasFeature } from '#lib/query/promql/features.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { decompressBlock } from '#lib/runtime/snappy-block.ts';
@@ -57,6 +59,7 @@ const addCounts = (to: Map<Rejection, number>, counts: Written['rejected']): voi
 
 export interface RemoteWriteOptions {
   readonly samples: Pick<Samples, 'appender' | 'exemplars'>;
+  readonly clock: Pick<Clock, 'mono'>;
   readonly scheduler: Scheduler;
   readonly otlp: () => OtlpSettings;
   /** Writes all samples to disk. */
@@ -65,12 +68,14 @@ export interface RemoteWriteOptions {
 
 export const createRemoteWrite = ({
   samples,
+  clock,
   scheduler,
   otlp,
   commit,
 }: RemoteWriteOptions): Pick<RemoteWriteService, 'receive' | 'receiveOtlp'> => {
   const appender = samples.appender();
   const known = new KnownSeries();
+  const deltas = new DeltaTotals();
   function* store(body: Uint8Array, version: WriteVersion): Task<WriteReceipt> {
     const numbers = version === 1 ? yield* decoded(decodePlainRequest(body, known)) : null;
     if (numbers !== null) return yield* writeNumbers(numbers);
@@ -111,6 +116,7 @@ export const createRemoteWrite = ({
   function* storeOtlp(body: Uint8Array, format: 'protobuf' | 'json'): Task<OtlpReceipt> {
     const request = decodedOtlp(body, format);
     yield;
+    if (hasFeature('otlp-deltatocumulative')) yield* deltas.convert(request, clock.mono());
     const converted = yield* seriesOfOtlp(request, otlp(), hasFeature('type-and-unit-labels'));
     yield;
     const { rejected } = yield* write(converted.series);

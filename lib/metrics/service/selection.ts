@@ -15,6 +15,7 @@ import { compileTombs, remaining } from '#lib/metrics/tsdb/tomb.ts';
 import type { SeriesInfo } from '#lib/metrics/tsdb/series-index.ts';
 
 import { headStats } from './head-stats.ts';
+import { startsTest, withStarts } from './start-selection.ts';
 
 /** Called for each page that can't be read. */
 type Damaged = (warning: string) => void;
@@ -169,6 +170,17 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
     if (reader !== null) yield* reader.ended(from, test);
   }
 
+  /** @param started finds the series whose start timestamps are read, too; null: none */
+  const read = (
+    infos: Iterable<SeriesInfo | null>,
+    started: SeriesTest | null,
+    span: SampleSpan,
+    damaged?: Damaged,
+  ): Found =>
+    started === null
+      ? of(infos, span, damaged)
+      : withStarts(infos, infosOf(startsTest(started), span.from), (all) => of(all, span, damaged));
+
   return {
     /** The time of the oldest sample; without any, the end of all time. */
     firstAt: (): Ms =>
@@ -190,20 +202,27 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
           steps: null,
         },
       ),
-    /** @param steps samples that no step sees may be omitted; null returns all samples */
+    /**
+     * @param steps samples that no step sees may be omitted; null returns all samples
+     * @param wantsStarts also reads start timestamps
+     */
     select: (
       matchers: readonly Matcher[],
       from: Ms,
       to: Ms,
       steps: LookbackSteps | null,
+      wantsStarts = false,
       damaged?: Damaged,
-    ): Found => of(infosOf(compileMatchers(matchers), from), { from, to, steps }, damaged),
+    ): Found => {
+      const test = compileMatchers(matchers);
+      return read(infosOf(test, from), wantsStarts ? test : null, { from, to, steps }, damaged);
+    },
     /** The samples in `[from, to]` of the series with these references. */
-    referenced: (refs: Pick<ReadonlySet<number>, 'has'>, from: Ms, to: Ms): Found =>
-      of(
-        infosOf(compileMatchers([]), from).filter((info) => info === null || refs.has(info.ref)),
-        { from, to, steps: null },
-      ),
+    referenced: (refs: Pick<ReadonlySet<number>, 'has'>, from: Ms, to: Ms, wantsStarts = false): Found => {
+      const test = compileMatchers([]);
+      const infos = infosOf(test, from).filter((info) => info === null || refs.has(info.ref));
+      return read(infos, wantsStarts ? test : null, { from, to, steps: null });
+    },
     /**
      * The label sets that match any of the selectors, or all without selectors, and have samples in the time range.
      */

@@ -5,6 +5,7 @@ import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesBatch, SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 
 import { ValuesByRef } from './by-ref.ts';
 import type { Segments } from './segments.ts';
@@ -12,6 +13,8 @@ import { isInBounds, OrderedWrites, valueOf } from './ordered-writes.ts';
 import type { Written, WrittenNumbers } from './ordered-writes.ts';
 import { seriesPerTarget, seriesPerService } from './series-budget.ts';
 import type { SeriesIndex, SeriesInfo } from './series-index.ts';
+import { StartWriter } from './start-writer.ts';
+import type { ScrapedStart } from './start-writer.ts';
 
 /** Adds samples by their labels, for rules and for the metrics that this monitor derives. */
 export interface Appender {
@@ -36,6 +39,8 @@ export interface ScrapeChanges {
   readonly exemplars: readonly { readonly ref: number; readonly exemplars: readonly Exemplar[] }[];
   /** Series that end. */
   readonly stale: readonly number[];
+  /** All start timestamps of the scrape. Absent if they are the same as before, or aren't read. */
+  readonly starts?: readonly ScrapedStart[];
 }
 
 /** Adds the scrapes of one target. It refers to its series by number, because most scrapes change few of them. */
@@ -75,7 +80,7 @@ export interface AppenderOptions {
   readonly maxSeries: () => number;
   /** @param at the time of the scrape */
   readonly onExemplars?: (series: Labels, exemplars: readonly Exemplar[], at: Ms) => void;
-  /** How much older than the newest one a written sample of a series may be; absent: not at all. */
+  /** How much older than the newest one of the store a written sample may be that is out of order; absent: not at all. */
   readonly outOfOrderMs?: () => Ms;
 }
 
@@ -114,6 +119,7 @@ interface ServiceStore {
   readonly outOfOrderMs: () => Ms;
   readonly find: (labels: Labels, clock: null) => number | null;
   readonly seriesOf: (labels: Labels, clock: null) => number;
+  readonly starts: StartWriter;
   readonly writer: number;
   /** How many series it may have. */
   readonly most: () => number;
@@ -126,6 +132,7 @@ const createServiceAppender = ({
   outOfOrderMs,
   find,
   seriesOf,
+  starts,
   writer,
   most,
 }: ServiceStore): Appender => {
@@ -155,9 +162,11 @@ const createServiceAppender = ({
     },
     write: (series) => {
       const writes = new OrderedWrites(segments, now(), outOfOrderMs());
+      const withStarts = readsStarts();
       for (const { labels, samples } of series) {
         const ref = refOf(labels);
-        for (const sample of samples) writes.add(ref, sample.at, valueOf(sample), sample.stale);
+        if (withStarts && ref !== null) starts.write(ref, samples, writes, refOf);
+        else for (const sample of samples) writes.add(ref, sample.at, valueOf(sample), sample.stale);
       }
       return writes.written;
     },
@@ -192,6 +201,7 @@ export const createAppenders = (
   const running = new Set<number>();
   let ended = 0;
   let services = 0;
+  const starts = new StartWriter(index, segments, now);
 
   const find = (labels: Labels, clock: number | null): number | null =>
     index.find(labelsKey(labels), clock)?.ref ?? null;
@@ -216,6 +226,7 @@ export const createAppenders = (
       outOfOrderMs,
       find,
       seriesOf,
+      starts,
       writer,
       most,
     });
@@ -259,6 +270,14 @@ export const createAppenders = (
       segments.open.point(own, at, value, false);
       tracked.add(ref);
     };
+    const followStarts = starts.follow({
+      clock,
+      most: () => seriesPerTarget(maxSeries(), index.size, running.size),
+      find,
+      seriesOf,
+      set: (ref, start) => write(ref, ordinalOf(), start),
+      end: (ref) => finish(ref, ordinalOf()),
+    });
     return {
       admit: (labels, isStamped) => {
         if (find(labels, clock) === null) added += 1;
@@ -276,6 +295,7 @@ export const createAppenders = (
         const ordinal = tick(at, scrape === null);
         tracked.end(scrape?.stale ?? null, at);
         if (scrape === null) return;
+        followStarts(at, scrape.starts);
         for (const ref of scrape.stale) finish(ref, ordinal);
         const { refs, values } = scrape.changed;
         for (let i = 0; i < refs.length; i += 1) write(refs[i] ?? 0, ordinal, values[i] ?? 0);

@@ -3,6 +3,8 @@ import type { Labels } from '#lib/model/labels.ts';
 import { matcherTest } from '#lib/model/matcher.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 
+import { isStartName } from './start-series.ts';
+
 /** A compiled matcher of a label. */
 export interface LabelTest {
   readonly label: string;
@@ -15,7 +17,7 @@ export interface LabelTest {
 export interface SeriesTest {
   /** The only metric name that can match, or null if any name may. */
   readonly name: string | null;
-  /** Whether a name satisfies all matchers of `__name__`. */
+  /** Whether a name satisfies all matchers of `__name__`. No selector finds start series. */
   acceptsName(name: string): boolean;
   /** The tests of labels that no series without the label passes. */
   readonly required: readonly LabelTest[];
@@ -50,7 +52,7 @@ export const compileMatchers = (matchers: readonly Matcher[]): SeriesTest => {
   const ofLabels = tests.filter((test) => test.label !== '__name__');
   return {
     name: matchers.find((matcher) => matcher.name === '__name__' && matcher.op === '=')?.value ?? null,
-    acceptsName: (name) => ofName.every((test) => test.accepts(name)),
+    acceptsName: (name) => !isStartName(name) && ofName.every((test) => test.accepts(name)),
     required: ofLabels.filter(({ accepts }) => !accepts('')),
     acceptsLabels: (labels) => ofLabels.every((test) => test.accepts(labelOf(labels, test.label))),
   };

@@ -72,6 +72,8 @@ export class Segments {
   dropped = 0;
   /** When the oldest sample was added that isn't in the journal yet; null if there is none. */
   changedSince: Ms | null = null;
+  /** The newest timestamp that was restored from the journal. */
+  replayedUntil: Ms = 0;
 
   get firstAt(): Ms | null {
     const found = [...this.#closed, this.open].flatMap(({ firstAt }) => firstAt ?? []);
@@ -213,6 +215,7 @@ export class Segments {
     open.markTaken();
     open.recordedAs(seq);
     open.lastRecord = seq;
+    this.replayedUntil = Math.max(this.replayedUntil, open.lastAt);
   }
 
   closed(infoOf: (ref: number) => SeriesInfo | undefined): readonly ClosedSegment[] {

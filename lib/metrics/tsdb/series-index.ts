@@ -97,7 +97,7 @@ export class SeriesIndex {
   }
 
   #addKey(info: SeriesInfo): void {
-    const same = this.#sameLabels(info.key);
+    const same = this.sameLabels(info.key);
     info.mayRepeat = same.length > 0;
     this.#byKey.set(info.key, same.length === 0 ? info : [...same, info]);
   }
@@ -121,7 +121,7 @@ export class SeriesIndex {
   }
 
   find(key: string, clock: number | null): SeriesInfo | undefined {
-    return this.#sameLabels(key).find((info) => info.clock === clock);
+    return this.sameLabels(key).find((info) => info.clock === clock);
   }
 
   all(): MapIterator<SeriesInfo> {
@@ -135,7 +135,7 @@ export class SeriesIndex {
 
   /** Frees the labels of a series for a new one. The old series can still be read. */
   retire(info: SeriesInfo): void {
-    const others = this.#sameLabels(info.key).filter((other) => other !== info);
+    const others = this.sameLabels(info.key).filter((other) => other !== info);
     if (others.length === 0) this.#byKey.delete(info.key);
     else this.#byKey.set(info.key, others);
     const clock = info.clock ?? this.#writers.get(info.ref);
@@ -171,7 +171,8 @@ export class SeriesIndex {
     }
   }
 
-  #sameLabels(key: string): readonly SeriesInfo[] {
+  /** The series with a label set, except for scraped ones from before this start. */
+  sameLabels(key: string): readonly SeriesInfo[] {
     const found = this.#byKey.get(key);
     return found === undefined ? [] : 'key' in found ? [found] : found;
   }

@@ -3,6 +3,7 @@ import type { Matcher } from '#lib/model/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { compileMatchers } from './matcher.ts';
+import { ownerName } from './start-series.ts';
 import { columnsOf } from '#lib/model/points.ts';
 import type { SampleColumns } from '#lib/model/points.ts';
 import type { Sample } from '#lib/model/sample.ts';
@@ -25,7 +26,7 @@ export const compileTombs = (tombs: readonly Tomb[]): ((labels: Labels) => reado
   if (tests.length === 0) return () => null;
   return (labels) => {
     const spans = tests.flatMap(({ test, span }) =>
-      test.acceptsName(labels.__name__ ?? '') && test.acceptsLabels(labels) ? [span] : [],
+      test.acceptsName(ownerName(labels.__name__ ?? '')) && test.acceptsLabels(labels) ? [span] : [],
     );
     return spans.length === 0 ? null : spans;
   };

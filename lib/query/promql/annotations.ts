@@ -33,10 +33,21 @@ export const createAnnotations = () => {
   const warnings = new Map<string, Place>();
   const infos = new Map<string, Place>();
   const decreases = new Map<string, Decreases>();
+  const occurrences = new Map<string, number>();
+  const counted = (text: string): string => {
+    const count = occurrences.get(text) ?? 1;
+    return count > 1 ? `${text} (${count} occurrences)` : text;
+  };
   const placed = (text: string, place: Place): string => `${text} (${place.line}:${place.column})`;
   return {
     warn(text: string, place: Place) {
       warnings.set(`PromQL warning: ${text}`, place);
+    },
+    /** Like `warn`, and says how often it happened. */
+    warnCounting(text: string, place: Place) {
+      const warning = `PromQL warning: ${text}`;
+      warnings.set(warning, place);
+      occurrences.set(warning, (occurrences.get(warning) ?? 0) + 1);
     },
     inform(text: string, place: Place) {
       infos.set(`PromQL info: ${text}`, place);
@@ -57,7 +68,7 @@ export const createAnnotations = () => {
     },
     warnings: (): readonly string[] =>
       limited(
-        Array.from(warnings, ([text, place]) => placed(text, place)),
+        Array.from(warnings, ([text, place]) => placed(counted(text), place)),
         'warning',
       ),
     infos: (): readonly string[] =>
@@ -144,3 +155,6 @@ export const notCounterType = (name: string, type: string): string =>
 
 export const invalidStrategy = (strategy: number): string =>
   `strategy should be 0, 1, or 2 (default), using 2, got ${formatGeneral(strategy)}`;
+
+export const startOverlap = (name: string): string =>
+  `sample has start time that overlaps with previous sample timestamp for metric ${quoteText(name)}`;

@@ -21,6 +21,7 @@ import { LABEL_FUNCTIONS } from './label-functions.ts';
 import { computedLabels, nameOf } from './label-set.ts';
 import { KEEPS_NAME } from './over-time.ts';
 import { endComputed, HeldRows, NO_HISTOGRAMS, RowWriter, Uniqueness, vectorAt, type Row } from './row.ts';
+import { startSelector } from './start-timestamps.ts';
 import type { VectorSample } from './value.ts';
 import type { Window } from './window.ts';
 import { samplesOf } from './work.ts';
@@ -195,6 +196,19 @@ function* timestamps(evaluation: Evaluation, call: Call, times: readonly Ms[], e
   yield* unique.check(evaluation.work);
 }
 
+/** Only the samples of a selector have start timestamps, which it returns instead of their values. */
+const startTimestamps = (
+  evaluation: Evaluation,
+  call: Call,
+  times: readonly Ms[],
+  emit: Emit,
+): Task<void> => {
+  const selector = startSelector(call);
+  return selector === null
+    ? mapped(evaluation, vectorArgument(call), times, null, null, emit)
+    : mapped(evaluation, selector, times, (seconds) => seconds, null, emit);
+};
+
 function* absent(evaluation: Evaluation, call: Call, times: readonly Ms[], emit: Emit): Task<void> {
   const argument = vectorArgument(call);
   const values: (number | null)[] = times.map(() => 1);
@@ -229,6 +243,7 @@ const SPECIAL: Readonly<Record<string, typeof info>> = {
   absent,
   absent_over_time: absent,
   info,
+  start_timestamp: startTimestamps,
   timestamp: timestamps,
 };
 

@@ -1,5 +1,6 @@
 import { labelOf } from '#lib/model/labels.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { matcherTest } from '#lib/model/matcher.ts';
 import type { Queryable } from './value.ts';
@@ -10,7 +11,13 @@ export const arraySamples = (all: readonly SeriesPoints[]): Queryable => ({
     const tests = matchers.map((matcher) => ({ name: matcher.name, holds: matcherTest(matcher) }));
     return all
       .filter(({ labels }) => tests.every(({ name, holds }) => holds(labelOf(labels, name))))
-      .map(({ labels, samples }) => ({ labels, samples: samples.filter(({ at }) => at >= from && at <= to) }))
+      .map(({ labels, samples }) => ({
+        labels,
+        samples: samples.filter(({ at }) => at >= from && at <= to),
+        ...(samples.some(({ start }) => start !== undefined)
+          ? { startOf: (time: Ms) => samples.find(({ at }) => at === time)?.start ?? 0 }
+          : {}),
+      }))
       .filter(({ samples }) => samples.length > 0);
   },
 });

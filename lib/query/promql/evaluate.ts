@@ -12,6 +12,7 @@ import { smoothedValue } from './extended-range.ts';
 import { multiplied } from './histogram-math.ts';
 import { chain } from './operations.ts';
 import { Matrix, RowWriter } from './row.ts';
+import { enteredSince } from './samples-read.ts';
 import { reachOf, type FetchedSeries, type QuerySteps, type Selection } from './selection.ts';
 import { Window, type HeldSeries, type Span } from './window.ts';
 import { samplesOfHistogram, type Work } from './work.ts';
@@ -31,10 +32,8 @@ export class Evaluator implements Evaluation {
   readonly alongside: Matrix;
   readonly #selection: Selection;
   readonly #instrumented: Expr | null;
-  /**
-   * How many subqueries surround the current expression. Only samples read outside of all subqueries are counted.
-   */
-  #depth = 0;
+  /** Within a subquery: for each of its current steps, the first step of the query that needs it. */
+  #outerSteps: ReadonlyMap<Ms, Ms> | null = null;
   /** Whether the current expression is evaluated several times, at different steps. */
   #isRepeated = false;
 
@@ -175,7 +174,7 @@ export class Evaluator implements Evaluation {
       if (withTimes) instants = new Float64Array(times.length);
       if (work.touch(times.length)) yield;
     }
-    this.#count(times, read);
+    this.#count(times, read, selector.at === null ? read : read.subarray(0, 1));
   }
 
   *windows(
@@ -203,7 +202,8 @@ export class Evaluator implements Evaluation {
         ? spans
         : spans.map((span) => reachOf(selector, span, lookbackMs));
     const read = new Float64Array(times.length);
-    const results = inner.kind === 'subquery' ? yield* this.#subquery(inner, spans) : null;
+    const entered = new Float64Array(times.length);
+    const results = inner.kind === 'subquery' ? yield* this.#subquery(inner, spans, times) : null;
     const series: Iterable<HeldSeries | null> =
       selector === null ? (results?.series ?? []) : selection.series(selector, this.#isRepeated);
     for (const one of series) {
@@ -215,12 +215,14 @@ export class Evaluator implements Evaluation {
       for (let step = 0; step < times.length; step += 1) {
         const span = spans[step];
         if (span === undefined) break;
+        const { end } = window;
         window.moveTo(span, reaches[step] ?? span, closedWindows);
         const { count, histograms } = window;
         if (count + histograms.length === 0) continue;
         let samples = count;
         for (const { histogram } of histograms) samples += samplesOfHistogram(histogram);
         read[step] = (read[step] ?? 0) + samples;
+        entered[step] = (entered[step] ?? 0) + enteredSince(window, end, reaches, step);
         visit(window, step);
         if (work.touch(count + histograms.length)) yield;
       }
@@ -228,37 +230,48 @@ export class Evaluator implements Evaluation {
       if (work.touch()) yield;
     }
     results?.release();
-    this.#count(times, read);
+    this.#count(times, read, selector === null ? [] : entered);
   }
 
-  /** Counts the samples that a selector returned at each step. */
-  #count(times: readonly Ms[], read: Float64Array): void {
-    if (this.#depth === 0) for (const [step, at] of times.entries()) this.work.count(at, read[step] ?? 0);
+  /**
+   * @param returned the samples of a selector at each step, which only count outside of all subqueries
+   * @param read those of them that no earlier step had
+   */
+  #count(times: readonly Ms[], returned: Float64Array, read: ArrayLike<number>): void {
+    for (const [step, at] of times.entries()) {
+      if (this.#outerSteps === null) this.work.count(at, returned[step] ?? 0);
+      this.work.countRead(this.#outerSteps?.get(at) ?? at, read[step] ?? 0);
+    }
   }
 
   /** Evaluates the inner expression at each multiple of the step within the windows. */
-  *#subquery(node: Subquery, spans: readonly Span[]): Task<Matrix> {
+  *#subquery(node: Subquery, spans: readonly Span[], outerTimes: readonly Ms[]): Task<Matrix> {
     const selection = this.#selection;
     const { closedWindows, subqueryStepMs } = selection.options;
     const stepMs = node.step === null ? subqueryStepMs : selection.positiveMs(node.step);
     const matrix = new Matrix(this.work);
     let times: Ms[] = [];
     const outer = this.#isRepeated;
-    this.#depth += 1;
+    const around = this.#outerSteps;
+    const outerSteps = new Map<Ms, Ms>();
+    this.#outerSteps = outerSteps;
     let next = Number.NEGATIVE_INFINITY;
-    for (const { from, to } of spans) {
+    for (const [step, { from, to }] of spans.entries()) {
+      const at = outerTimes[step] ?? 0;
       const start = Math.ceil(from / stepMs) * stepMs;
       next = Math.max(next, start === from && !closedWindows ? start + stepMs : start);
       for (; next <= to; next += stepMs) {
         times.push(next);
+        outerSteps.set(next, around?.get(at) ?? at);
         if (times.length < MAX_STEPS) continue;
         this.#isRepeated = true;
         yield* this.#addSteps(node.expr, times, matrix);
         times = [];
+        outerSteps.clear();
       }
     }
     yield* this.#addSteps(node.expr, times, matrix);
-    this.#depth -= 1;
+    this.#outerSteps = around;
     this.#isRepeated = outer;
     return matrix;
   }

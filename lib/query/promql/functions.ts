@@ -100,8 +100,6 @@ export const VALUE_FUNCTIONS: Readonly<Record<string, NumberFunction>> = {
   round: (value, { scalars: [multiple = 1] }) => roundTo(value, multiple),
   clamp: (value, { scalars: [min = 0, max = 0] }) => (min > max ? null : larger(min, smaller(max, value))),
   clamp_min: (value, { scalars: [min = 0] }) => larger(min, value),
-  /** Samples have no start timestamps here. Prometheus returns nothing either, unless it stores them. */
-  start_timestamp: () => null,
   clamp_max: (value, { scalars: [max = 0] }) => smaller(max, value),
 };
 

@@ -9,6 +9,7 @@ import {
   mixedTypes,
   notCounter,
   notGauge,
+  startOverlap,
 } from './annotations.ts';
 import type { CallInput } from './call.ts';
 import { extendedHistogramChange } from './extended-histograms.ts';
@@ -17,7 +18,8 @@ import { meanOf, sumOf } from './kahan.ts';
 import { METRIC_NAME } from './label-set.ts';
 import type { WindowFunction } from './over-time.ts';
 import { extrapolation, type RateKind } from './rate.ts';
-import type { HistogramPoint, Window, WindowSamples } from './window.ts';
+import { extrapolationFrom, hasOverlap, isRestart, startedChange, startWithin } from './start-timestamps.ts';
+import type { HistogramPoint, Starts, Window, WindowSamples } from './window.ts';
 
 interface ValueAt {
   readonly at: Ms;
@@ -33,17 +35,21 @@ export const valuesOf = ({ instants, values, histograms }: WindowSamples): reado
 };
 
 /** Adds the annotations of one window. */
-const notesOf = ({ notes, call }: CallInput, { labels }: Window) => {
+const notesOf = ({ notes, call }: CallInput, { labels, starts }: Window) => {
   const place = call.args[0]?.place ?? call.place;
   const name = labels[METRIC_NAME] ?? '';
   return {
     warn: (text: (name: string) => string): void => notes.warn(text(name), place),
     inform: (text: (name: string) => string): void => notes.inform(text(name), place),
+    /** Warns if the start timestamps of these samples overlap. */
+    checkStarts: (instants: readonly Ms[]): void => {
+      if (starts !== null && hasOverlap(starts, instants)) notes.warnCounting(startOverlap(name), place);
+    },
   };
 };
 type Notes = ReturnType<typeof notesOf>;
 
-/** Returns the value of a window that contains histograms, or null if the series has none at this time. */
+/** Returns the value of a window with histograms or start timestamps, or null if the series has none at this time. */
 type MixedFunction = (window: Window, notes: Notes) => SampleValue | null;
 
 /** A function of either numbers or histograms. */
@@ -61,14 +67,24 @@ const ofHistograms =
  * The change between the first and the last histogram. Each reset adds the counts reached before it.
  * @returns null if custom buckets are mixed with others
  */
-const changeOf = (points: readonly HistogramPoint[], isCounter: boolean, notes: Notes): Histogram | null => {
+const changeOf = (
+  points: readonly HistogramPoint[],
+  isCounter: boolean,
+  starts: Starts | null,
+  notes: Notes,
+): Histogram | null => {
   const all = points.map(({ histogram }) => histogram);
   const [first, second, last] = [all[0], all[1], all.at(-1)];
   if (first === undefined || second === undefined || last === undefined) return null;
   const ends = [first, last];
   if (isCounter && all.some(({ isGauge }) => isGauge)) notes.warn(notCounter);
   if (!isCounter && ends.some(({ isGauge }) => !isGauge)) notes.warn(notGauge);
-  const startsAgain = isCounter && isReset(first, second);
+  const isResetAt = (i: number): boolean => {
+    const [before, now] = [points[i - 1], points[i]];
+    if (before === undefined || now === undefined) return false;
+    return isRestart(starts, before.at, now.at) || isReset(before.histogram, now.histogram);
+  };
+  const startsAgain = isCounter && isResetAt(1);
   const counted = startsAgain ? all.slice(1) : all;
   if ((isCounter ? counted : ends).some(({ bounds }) => (bounds === null) !== (last.bounds === null))) {
     notes.warn(mixedBuckets);
@@ -79,11 +95,10 @@ const changeOf = (points: readonly HistogramPoint[], isCounter: boolean, notes: 
   if (hasDifferentBounds(terms.map(({ histogram }) => histogram)))
     notes.inform(() => boundsReconciled('subtraction'));
   const before = terms.length;
+  if (starts !== null) notes.checkStarts(points.map(({ at }) => at));
   if (isCounter)
     all.forEach((histogram, i) => {
-      const previous = all[i - 1];
-      if (previous !== undefined && !(i === 1 && startsAgain) && isReset(previous, histogram))
-        terms.push({ histogram: previous, sign: 1 });
+      if (!(i === 0 && startsAgain) && isResetAt(i + 1)) terms.push({ histogram, sign: 1 });
     });
   if (hasDifferentBounds([last, ...terms.slice(before).map(({ histogram }) => histogram)]))
     notes.inform(() => boundsReconciled('addition'));
@@ -105,17 +120,37 @@ const extendedRate = (window: Window, kind: RateKind, notes: Notes): Histogram |
   return found.change;
 };
 
-const rateOf = (kind: RateKind): MixedFunction =>
+/** The change since the start of a counter, which includes its first histogram. */
+const withFirst = (change: Histogram, first: Histogram, notes: Notes): Histogram | null => {
+  const total = combined([change, first].map((histogram) => ({ histogram, sign: 1 })));
+  if (total === null) notes.warn(mixedBuckets);
+  else if (hasDifferentBounds([change, first])) notes.inform(() => boundsReconciled('addition'));
+  return total;
+};
+
+const histogramRateOf = (kind: RateKind): MixedFunction =>
   ofHistograms((points, window, notes) => {
     if (window.extended !== null) return extendedRate(window, kind, notes);
-    const { from, to } = window;
+    const { from, to, starts } = window;
     const [first, last] = [points[0], points.at(-1)];
-    if (first === undefined || last === undefined || points.length < 2) return null;
-    const change = changeOf(points, kind.counter, notes);
-    if (change === null) return null;
+    if (first === undefined || last === undefined) return null;
+    const change = changeOf(points, kind.counter, starts, notes);
     const sampled = { firstAt: first.at, lastAt: last.at, count: points.length, from, to };
-    return multiplied(change, extrapolation(sampled, kind, first.histogram.count, change.count));
+    const start = startWithin(starts, from, first.at);
+    if (start === null)
+      return change && multiplied(change, extrapolation(sampled, kind, first.histogram.count, change.count));
+    const total = points.length === 1 ? first.histogram : change && withFirst(change, first.histogram, notes);
+    return total && multiplied(total, extrapolationFrom(start, sampled, kind));
   });
+
+const rateOf = (kind: RateKind): MixedFunction => {
+  const histogramRate = histogramRateOf(kind);
+  return (window, notes) => {
+    if (window.starts === null || window.histograms.length > 0) return histogramRate(window, notes);
+    if (window.extended === null) notes.checkStarts(window.instants);
+    return startedChange(window, window.starts, kind);
+  };
+};
 
 /** `irate` and `idelta`: the change between the last two samples. */
 const lastChangeOf =
@@ -124,8 +159,10 @@ const lastChangeOf =
     const [before, now] = valuesOf(window).slice(-2);
     if (before === undefined || now === undefined || before.at === now.at) return null;
     const seconds = (now.at - before.at) / 1000;
+    const isNew = isRestart(window.starts, before.at, now.at);
     if (typeof before.value === 'number' && typeof now.value === 'number') {
-      const change = kind.counter && now.value < before.value ? now.value : now.value - before.value;
+      const change =
+        kind.counter && (isNew || now.value < before.value) ? now.value : now.value - before.value;
       return kind.perSecond ? change / seconds : change;
     }
     if (typeof before.value === 'number' || typeof now.value === 'number') {
@@ -136,7 +173,7 @@ const lastChangeOf =
     if (kind.counter && pair.some(({ isGauge }) => isGauge)) notes.warn(notCounter);
     if (!kind.counter && pair.some(({ isGauge }) => !isGauge)) notes.warn(notGauge);
     let change: Histogram | null = now.value;
-    if (!kind.counter || !isReset(before.value, now.value)) {
+    if (!kind.counter || !(isNew || isReset(before.value, now.value))) {
       change = combined([
         { histogram: now.value, sign: 1 },
         { histogram: before.value, sign: -1 },
@@ -171,9 +208,14 @@ const countPairs = (
   const all = valuesOf(window);
   const inside = window.extended === null ? 0 : all.findIndex(({ at }) => at > window.from);
   if (inside < 0) return null;
-  return all.slice(Math.max(0, inside - 1)).filter(({ value }, i, values) => {
+  return all.slice(Math.max(0, inside - 1)).filter(({ at, value }, i, values) => {
     const before = values[i - 1];
-    return before !== undefined && (typeof before.value !== typeof value || differs(before.value, value));
+    if (before === undefined) return false;
+    return (
+      typeof before.value !== typeof value ||
+      differs(before.value, value) ||
+      isRestart(window.starts, before.at, at)
+    );
   }).length;
 };
 
@@ -204,14 +246,14 @@ const MIXED_FUNCTIONS: Readonly<Record<string, MixedFunction>> = {
     ),
 };
 
-/** Calls a function of numbers with a window that may contain histograms. @param name that of the function */
+/** Calls a function of numbers with a window that may have histograms or start timestamps. @param name that of the function */
 export const valueOfWindow = (
   name: string,
   calculate: WindowFunction,
   window: Window,
   input: CallInput,
 ): SampleValue | null => {
-  if (window.histograms.length === 0) return calculate(window);
+  if (window.histograms.length === 0 && window.starts === null) return calculate(window);
   const notes = notesOf(input, window);
   const mixed = MIXED_FUNCTIONS[name];
   if (mixed !== undefined) return mixed(window, notes);

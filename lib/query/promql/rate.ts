@@ -30,7 +30,7 @@ const increaseOf = (window: Window, counter: boolean): number => {
 };
 
 /** The samples of a window whose change is extrapolated. */
-interface Sampled extends Pick<Window, 'from' | 'to'> {
+export interface Sampled extends Pick<Window, 'from' | 'to'> {
   readonly firstAt: Ms;
   readonly lastAt: Ms;
   readonly count: number;

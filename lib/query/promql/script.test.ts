@@ -21,6 +21,7 @@ import type { QueryResult } from './value.ts';
  * Scripts in testdata/*.test:
  *   load 15s                     series and their values: `_` is no sample, `stale` is a stale marker,
  *     up{job="a"} 1 _ stale 0x5  `1+2x3` is 1 3 5 7, and `1x3` is 1 1 1 1
+ *   starts 15s                   the start timestamps of the loaded samples in seconds, written like their values
  *   eval 5m <query>              the expected result: one line per series, or only a number for scalars; `ordered`
  *                                comes first if the order matters
  *   range 1m 5m 30s <query>      the same from … to … with step …; `_` means that there is no value
@@ -80,6 +81,13 @@ const seriesOf = (line: string, stepMs: Ms): SeriesPoints => {
     );
   return { labels: labelsOf(name), samples };
 };
+
+const withStarts = (all: readonly SeriesPoints[], starts: readonly SeriesPoints[]): SeriesPoints[] =>
+  all.map(({ labels, samples }) => {
+    const own = starts.find((each) => printLabels(each.labels) === printLabels(labels))?.samples ?? [];
+    const startOf = (time: Ms): Ms => 1000 * (own.find(({ at }) => at === time)?.value ?? 0);
+    return { labels, samples: samples.map((sample) => ({ ...sample, start: startOf(sample.at) })) };
+  });
 
 /** Formats a value like the scripts, with twelve digits. */
 const shown = ({ value, histogram }: Pick<Point, 'value' | 'histogram'>): string =>
@@ -150,6 +158,11 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith('.test')))
       const query = rest.join(' ');
       if (command === 'features') enableFeatures([first, ...rest]);
       else if (command === 'load') series = body.map((one) => seriesOf(one, msOf(first)));
+      else if (command === 'starts')
+        series = withStarts(
+          series,
+          body.map((one) => seriesOf(one, msOf(first))),
+        );
       else if (command === 'fail')
         assert.equal(
           messageOf(() => evalInstant(parsePromql(query), arraySamples(series), msOf(first))),

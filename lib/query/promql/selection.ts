@@ -3,12 +3,20 @@ import { SampleColumns } from '#lib/model/points.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { chainOf, type DurationExpr, type Expr, type TimeShift, type VectorSelector } from './ast.ts';
+import {
+  chainOf,
+  type Call,
+  type DurationExpr,
+  type Expr,
+  type TimeShift,
+  type VectorSelector,
+} from './ast.ts';
 import { durationMs } from './duration.ts';
 import { PromqlEvalError } from './error.ts';
 import { infoSelector } from './info.ts';
 import { MAX_SECONDS } from './literal.ts';
-import type { EvalOptions, Queryable } from './value.ts';
+import { counterSelector, startSeconds, startSelector } from './start-timestamps.ts';
+import type { EvalOptions, FoundSeries, Queryable } from './value.ts';
 import type { HeldSeries, Span } from './window.ts';
 import { Holding, samplesOfHistogram, type Work } from './work.ts';
 
@@ -64,6 +72,8 @@ export class Selection {
   readonly #queryable: Queryable;
   readonly #work: Work;
   readonly #kept = new Map<VectorSelector, readonly FetchedSeries[]>();
+  /** The selectors whose start timestamps are read: to find resets, or instead of their values. */
+  readonly #starts = new Map<VectorSelector, 'resets' | 'values'>();
 
   /** @throws PromqlEvalError if a duration is out of range */
   constructor(expr: Expr, queryable: Queryable, steps: QuerySteps, options: EvalOptions, work: Work) {
@@ -114,14 +124,17 @@ export class Selection {
     const holding = new Holding(this.#work);
     let largest = 0;
     const { from, to, steps, withMarkers } = reach;
-    for (const found of this.#queryable.select(selector.matchers, from, to, steps)) {
+    const starts = this.#starts.get(selector);
+    for (const found of this.#queryable.select(selector.matchers, from, to, steps, starts !== undefined)) {
       if (found === null) {
         yield null;
         continue;
       }
       const { points, stale } = heldOf(found.samples, withMarkers);
       const size = sizeOf(points);
-      const series = { labels: found.labels, points, stale };
+      const plain = { labels: found.labels, points, stale };
+      const series = starts === undefined ? plain : this.#withStarts(plain, found, starts);
+      this.#work.series += 1;
       if (isRepeated) holding.add(size);
       else if (size > largest) {
         holding.add(size - largest);
@@ -133,6 +146,22 @@ export class Selection {
     }
     if (isRepeated) this.#kept.set(selector, kept);
     else holding.release();
+  }
+
+  #withStarts(series: FetchedSeries, { startOf }: FoundSeries, use: 'resets' | 'values'): FetchedSeries {
+    if (use === 'values') return { ...series, points: startSeconds(series.points, startOf) };
+    const { lookbackMs } = this.options;
+    return startOf === undefined ? series : { ...series, starts: { of: startOf, lookbackMs } };
+  }
+
+  /** The expressions that a call evaluates. Notes which start timestamps it needs. */
+  #argumentsOf(call: Call): readonly (Expr | undefined)[] {
+    if (call.name === 'info') return [call.args[0], infoSelector(call)];
+    const [counter, started] = [counterSelector(call), startSelector(call)];
+    if (counter !== null) this.#starts.set(counter, 'resets');
+    if (started === null) return call.args;
+    this.#starts.set(started, 'values');
+    return [started];
   }
 
   /**
@@ -179,7 +208,7 @@ export class Selection {
         return;
       }
       case 'call':
-        for (const argument of node.name === 'info' ? [node.args[0], infoSelector(node)] : node.args)
+        for (const argument of this.#argumentsOf(node))
           if (argument !== undefined) this.#prepare(argument, span, stepMs);
         return;
       case 'aggregate':

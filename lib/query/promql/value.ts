@@ -1,7 +1,7 @@
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Sample, StartLookup } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Expr } from './ast.ts';
@@ -15,12 +15,14 @@ export interface Queryable {
    * sample first. Stale markers are samples with `stale` set, and end the series before them. Yields null in
    * between so that the caller can pause.
    * @param steps samples that no step sees may be omitted; null returns all samples
+   * @param wantsStarts also reads start timestamps
    */
   select(
     matchers: readonly Matcher[],
     from: Ms,
     to: Ms,
     steps: LookbackSteps | null,
+    wantsStarts?: boolean,
   ): Iterable<FoundSeries | null>;
 }
 
@@ -28,6 +30,8 @@ export interface Queryable {
 export interface FoundSeries {
   readonly labels: Labels;
   readonly samples: Iterable<Sample>;
+  /** Absent if it has no start timestamps, or they weren't wanted. */
+  readonly startOf?: StartLookup;
 }
 
 /** One element of an instant vector. */

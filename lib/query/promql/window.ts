@@ -1,6 +1,7 @@
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { PointColumns } from '#lib/model/points.ts';
+import type { StartLookup } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { VectorSelector } from './ast.ts';
@@ -10,10 +11,19 @@ export interface HistogramPoint {
   readonly histogram: Histogram;
 }
 
+/** The start timestamps of a series. */
+export interface Starts {
+  readonly of: StartLookup;
+  /** How far before an extended range a start is seen. */
+  readonly lookbackMs: Ms;
+}
+
 /** A series in the memory of a query. */
 export interface HeldSeries {
   readonly labels: Labels;
   readonly points: PointColumns;
+  /** Only for functions that find resets by them. */
+  readonly starts?: Starts;
 }
 
 export interface Span {
@@ -47,6 +57,7 @@ export class Window implements WindowSamples {
   readonly extended: VectorSelector['extended'];
   /** All numbers of the series. Those in the window are from `first` on, before `end`. */
   readonly numbers: PointColumns;
+  readonly starts: Starts | null;
   first = 0;
   end = 0;
   from: Ms = 0;
@@ -57,9 +68,10 @@ export class Window implements WindowSamples {
   /** Those that `pairs` counted last. */
   #counted = { first: 0, end: 0, pairs: 0 };
 
-  constructor({ labels, points }: HeldSeries, extended: VectorSelector['extended'] = null) {
+  constructor({ labels, points, starts }: HeldSeries, extended: VectorSelector['extended'] = null) {
     this.labels = labels;
     this.extended = extended;
+    this.starts = starts ?? null;
     this.numbers = points;
     if (points.histograms.size === 0) return;
     this.numbers = new PointColumns();

@@ -38,6 +38,10 @@ export interface WorkDone {
   readonly peak: number;
   /** `queryable` for each step. */
   readonly perStep: ReadonlyMap<number, number>;
+  /** The samples that each step read. Those that an earlier window had aren't read again. */
+  readonly readPerStep: ReadonlyMap<number, number>;
+  /** The series that selectors found. */
+  readonly series: number;
 }
 
 /**
@@ -48,6 +52,8 @@ export class Work implements WorkDone {
   queryable = 0;
   peak = 0;
   readonly perStep = new Map<number, number>();
+  readonly readPerStep = new Map<number, number>();
+  series = 0;
   private held = 0;
   private sinceRest = 0;
   private readonly mostHeld: number;
@@ -84,6 +90,11 @@ export class Work implements WorkDone {
   count(step: number, samples: number): void {
     this.queryable += samples;
     this.perStep.set(step, (this.perStep.get(step) ?? 0) + samples);
+  }
+
+  /** Counts samples that were read for a step of the query. */
+  countRead(step: number, samples: number): void {
+    this.readPerStep.set(step, (this.readPerStep.get(step) ?? 0) + samples);
   }
 }
 

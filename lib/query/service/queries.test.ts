@@ -264,11 +264,16 @@ test('reports query statistics like Prometheus, and per step on request', async 
   assert.deepEqual(all?.samples, {
     totalQueryableSamplesPerStep: perStep,
     totalQueryableSamples: 14,
+    samplesReadPerStep: perStep.map(([at]) => [at, 2]),
+    samplesRead: 8,
+    seriesTouched: 2,
     peakSamples: 8,
   });
   const inner = { ...settings, text: 'max_over_time(m[20s:10s])', at: T + 20 * SECOND };
   assert.deepEqual((await statsOf('totals', inner))?.samples, {
     totalQueryableSamples: 4,
+    samplesRead: 4,
+    seriesTouched: 2,
     peakSamples: 7,
   });
 });

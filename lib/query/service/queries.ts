@@ -237,8 +237,8 @@ export const createQueries = (sources: QuerySources) => {
     const timings = createTimings(clock);
     const damaged = new Set<string>();
     const own: Queryable = {
-      select: (matchers, from, to, steps) =>
-        selection.select(matchers, from, to, steps, (warning) => damaged.add(warning)),
+      select: (matchers, from, to, steps, wantsStarts) =>
+        selection.select(matchers, from, to, steps, wantsStarts, (warning) => damaged.add(warning)),
     };
     const lookback = lookbackMs === null ? {} : { lookbackMs };
     let queryable = own;

@@ -53,16 +53,21 @@ const stepsOf = (instants: Instants): Ms[] =>
  * @param instants the steps for which to report samples, or null to report only totals
  */
 export const statsJson = (
-  { queryable, peak, perStep }: WorkDone,
+  { queryable, peak, perStep, readPerStep, series }: WorkDone,
   timings: Timings,
   instants: Instants | null,
 ): string => {
-  const steps =
+  const steps = (name: string, counts: ReadonlyMap<Ms, number>): string =>
     instants === null
       ? ''
-      : `"totalQueryableSamplesPerStep":[${stepsOf(instants)
-          .map((at) => `[${formatInstant(at)},${perStep.get(at) ?? 0}]`)
+      : `"${name}":[${stepsOf(instants)
+          .map((at) => `[${formatInstant(at)},${counts.get(at) ?? 0}]`)
           .join(',')}],`;
+  const read = readPerStep.values().reduce((sum, count) => sum + count, 0);
+  const samples =
+    `${steps('totalQueryableSamplesPerStep', perStep)}"totalQueryableSamples":${queryable},` +
+    `${steps('samplesReadPerStep', readPerStep)}"samplesRead":${read},` +
+    `"seriesTouched":${series},"peakSamples":${peak}`;
   const times = {
     evalTotalTime: timings.secondsBetween('begin', 'end'),
     resultSortTime: timings.secondsBetween('sort', 'end'),
@@ -71,5 +76,5 @@ export const statsJson = (
     execQueueTime: timings.secondsBetween('asked', 'begin'),
     execTotalTime: timings.secondsBetween('asked', 'end'),
   };
-  return `{"timings":${JSON.stringify(times)},"samples":{${steps}"totalQueryableSamples":${queryable},"peakSamples":${peak}}}`;
+  return `{"timings":${JSON.stringify(times)},"samples":{${samples}}}`;
 };

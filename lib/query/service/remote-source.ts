@@ -136,9 +136,9 @@ export type RemoteSource = ReturnType<typeof createRemoteSource>;
 
 /** The series of both sources. Those with the same labels become one. */
 const merged = (local: Queryable, remote: (query: ReadQuery) => readonly SeriesPoints[]): Queryable => ({
-  *select(matchers, from, to, steps) {
+  *select(matchers, from, to, steps, wantsStarts) {
     const others = Map.groupBy(remote({ matchers, from, to }), ({ labels }) => labelsKey(labels));
-    for (const series of local.select(matchers, from, to, others.size > 0 ? null : steps)) {
+    for (const series of local.select(matchers, from, to, others.size > 0 ? null : steps, wantsStarts)) {
       const key = series === null ? '' : labelsKey(series.labels);
       const same = others.get(key);
       if (series === null || same === undefined) {
@@ -147,7 +147,7 @@ const merged = (local: Queryable, remote: (query: ReadQuery) => readonly SeriesP
       }
       others.delete(key);
       yield {
-        labels: series.labels,
+        ...series,
         samples: mergeRuns([[...series.samples], ...same.map(({ samples }) => samples)]),
       };
     }

@@ -56,6 +56,7 @@ export const createRemotes = (options: RemotesOptions) => {
   });
   const receiver = createRemoteWrite({
     samples,
+    clock: options.clock,
     scheduler,
     otlp: () => options.config().otlp,
     commit: storage.commitSamples,

@@ -89,19 +89,23 @@ const coversSteps = (run: SampleColumns | undefined, steps: LookbackSteps | null
   run.isRising &&
   (run.points.instants[0] ?? Number.POSITIVE_INFINITY) <= steps.from;
 
+/** Whether there are blocks in a range. Asks the disk again only after another one was sealed. */
+const blocksIn = (
+  head: Head,
+  readerOf: () => SampleReader | null,
+  { from, to }: SampleSpan,
+): (() => boolean) => {
+  let dropped: number | null = null;
+  let found = false;
+  return () => {
+    if (head.dropped !== dropped) found = readerOf()?.hasBlocks(from, to) ?? false;
+    ({ dropped } = head);
+    return found;
+  };
+};
+
 /** Reads the head and the sealed blocks together. */
 export const createSelection = (head: Head, readerOf: () => SampleReader | null) => {
-  /** Whether there are blocks in a range. Asks the disk again only after another one was sealed. */
-  const blocksIn = ({ from, to }: SampleSpan): (() => boolean) => {
-    let dropped: number | null = null;
-    let found = false;
-    return () => {
-      if (head.dropped !== dropped) found = readerOf()?.hasBlocks(from, to) ?? false;
-      ({ dropped } = head);
-      return found;
-    };
-  };
-
   /** Reads the samples of sealed blocks for those series whose samples in memory aren't enough. */
   function* olderOf(
     batch: readonly (readonly SeriesInfo[])[],
@@ -132,7 +136,7 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
     const span = deleted.some((each) => each !== null) ? { ...wanted, steps: null } : wanted;
     const { steps } = span;
     const isLastOnly = steps !== null && to < steps.from + steps.stepMs;
-    const hasBlocks = blocksIn(span);
+    const hasBlocks = blocksIn(head, readerOf, span);
     for (let i = 0, size = 0; i < all.length; i += size) {
       size = hasBlocks() ? BATCH : BATCH_IN_MEMORY;
       const batch = all.slice(i, i + size);

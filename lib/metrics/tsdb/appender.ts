@@ -219,17 +219,8 @@ export const createAppenders = (
     const writer = (services -= 1);
     const most = (): number =>
       seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size);
-    return createServiceAppender({
-      index,
-      segments,
-      now,
-      outOfOrderMs,
-      find,
-      seriesOf,
-      starts,
-      writer,
-      most,
-    });
+    const store = { index, segments, now, outOfOrderMs, find, seriesOf, starts };
+    return createServiceAppender({ ...store, writer, most });
   };
 
   const scrapeAppender = (tracksTimestamps = false): ScrapeAppender => {

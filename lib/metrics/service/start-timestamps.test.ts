@@ -188,7 +188,7 @@ test('a zero is added once at each start that is newer than the samples of a scr
   const bodies = [counter(1, 5), counter(2, 5), null, counter(3, 35), counter(4, 39), counter(5, 70)];
   for (const [i, body] of bodies.entries()) scrape(10 * (i + 1), body);
   await restart();
-  scrape(70, counter(6, 39));
+  scrape(70, counter(6, 45));
   scrape(80, counter(7, 75));
   assert.deepEqual(read('c_total'), ['5:0 10:1 20:2 30:end 35:0 40:3 50:4 60:5 70:6 75:0 80:7']);
 });

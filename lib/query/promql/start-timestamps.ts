@@ -40,7 +40,7 @@ export const startSeconds = ({ instants }: PointColumns, startOf: StartLookup = 
   );
 
 /**
- * Whether a series began to count anew between two of its samples. A start at the very time of the earlier sample is
+ * Whether a series began to count again between two of its samples. A start at the very time of the earlier sample is
  * ambiguous: deltas follow each other like that, but OpenTelemetry also uses the time of a counter's first sample if
  * its real start is unknown. Only deltas have an earlier start before.
  */

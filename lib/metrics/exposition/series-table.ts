@@ -3,7 +3,7 @@ import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { AcceptedScrape, SeriesSink } from './cache.ts';
-import type { KnownSeries, ReadSamples } from './draft.ts';
+import type { KnownSeries, ReadSample, ReadSamples } from './draft.ts';
 import { NO_VALUE } from './text-body.ts';
 import type { Lines } from './text-body.ts';
 import type { Delta } from './text-delta.ts';
@@ -63,6 +63,12 @@ export class SeriesTable implements KnownSeries {
     return kept === locals.length
       ? { refs: locals, values }
       : { refs: locals.subarray(0, kept), values: values.subarray(0, kept) };
+  }
+
+  /** The reference of a sample in the body that was just accepted; null: it is dropped. */
+  refOf({ key, local }: ReadSample): number | null {
+    const ref = this.#refs[key === null ? local : (this.keys.get(key) ?? -1)] ?? DROPPED;
+    return ref < 0 ? null : ref;
   }
 
   /** The exemplars of series that aren't dropped, by reference. */

@@ -10,6 +10,7 @@ import { z } from 'zod';
 
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
+import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { isReplaced } from '#lib/storage/backup/contents.ts';
 import { finishRestore, SCRATCH } from '#lib/storage/backup/replace.ts';
 
@@ -29,6 +30,7 @@ const start = async (data: string) => {
   return started;
 };
 let running = await start(folder);
+superviseHttpServer();
 const server = await serve((request, response) => void respondToApi(request, response));
 const url = `http://${server.address}`;
 after(async () => {
@@ -118,6 +120,15 @@ test('a backup under writes has all that was acknowledged, and a restore brings 
   assert.deepEqual(await stored(LATER), ALL, 'the replaced data is a data folder');
   const others = (await readdir(aside)).filter((name) => !isReplaced(name) && name !== 'forward');
   assert.deepEqual(others, [], 'backups know everything that is stored');
+});
+
+test('without accounts, nobody behind a reverse proxy gets a backup', async () => {
+  const response = await fetch(`${url}/api/backup`, {
+    method: 'POST',
+    headers: { 'x-forwarded-for': '10.0.0.7' },
+  });
+  assert.equal(response.status, 403);
+  assert.match(await response.text(), /only on the machine that runs Quorate/);
 });
 
 test('a running instance refuses a backup that ends early, and goes on', async () => {

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { currentResponse } from '#lib/runtime/http-server.ts';
 
 import { live } from '../live.ts';
+import { requireLoopback } from '../loopback.ts';
 import { principal } from '../principal.ts';
 import { parameter } from '../query.ts';
 import { bytesOf } from '../request.ts';
@@ -14,6 +15,15 @@ import { route } from '../route.ts';
 
 /** A whole backup may take longer to arrive than a request may. */
 const PART_BYTES = 4 * 1024 * 1024;
+
+/** A backup has the secrets, which nothing else reveals. Without accounts, a reverse proxy may let anybody in. */
+const requireTrusted = (request: Request): void => {
+  if (principal().kind === 'local')
+    requireLoopback(
+      request,
+      'without accounts, backups are made and restored only on the machine that runs Quorate',
+    );
+};
 
 /** Keeps the connection open while nothing is sent, however large the data is. */
 const patiently = async <T>(work: Promise<T>): Promise<T> => {
@@ -29,10 +39,12 @@ export const backupRoutes = [
     summary: 'All stored data as one tar archive, including secrets',
     access: 'administer',
     answer: 'application/x-tar',
-    handle: async ({ request }) =>
-      new Response(await patiently(live().backups.create(request.signal)), {
+    handle: async ({ request }) => {
+      requireTrusted(request);
+      return new Response(await patiently(live().backups.create(request.signal)), {
         headers: { 'content-type': 'application/x-tar', 'cache-control': 'no-store, no-transform' },
-      }),
+      });
+    },
   }),
   route('put /api/restore/file', {
     summary: 'Uploads the backup to restore, in parts of up to 4 MiB',
@@ -43,15 +55,18 @@ export const backupRoutes = [
         /^\d{1,15}$/.test(value) ? Number(value) : reject(`"${value}" is not a number of bytes`),
       ),
     },
-    handle: async ({ request, query }) =>
-      live().backups.upload(query.offset ?? 0, await bytesOf(request, PART_BYTES)),
+    handle: async ({ request, query }) => {
+      requireTrusted(request);
+      return live().backups.upload(query.offset ?? 0, await bytesOf(request, PART_BYTES));
+    },
   }),
   route('post /api/restore', {
     summary:
       'Checks the uploaded backup, and restarts with its data. The replaced data stays in the data folder',
     access: 'administer',
     body: z.strictObject({ bytes: z.int().min(1).describe('the size of the backup') }),
-    handle: async ({ body }) => {
+    handle: async ({ request, body }) => {
+      requireTrusted(request);
       const { backups } = live();
       const { name, kind } = principal();
       const response = currentResponse();

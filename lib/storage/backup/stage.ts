@@ -39,7 +39,8 @@ const assertMovable = (folder: string): void => {
 /** Opens the databases that Quorate can't start without. */
 const checkDatabases = async (folder: string): Promise<void> => {
   for (const name of ['state.db', 'head.db'])
-    if (!existsSync(path.join(folder, name))) throw new Error(`it has no ${name}`);
+    if (!existsSync(path.join(/* turbopackIgnore: true */ folder, name)))
+      throw new Error(`it has no ${name}`);
   await (await openStateWriter(folder)).close();
   const head = new DatabaseSync(path.join(folder, 'head.db'));
   try {

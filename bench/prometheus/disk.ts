@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { DatabaseSync } from 'node:sqlite';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
@@ -10,10 +11,8 @@ import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
 import { eventually, freePort } from '../../e2e/product.ts';
 import { Random } from '../random.ts';
-import { startPrometheus, startQuorate } from './peers.ts';
+import { serveTargets, startPrometheus, startQuorate } from './peers.ts';
 import { walksOf } from './walks.ts';
-
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** The size of the files in a folder whose names match. */
 const sizeOf = (folder: string, names = /./): number =>
@@ -29,25 +28,15 @@ const SCRAPED_MS = 120_000;
 
 /** The size of both data folders in MB after the same two minutes, in which nearly everything is in the journal. */
 const scraped = async (changing: number): Promise<readonly number[]> => {
-  const served = spawn(
-    process.execPath,
-    [path.join(import.meta.dirname, 'targets.ts'), '1000', String(changing)],
-    { stdio: ['ignore', 'pipe', 'inherit'] },
-  );
-  const [chunk]: unknown[] = await once(served.stdout, 'data');
-  const groups = Array.from(
-    { length: 100 },
-    (_, i) =>
-      `{ targets: ['127.0.0.1:${String(chunk).trim()}'], labels: { __metrics_path__: '/${i}', path: '${i}' } }`,
-  );
-  const config = `global: { scrape_interval: 5s, scrape_timeout: 5s }\nscrape_configs: [{ job_name: load, static_configs: [${groups.join(', ')}] }]\n`;
+  const served = await serveTargets(100, 1000, changing);
+  const config = `global: { scrape_interval: 5s, scrape_timeout: 5s }\n${served.job}\n`;
   const peers = [await startQuorate(config), await startPrometheus(config)];
   try {
     await pause(SCRAPED_MS);
     return peers.map((peer) => sizeOf(peer.folder) / 1e6);
   } finally {
     await Promise.all(peers.map((peer) => peer.stop()));
-    served.kill();
+    served.stop();
   }
 };
 

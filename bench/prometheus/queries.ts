@@ -14,10 +14,9 @@ import type { Peer } from './peers.ts';
 
 const ROUNDS = 3;
 /** Each round repeats a query until Prometheus has spent this much on it, as CPU is counted in steps of 10 ms. */
-const ROUND_CPU_MS = 300;
-const MAX_REPEATS = 60;
-/** How often a query runs before it is measured. */
-const WARM_UP = 3;
+const ROUND_CPU_MS = 500;
+/** How often a query runs to estimate its cost. */
+const ESTIMATE = 3;
 const GOAL = { sum: 0.5, worst: 1 };
 
 const STEP_MS = 15_000;
@@ -188,9 +187,9 @@ export const compareQueries = async (): Promise<boolean> => {
         false,
       );
       areEqual &&= verdict.kind === 'equal' || verdict.kind === 'close';
-      await costOf(ours, query, to, WARM_UP);
-      const estimate = Math.max(1, await costOf(theirs, query, to, WARM_UP));
-      const repeats = Math.min(MAX_REPEATS, Math.ceil(ROUND_CPU_MS / estimate));
+      const estimate = Math.max(1, await costOf(theirs, query, to, ESTIMATE));
+      const repeats = Math.ceil(ROUND_CPU_MS / estimate);
+      for (const peer of peers) await costOf(peer, query, to, repeats); // a round that doesn't count
       const costs: [number[], number[]] = [[], []];
       for (let round = 0; round < ROUNDS; round += 1)
         for (const [i, peer] of peers.entries()) costs[i]?.push(await costOf(peer, query, to, repeats));

@@ -6,10 +6,10 @@ import type { Peer } from './peers.ts';
 
 const TARGETS = 50;
 const SERIES = 1000;
-const INTERVAL_S = 2;
+const INTERVAL_S = 1;
 const ROUNDS = 3;
-/** How many times all series are sent in a round, and before the first one. */
-const SCRAPES = 8;
+/** How many times all series are sent in a round, and before the first one. Together, they fill a block. */
+const SCRAPES = 20;
 const CONNECTIONS = 8;
 const SAMPLES = 500;
 const BODIES = (TARGETS * SERIES * SCRAPES) / SAMPLES;

@@ -138,9 +138,13 @@ test('a running instance refuses a backup that ends early, and goes on', async (
     fetch(`${url}/api/restore/file?offset=${offset}`, { method: 'PUT', body: half });
   assert.equal((await upload(7)).status, 409);
   assert.equal((await upload(0)).status, 204);
-  const { status, body } = await answer('POST /api/restore', { body: { bytes: half.length } });
-  assert.equal(status, 400);
-  assert.match(JSON.stringify(body), /this backup can’t be used: it is incomplete/);
+  const response = await fetch(`${url}/api/restore`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ bytes: half.length }),
+  });
+  assert.equal(response.status, 400);
+  assert.match(await response.text(), /this backup can’t be used: it is incomplete/);
   assert.deepEqual(await stored(LATER), ALL);
 });
 

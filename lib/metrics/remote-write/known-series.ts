@@ -34,10 +34,14 @@ class Table {
   #used = 0;
   #last = -1;
 
-  /** The series that was added after the one found last: senders mostly keep their order. */
-  next(body: DataView, from: number, to: number): WrittenBefore | undefined {
+  get nextLength(): number {
     const entry = this.#last + 1;
-    if (entry >= this.count || !this.#isSame(entry, body, from, to)) return undefined;
+    return entry < this.count ? (this.#entries[3 * entry + 2] ?? 0) - (this.#entries[3 * entry + 1] ?? 0) : 0;
+  }
+
+  next(body: DataView, from: number): WrittenBefore | undefined {
+    const entry = this.#last + 1;
+    if (entry >= this.count || !this.#isSame(entry, body, from, from + this.nextLength)) return undefined;
     this.#last = entry;
     return this.#series[entry];
   }
@@ -76,10 +80,15 @@ class Table {
   #isSame(entry: number, body: DataView, from: number, to: number): boolean {
     let own = this.#entries[3 * entry + 1] ?? 0;
     if ((this.#entries[3 * entry + 2] ?? 0) - own !== to - from) return false;
+    const view = this.#view;
     let at = from;
-    for (; at + 4 <= to; at += 4, own += 4)
-      if (this.#view.getInt32(own, true) !== body.getInt32(at, true)) return false;
-    for (; at < to; at += 1, own += 1) if (this.#view.getUint8(own) !== body.getUint8(at)) return false;
+    for (; at + 8 <= to; at += 8, own += 8)
+      if (
+        view.getInt32(own, true) !== body.getInt32(at, true) ||
+        view.getInt32(own + 4, true) !== body.getInt32(at + 4, true)
+      )
+        return false;
+    for (; at < to; at += 1, own += 1) if (view.getUint8(own) !== body.getUint8(at)) return false;
     return true;
   }
 
@@ -111,11 +120,21 @@ export class KnownSeries {
   #older = new Table();
   #lookups = 0;
 
+  /** The size of the labels that were added after those found last: senders mostly keep their order. */
+  get nextLength(): number {
+    return this.#recent.nextLength;
+  }
+
+  /** That series, if its labels are at this place. The body must have `nextLength` bytes there. */
+  next(body: DataView, from: number): WrittenBefore | undefined {
+    const next = this.#recent.next(body, from);
+    if (next !== undefined) this.#lookups += 1;
+    return next;
+  }
+
   /** @param decode reads the labels if they are new */
   at(body: DataView, from: number, to: number, decode: () => Labels): WrittenBefore {
     this.#lookups += 1;
-    const next = this.#recent.next(body, from, to);
-    if (next !== undefined) return next;
     const hash = hashOf(body, from, to);
     const known = this.#recent.find(body, from, to, hash);
     if (known !== undefined) return known;

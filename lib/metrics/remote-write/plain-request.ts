@@ -11,31 +11,99 @@ const MAX_VARINT = 7;
 const SERIES_PER_STEP = 1000;
 
 /** Reads field by field, without an object for each: a server receives hundreds of thousands of them per second. */
-class Cursor {
-  readonly #body: DataView;
-  at = 0;
-  constructor(body: DataView) {
+class PlainReader implements WrittenNumbers {
+  readonly series: WrittenBefore[] = [];
+  readonly instants: number[] = [];
+  readonly values: number[] = [];
+  readonly stale = new Set<number>();
+  readonly #body: Uint8Array;
+  readonly #view: DataView;
+  readonly #known: KnownSeries;
+  #at = 0;
+
+  constructor(body: Uint8Array, known: KnownSeries) {
     this.#body = body;
+    this.#view = new DataView(body.buffer, body.byteOffset, body.byteLength);
+    this.#known = known;
   }
-  is(tag: number, end: number): boolean {
-    return this.at < end && this.#body.getUint8(this.at) === tag;
+
+  get isAtEnd(): boolean {
+    return this.#at === this.#body.length;
   }
-  /** NaN if it is longer than allowed, or isn't complete. */
-  varint(): number {
-    let [value, factor] = [0, 1];
-    for (let left = MAX_VARINT; left > 0 && this.at < this.#body.byteLength; left -= 1) {
-      const byte = this.#body.getUint8(this.at++);
-      value += (byte & 0x7f) * factor;
-      if (byte < 0x80) return value;
-      factor *= 0x80;
+
+  /** Reads up to so many series. @returns whether they have nothing but labels and numbers */
+  read(count: number): boolean {
+    const size = this.#body.length;
+    for (let left = count; left > 0 && this.#at < size; left -= 1) {
+      const end = this.#enter(SERIES, size);
+      const series = end < 0 ? null : this.#labels(end);
+      if (series === null) return false;
+      while (this.#at < end) if (!this.#sample(series, end)) return false;
     }
-    return Number.NaN;
+    return true;
   }
-  /** Enters the field after a tag. @returns its end; NaN if that is beyond `end` */
-  enter(end: number): number {
-    this.at += 1;
-    const length = this.varint();
-    return this.at + length <= end ? this.at + length : Number.NaN;
+
+  /** Reads the labels of a series; null: no sample follows them. */
+  #labels(end: number): WrittenBefore | null {
+    const from = this.#at;
+    const expected = from + this.#known.nextLength;
+    const next =
+      expected < end && this.#body[expected] === SAMPLE ? this.#known.next(this.#view, from) : undefined;
+    if (next !== undefined) {
+      this.#at = expected;
+      return next;
+    }
+    let to = from;
+    while (to >= 0 && to < end && this.#body[to] === LABEL) this.#at = to = this.#enter(LABEL, end);
+    if (to < 0 || to === end || this.#body[to] !== SAMPLE) return null;
+    return this.#known.at(this.#view, from, to, () => readFields(this.#body.subarray(from, to)));
+  }
+
+  #sample(series: WrittenBefore, seriesEnd: number): boolean {
+    const view = this.#view;
+    const end = this.#enter(SAMPLE, seriesEnd);
+    let value = 0; // zeros are left out
+    if (this.#at < end - 8 && this.#body[this.#at] === VALUE) {
+      value = view.getFloat64(this.#at + 1, true);
+      // The marker of an end is a NaN whose bits JavaScript doesn't preserve in a number.
+      if (view.getInt32(this.#at + 5, true) === 0x7ff00000 && view.getInt32(this.#at + 1, true) === 2) {
+        this.stale.add(this.values.length);
+        value = 0;
+      }
+      this.#at += 9;
+    }
+    let at = 0;
+    if (this.#at < end && this.#body[this.#at] === AT) {
+      this.#at += 1;
+      at = this.#varint(end);
+    }
+    if (this.#at !== end || at < 0) return false;
+    this.series.push(series);
+    this.instants.push(at);
+    this.values.push(value);
+    return true;
+  }
+
+  /** −1 if it is longer than allowed, or isn't complete. */
+  #varint(end: number): number {
+    const last = Math.min(end, this.#at + MAX_VARINT);
+    let value = 0;
+    for (let at = this.#at, factor = 1; at < last; at += 1, factor *= 0x80) {
+      const byte = this.#body[at] ?? 0;
+      value += (byte & 0x7f) * factor;
+      if (byte >= 0x80) continue;
+      this.#at = at + 1;
+      return value;
+    }
+    return -1;
+  }
+
+  /** Enters a field. @returns its end; −1 if it has another tag, or ends after `end` */
+  #enter(tag: number, end: number): number {
+    if (this.#body[this.#at] !== tag) return -1;
+    this.#at += 1;
+    const length = this.#varint(end);
+    return length >= 0 && this.#at + length <= end ? (this.#at + length) | 0 : -1;
   }
 }
 
@@ -45,42 +113,10 @@ class Cursor {
  * @throws Error if a series has invalid labels
  */
 export function* decodePlainRequest(body: Uint8Array, known: KnownSeries): Task<WrittenNumbers | null> {
-  const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
-  const cursor = new Cursor(view);
-  const series: WrittenBefore[] = [];
-  const instants: number[] = [];
-  const values: number[] = [];
-  const stale = new Set<number>();
-  for (let count = 1; cursor.at < body.length; count += 1) {
-    if (!cursor.is(SERIES, body.length)) return null;
-    const end = cursor.enter(body.length);
-    const from = cursor.at;
-    while (cursor.is(LABEL, end)) cursor.at = cursor.enter(end);
-    const to = cursor.at;
-    if (!cursor.is(SAMPLE, end)) return null;
-    const before = known.at(view, from, to, () => readFields(body.subarray(from, to)));
-    while (cursor.is(SAMPLE, end)) {
-      const sampleEnd = cursor.enter(end);
-      let value = 0; // zeros are left out
-      if (cursor.is(VALUE, sampleEnd - 8)) {
-        // The marker of an end is a NaN whose bits JavaScript doesn't preserve in a number.
-        if (view.getUint32(cursor.at + 5, true) === 0x7ff00000 && view.getUint32(cursor.at + 1, true) === 2)
-          stale.add(values.length);
-        else value = view.getFloat64(cursor.at + 1, true);
-        cursor.at += 9;
-      }
-      let at = 0;
-      if (cursor.is(AT, sampleEnd)) {
-        cursor.at += 1;
-        at = cursor.varint();
-      }
-      if (cursor.at !== sampleEnd || Number.isNaN(at)) return null;
-      series.push(before);
-      instants.push(at);
-      values.push(value);
-    }
-    if (cursor.at !== end) return null;
-    if (count % SERIES_PER_STEP === 0) yield;
+  const reader = new PlainReader(body, known);
+  while (reader.read(SERIES_PER_STEP)) {
+    if (reader.isAtEnd) return reader;
+    yield;
   }
-  return { series, instants, values, stale };
+  return null;
 }

@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
 import { KnownSeries } from '#lib/metrics/remote-write/known-series.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { decodePlainRequest } from '#lib/metrics/remote-write/plain-request.ts';
@@ -51,6 +53,8 @@ export interface RemoteWriteService {
 }
 
 const SERIES_PER_STEP = 1000;
+/** How long a request waits for others to share its write to disk, which costs more than a request of usual size. */
+const GROUP_MS = 5;
 const MAX_BYTES = 32 * 1024 * 1024;
 
 const addCounts = (to: Map<Rejection, number>, counts: Written['rejected']): void => {
@@ -75,6 +79,12 @@ export const createRemoteWrite = ({
 }: RemoteWriteOptions): Pick<RemoteWriteService, 'receive' | 'receiveOtlp'> => {
   const appender = samples.appender();
   const known = new KnownSeries();
+  let group: Promise<void> | null = null;
+  const commitTogether = (): Promise<void> =>
+    (group ??= sleep(GROUP_MS).then(() => {
+      group = null;
+      return commit();
+    }));
   const deltas = new DeltaTotals();
   function* store(body: Uint8Array, version: WriteVersion): Task<WriteReceipt> {
     const numbers = version === 1 ? yield* decoded(decodePlainRequest(body, known)) : null;
@@ -126,12 +136,12 @@ export const createRemoteWrite = ({
     receive: async (compressed, version) => {
       const body = await decompressBlock(compressed, MAX_BYTES);
       const receipt = await scheduler.run('scrape', store(body, version));
-      await commit();
+      await commitTogether();
       return receipt;
     },
     receiveOtlp: async (body, format) => {
       const receipt = await scheduler.run('scrape', storeOtlp(body, format));
-      await commit();
+      await commitTogether();
       return receipt;
     },
   };

@@ -172,7 +172,7 @@ export class Segment {
 
   /** The entry of a series' newest sample with its own timestamp; −1: none. */
   newestOwn(ref: number): number {
-    return this.ownUnordered.get(ref) ?? this.ownTail.get(ref);
+    return (this.ownUnordered.size === 0 ? undefined : this.ownUnordered.get(ref)) ?? this.ownTail.get(ref);
   }
 
   /** Whether everything is in the journal. */
@@ -261,8 +261,7 @@ export class Segment {
   }
 
   #saw(at: Ms): void {
-    this.firstAt ??= at;
-    this.firstAt = Math.min(this.firstAt, at);
+    if (this.firstAt === null || at < this.firstAt) this.firstAt = at;
     this.lastAt = Math.max(this.lastAt, at);
   }
 }

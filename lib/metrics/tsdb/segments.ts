@@ -130,7 +130,7 @@ export class Segments {
     let newest = Number.NEGATIVE_INFINITY;
     for (let segment: Segment | undefined = this.open, next = 0; segment !== undefined; next += 1) {
       const i = segment.newestOwn(ref);
-      if (i !== undefined) newest = Math.max(newest, segment.ownAt.at(i));
+      if (i >= 0) newest = Math.max(newest, segment.ownAt.at(i));
       segment = this.#closed[next];
     }
     return newest;

@@ -121,6 +121,7 @@ const serve = (options: {
       NEW_OBJECTS,
       HEAP_GROWTH,
       ...COLLECTION,
+      `--require=${path.join(root, 'bin/starting.cjs')}`,
       next,
       'start',
       '--hostname',

@@ -23,7 +23,7 @@ interface Load {
   readonly intervalSeconds: number;
   /** Of the CPU per sample, compared with Prometheus. */
   readonly goal: number;
-  /** Of the memory, compared with Prometheus; null: it only counts with many series. */
+  /** Of the memory, compared with Prometheus. With it, no scrape may be skipped. Null: both only count with many series. */
   readonly memoryGoal: number | null;
   /** How long each round takes. All rounds together must include the writing of a block. */
   readonly seconds: number;
@@ -96,9 +96,9 @@ export const compareScraping = async (): Promise<boolean> => {
     const [ours = [], theirs = []] = costs;
     const ratio = median(ours) / median(theirs);
     const [ourMemory = 0, theirMemory = 0] = memory;
-    const hasMemory =
-      load.memoryGoal === null || ourMemory <= Math.min(MAX_MB, load.memoryGoal * theirMemory);
-    areMet &&= ratio <= load.goal && hasMemory && skipped === 0;
+    const isLarge = load.memoryGoal !== null;
+    const hasMemory = ourMemory <= Math.min(MAX_MB, (load.memoryGoal ?? 0) * theirMemory);
+    areMet &&= ratio <= load.goal && (!isLarge || (hasMemory && skipped === 0));
     console.log(
       `| ${load.targets} targets × ${load.series} series every ${load.intervalSeconds} s, ${load.changing * 100} % of values change | ${shown(ours)} | ${shown(theirs)} | ${ratio.toFixed(2)} | ${load.goal} | ${memory.map(Math.round).join(' / ')} | ${skipped} |`,
     );

@@ -12,6 +12,8 @@ export const labelOf = (labels: Labels, name: string): string =>
 export const isLabelName = (name: string): boolean =>
   name !== '' && name.isWellFormed() && !name.includes('\uFFFD');
 
+const MAX_INSERTED = 30;
+
 const hasSeparator = (text: string): boolean => {
   for (let i = 0; i < text.length; i += 1) if (text.charCodeAt(i) <= 2) return true;
   return false;
@@ -23,9 +25,23 @@ const escaped = (text: string): string =>
     ? text.replaceAll('\u0000', '\u00000').replaceAll('\u0001', '\u00001').replaceAll('\u0002', '\u00002')
     : text;
 
+/** An insertion sort, which is several times as fast as `sort` for the few names of most series. */
+const sortedNames = (labels: Labels): string[] => {
+  const names = Object.keys(labels);
+  if (names.length > MAX_INSERTED) return names.sort();
+  for (let i = 1; i < names.length; i += 1) {
+    const name = names[i] ?? '';
+    let at = i;
+    for (; at > 0 && (names[at - 1] ?? '') > name; at -= 1) names[at] = names[at - 1] ?? '';
+    names[at] = name;
+  }
+  return names;
+};
+
 /** A string key for a label set. Equal sets have equal keys, and different sets have different ones. */
-export const labelsKey = (labels: Labels): string =>
-  Object.keys(labels)
-    .sort()
-    .map((name) => `${escaped(name)}\u0001${escaped(labels[name] ?? '')}`)
-    .join('\u0002');
+export const labelsKey = (labels: Labels): string => {
+  const parts: string[] = [];
+  for (const name of sortedNames(labels))
+    parts.push(parts.length === 0 ? '' : '\u0002', escaped(name), '\u0001', escaped(labels[name] ?? ''));
+  return parts.join('');
+};

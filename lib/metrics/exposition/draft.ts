@@ -55,6 +55,7 @@ const isLonger = (text: string, limit: number): boolean =>
 
 /** Finds a breach of the limits on labels. @param at where the series is in the body */
 const checkLabels = (labels: Labels, limits: SampleLimits, at: number): void => {
+  if (limits.labels + limits.labelNameBytes + limits.labelValueBytes === 0) return;
   const pairs = Object.entries(labels);
   if (limits.labels > 0 && pairs.length > limits.labels)
     throw new Rejected(`${pairs.length} labels, more than label_limit ${limits.labels}`, at);

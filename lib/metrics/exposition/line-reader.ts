@@ -1,3 +1,5 @@
+import { LRUCache } from 'lru-cache';
+
 import type { Exemplar } from '#lib/model/exemplar.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -120,6 +122,12 @@ export const readTail = (body: Uint8Array, from: number, lineEnd: number, format
 export const keyOf = (body: Uint8Array, at: number, keyLength: number): string =>
   latin1(body, at, at + Math.abs(keyLength)) + (keyLength < 0 ? '\u0000' : '');
 
+/** The labels of recent keys: the targets of a job mostly have the same series. The size counts characters. */
+const parsedKeys = new LRUCache<string, Labels>({
+  maxSize: 1_000_000,
+  sizeCalculation: (_labels, key) => key.length + 1,
+});
+
 /** Reads a body of a text format line by line. Its fields describe the last sample. */
 export class LineReader implements ExposedSample {
   readonly #body: Uint8Array;
@@ -200,7 +208,9 @@ export class LineReader implements ExposedSample {
   }
 
   labels(): Labels {
-    return withPlainBound(parseKey(this.#body, this.at, this.keyEnd), this.family.type);
+    let labels = parsedKeys.get(this.key);
+    if (labels === undefined) parsedKeys.set(this.key, (labels = parseKey(this.#body, this.at, this.keyEnd)));
+    return withPlainBound(labels, this.family.type);
   }
 
   #comment(from: number, lineEnd: number): void {

@@ -43,12 +43,20 @@ const LIMITS = ['scrape_timeout_seconds', 'scrape_sample_limit', 'scrape_body_si
 const LEGACY_NAME = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
 const LEGACY_LABEL = /^[a-zA-Z_][a-zA-Z0-9_]*$/;
 
+/** Whether two label sets have no name in common, and no empty value. */
+const areApart = (sample: Labels, target: Labels): boolean => {
+  for (const name in sample) if (sample[name] === '' || Object.hasOwn(target, name)) return false;
+  for (const name in target) if (target[name] === '') return false;
+  return true;
+};
+
 /**
  * Merges the labels of a sample and its target. If both have a label, the target's keeps the name and the sample's
  * becomes `exported_<name>`, with the prefix repeated until the name is free. With `honor_labels`, the sample's label
  * is used instead (Prometheus documentation, "Configuration").
  */
 const mergeLabels = (sample: Labels, target: Labels, honor: boolean): Labels => {
+  if (areApart(sample, target)) return { ...sample, ...target };
   const merged = new Map(Object.entries(honor ? { ...target, ...sample } : { ...sample, ...target }));
   const clashing = honor ? [] : Object.keys(target).filter((name) => labelOf(sample, name) !== '');
   for (const name of clashing.sort((a, b) => a.length - b.length)) {
@@ -109,11 +117,11 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
   let contentType: string | null = null;
   let format: ExpositionFormat | null = null;
   /** For the page that is being read. */
-  let typesOf = typeLabels(() => []);
+  let withTypes = typeLabels(() => []);
   const cache = createExpositionCache(
     {
       relabel: (found) => {
-        const labels = merge({ ...found, ...typesOf(found) });
+        const labels = merge(withTypes(found));
         if (labels === null || Object.keys(labels).length === 0) return null;
         checkNames(labels, exposition.hasLegacyNames);
         return labels;
@@ -138,7 +146,7 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
     body: Uint8Array,
     format: ExpositionFormat,
   ): Task<AcceptedScrape | RejectedScrape | TooManySeries | InvalidName> {
-    typesOf = typeLabels(() => metadataIn(body, format));
+    withTypes = typeLabels(() => metadataIn(body, format));
     try {
       return yield* cache.scrape(body, format);
     } catch (cause) {

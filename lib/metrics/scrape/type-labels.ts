@@ -6,19 +6,20 @@ import { hasFeature } from '#lib/query/promql/features.ts';
 const PART = /_(?:bucket|sum|count|total|created|info)$/;
 
 /**
- * The labels `__type__` and `__unit__` of a page's series, with the feature `type-and-unit-labels` (Prometheus
+ * Adds the labels `__type__` and `__unit__` to a page's series, with the feature `type-and-unit-labels` (Prometheus
  * documentation, "Feature flags"). The metadata are read when the first new series asks for them.
  */
 export const typeLabels = (metadata: () => readonly MetricMetadata[]): ((labels: Labels) => Labels) => {
   let families: Map<string, Labels> | null = null;
-  return ({ __name__: name = '' }) => {
-    if (!hasFeature('type-and-unit-labels')) return {};
+  return (labels) => {
+    if (!hasFeature('type-and-unit-labels')) return labels;
+    const { __name__: name = '' } = labels;
     families ??= new Map(
       metadata().map(({ metric, type, unit }) => [
         metric,
         { ...(type === 'unknown' ? {} : { __type__: type }), ...(unit === '' ? {} : { __unit__: unit }) },
       ]),
     );
-    return families.get(name) ?? families.get(name.replace(PART, '')) ?? {};
+    return { ...labels, ...(families.get(name) ?? families.get(name.replace(PART, ''))) };
   };
 };

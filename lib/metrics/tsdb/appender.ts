@@ -213,8 +213,12 @@ export const createAppenders = (
 
   const find = (labels: Labels, clock: number | null): number | null =>
     index.find(labelsKey(labels), clock)?.ref ?? null;
-  const seriesOf = (labels: Labels, clock: number | null, report = false): number => {
-    const key = labelsKey(labels);
+  const seriesOf = (
+    labels: Labels,
+    clock: number | null,
+    report = false,
+    key = labelsKey(labels),
+  ): number => {
     const known = index.find(key, clock);
     if (known !== undefined) return known.ref;
     const info = index.create({ clock, report, labels, key });
@@ -236,6 +240,8 @@ export const createAppenders = (
     running.add(clock);
     /** How many series the next scrape adds. */
     let added = 0;
+    /** The keys of its series, which are needed twice. */
+    const admitted = new Map<Labels, string>();
     const ordinalOf = (): number => (segments.open.clocks.get(clock)?.at.length ?? 0) - 1;
     const tick = (at: Ms, down: boolean): number => {
       segments.changed(now());
@@ -279,18 +285,21 @@ export const createAppenders = (
     });
     return {
       admit: (labels, isStamped) => {
-        if (find(labels, clock) === null) added += 1;
-        if (isStamped && find(labels, null) === null) added += 1;
+        const key = labelsKey(labels);
+        admitted.set(labels, key);
+        if (index.find(key, clock) === undefined) added += 1;
+        if (isStamped && index.find(key, null) === undefined) added += 1;
         if (added === 0) return;
         const most = seriesPerTarget(maxSeries(), index.size, running.size);
         if (index.onClock(clock).size + added > most) throw new TooManySeries(most);
       },
       series: (labels, isReport) => {
         awaited.add(clock);
-        return seriesOf(labels, clock, isReport);
+        return seriesOf(labels, clock, isReport, admitted.get(labels));
       },
       commit: (at, scrape) => {
         added = 0;
+        if (admitted.size > 0) admitted.clear();
         const ordinal = tick(at, scrape === null);
         tracked.end(scrape?.stale ?? null, at);
         if (scrape === null) return;

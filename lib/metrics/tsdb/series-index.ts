@@ -63,15 +63,11 @@ export class SeriesIndex {
   }
 
   newClock(): number {
-    const { clock } = this.#next;
-    this.#next = { ...this.#next, clock: clock + 1 };
-    return clock;
+    return this.#next.clock++;
   }
 
-  create(series: Omit<SeriesInfo, 'ref' | 'mayRepeat'>): SeriesInfo {
-    const { ref } = this.#next;
-    this.#next = { ...this.#next, ref: ref + 1 };
-    const info = { ...series, ref, mayRepeat: false };
+  create({ clock, report, labels, key }: Omit<SeriesInfo, 'ref' | 'mayRepeat'>): SeriesInfo {
+    const info = { ref: this.#next.ref++, clock, report, labels, key, mayRepeat: false };
     this.#add(info);
     this.#addKey(info);
     return info;
@@ -85,7 +81,7 @@ export class SeriesIndex {
       // Targets get new clocks when they start, so they don't look for these series.
       if (series.clock === null) this.#addKey(info);
     }
-    this.#next = next;
+    this.#next = { ...next };
   }
 
   #add(info: SeriesInfo): void {

@@ -1,14 +1,15 @@
+import { runAgainstPlain } from './promql/against-plain.ts';
 import { runDifferential } from './promql/differential.ts';
 import { explain } from './promql/explain.ts';
+import { EXPERIMENTAL } from './promql/generator.ts';
 import type { Metrics } from './promql/generator.ts';
 import { hasPeer, knowsHistograms } from './promql/peer.ts';
 
 /**
- * Runs random queries on our evaluator and store and on an installed Prometheus with the same samples, and compares
- * the results.
+ * Runs random queries on our evaluator and store, and compares the results with those of the plain evaluator, and of
+ * Prometheus if it is installed: `node bench/promql.ts [COUNT [SEED [plain]]]`. `plain` leaves Prometheus out.
  */
 const COUNT = Number(process.argv[2] ?? 5000);
-const EXPERIMENTAL = ['promql-experimental-functions', 'promql-binop-fill-modifiers'];
 const RUNS: readonly (readonly [metrics: Metrics, features: readonly string[]])[] = knowsHistograms()
   ? [
       ['numbers', []],
@@ -23,12 +24,27 @@ const RUNS: readonly (readonly [metrics: Metrics, features: readonly string[]])[
     ];
 const SEED = Number(process.argv[3] ?? 1);
 
-if (!hasPeer()) {
-  console.error('prometheus and promtool are not installed: nothing to compare with');
-  process.exit(1);
-}
+/** Each has series of its own. */
+const PLAIN_RUNS = 10;
+
 let unexplained = 0;
-for (const [i, [metrics, features]] of RUNS.entries()) {
+for (let i = 0; i < PLAIN_RUNS; i += 1) {
+  const [seed, count] = [SEED + i, Math.ceil(COUNT / PLAIN_RUNS)];
+  const metrics = i % 2 === 0 ? 'numbers' : 'all';
+  const { equal, close, empty, refused, ambiguous, differences } = await runAgainstPlain(
+    seed,
+    count,
+    metrics,
+  );
+  console.log(
+    `seed ${seed}, plain evaluator, ${metrics === 'all' ? 'native histograms' : 'numbers'}: ${count} queries: ${equal} equal to the bit, ${close} within 1e-9, ${empty} empty in both, ${refused} refused by both, ${ambiguous} depend on the order of series, ${differences.length} different`,
+  );
+  for (const difference of differences.slice(0, 20)) console.log(`    ${difference}`);
+  unexplained += differences.length;
+}
+const usesPeer = process.argv[4] !== 'plain' && hasPeer();
+if (!usesPeer) console.log('not compared with Prometheus');
+for (const [i, [metrics, features]] of (usesPeer ? RUNS : []).entries()) {
   const seed = SEED + i;
   const outcome = await runDifferential(seed, Math.ceil(COUNT / RUNS.length), metrics, features);
   const { peer, series, samples, compared, equal, close, rejected, empty, differences } = outcome;

@@ -197,6 +197,15 @@ export const makeHistograms = (random: Random): Made[] => {
   );
 };
 
+/** Moves the samples of a series onto a grid, and replaces a few of them with stale markers. */
+export const onEdges = (random: Random, { labels, samples }: Made, gridMs: Ms): Made => ({
+  labels,
+  samples: samples.map((sample, i) => {
+    const at = sample.at - (sample.at % gridMs);
+    return i > 0 && random.chance(0.02) ? { at, value: Number.NaN, stale: true } : { ...sample, at };
+  }),
+});
+
 /** Writes a data set to the store as live ingestion would: in time order, sealing blocks along the way. */
 export const fill = async (made: readonly Made[], samples: Samples, disk: Disk): Promise<void> => {
   const all = made
@@ -205,8 +214,8 @@ export const fill = async (made: readonly Made[], samples: Samples, disk: Disk):
   for (const { labels, point } of all) {
     samples.appender().append({
       at: point.at,
-      values: [{ labels, value: point.value, histogram: point.histogram }],
-      stale: [],
+      values: point.stale ? [] : [{ labels, value: point.value, histogram: point.histogram }],
+      stale: point.stale ? [labels] : [],
     });
     await samples.sealWhenDue(disk, point.at);
   }

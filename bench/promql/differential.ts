@@ -1,23 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-
 import { enableFeatures } from '#lib/query/promql/features.ts';
-import { createQueries } from '#lib/query/service/queries.ts';
-import type { QueryRequest, QueryAnswer } from '#lib/query/service/queries.ts';
-import { createQueryRunner } from '#lib/query/service/query-runner.ts';
-import { createSamples } from '#lib/metrics/service/samples.ts';
-import type { Disk } from '#lib/metrics/service/journal-writer.ts';
-import { createScheduler } from '#lib/runtime/scheduler.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
 import { compareAnswers } from './compare.ts';
-import { fill, FROM, makeDataSet, makeHistograms, TO } from './data-set.ts';
+import { FROM, makeDataSet, makeHistograms, TO } from './data-set.ts';
 import { differsByExtrapolation } from './extrapolation.ts';
 import { QueryGenerator } from './generator.ts';
 import type { Metrics } from './generator.ts';
 import { startPeer } from './peer.ts';
 import type { PeerAnswer } from './peer.ts';
+import { openStore } from './store.ts';
 import { Random } from '../random.ts';
 
 export interface Difference {
@@ -50,15 +40,6 @@ const OFF_GRID_MS = 3;
 const TIMEOUT_MS = 60_000;
 const seconds = (ms: number): string => (ms / 1000).toFixed(3);
 
-const envelope = (answer: QueryAnswer): PeerAnswer =>
-  answer.ok
-    ? { status: 'success', data: JSON.parse(new TextDecoder().decode(answer.json)) }
-    : {
-        status: 'error',
-        errorType: answer.kind,
-        error: answer.kind === 'bad_data' ? `invalid parameter "query": ${answer.message}` : answer.message,
-      };
-
 /** The timestamp at which two responses first differ. */
 const instantOf = (what: string): string | undefined => / @(\d+(?:\.\d+)?) /.exec(what)?.[1];
 
@@ -77,43 +58,10 @@ export const runDifferential = async (
   // Prometheus leaves some experimental selectors out of its statistics.
   const comparesWork = metrics === 'numbers' && features.length === 0;
   const random = new Random(seed);
-  const folder = mkdtempSync(path.join(tmpdir(), 'promql-'));
-  const writer = openSampleWriter(folder);
-  const disk: Disk = {
-    journal: async (record) => writer.journal(record),
-    seal: (block) => writer.seal(block),
-    end: async (refs, at) => writer.end(refs, at),
-  };
-  const filled = createSamples(() => FROM);
-  filled.open(folder);
-  await fill([...makeDataSet(random), ...(metrics === 'all' ? makeHistograms(random) : [])], filled, disk);
-  filled.close();
-  const samples = createSamples(() => FROM); // reopened as at startup, from blocks and the journal
-  samples.open(folder);
-  const everything = samples.selection.select(
-    [{ name: '__name__', op: '=~', value: '.+' }],
-    FROM,
-    2 * TO,
-    null,
-  );
-  const all = [...everything].flatMap((series) =>
-    series === null ? [] : [{ labels: series.labels, samples: [...series.samples] }],
-  );
-  const clock = { wall: () => Date.now(), mono: () => performance.now() };
-  const scheduler = createScheduler(clock);
-  const queries = createQueries({
-    samples,
-    runner: createQueryRunner(clock, scheduler),
-    assertReady: () => undefined,
-    clock,
-    externalLabels: () => ({}),
-    metadata: () => [],
-  });
+  const made = [...makeDataSet(random), ...(metrics === 'all' ? makeHistograms(random) : [])];
+  const { folder, all, send, close } = await openStore(made);
   const peer = await startPeer(folder, null, undefined, features);
   await peer.write(all);
-  const forever = new AbortController().signal;
-  const send = async (request: QueryRequest): Promise<PeerAnswer> =>
-    envelope(await queries.query(request, { limit: 0, stats: 'totals' }, forever));
   const sendOurs = (text: string, at: string): Promise<PeerAnswer> =>
     send({ text, at: Math.round(Number(at) * 1000), lookbackMs: null, timeoutMs: TIMEOUT_MS });
   const sendTheirs = (query: string, time: string): Promise<PeerAnswer> =>
@@ -158,9 +106,7 @@ export const runDifferential = async (
     }
   } finally {
     await peer.stop();
-    samples.close();
-    writer.close();
-    rmSync(folder, { recursive: true });
+    close();
   }
   return {
     peer: peer.version,

@@ -99,6 +99,9 @@ const COMPARISON = ['==', '!=', '>', '<', '>=', '<='];
 const SETS = ['and', 'or', 'unless'];
 const LABELS = ['job', 'instance', 'code', 'zone', 'le', 'version'];
 
+/** The features that experimental queries need. */
+export const EXPERIMENTAL = ['promql-experimental-functions', 'promql-binop-fill-modifiers'];
+
 /** Which metrics queries select: only numbers, or mostly native histograms. */
 export type Metrics = 'numbers' | 'all';
 

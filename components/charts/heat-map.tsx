@@ -3,7 +3,9 @@ import { useMemo } from 'react';
 import { useLang } from '#components/translations.tsx';
 import type { MatrixSeriesDto } from '#lib/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { compactText, valueText } from '#lib/view/format/number.ts';
+import type { Unit } from '#lib/model/unit.ts';
+import { tickText } from '#lib/view/format/measure.ts';
+import { valueText } from '#lib/view/format/number.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 import { heatMapOf } from '#lib/view/heat-map.ts';
 import type { HeatMap as Heat } from '#lib/view/heat-map.ts';
@@ -27,8 +29,6 @@ const STRENGTHS = [
   { upTo: 0.64, opacity: 0.76 },
   { upTo: 1, opacity: 1 },
 ] as const;
-
-const edgeText = (edge: number): string => (Number.isFinite(edge) ? compactText(edge) : valueText(edge));
 
 /** One path for all cells of each strength, because there may be many thousands. */
 const pathsOf = (
@@ -55,7 +55,7 @@ const pathsOf = (
 };
 
 /** The fullest rows of a column, with their bounds. */
-const columnText = ({ edges }: Heat, counts: readonly number[]): string =>
+const columnText = ({ edges }: Heat, counts: readonly number[], edgeText: (edge: number) => string): string =>
   counts
     .map((count, row) => ({ count, row }))
     .filter(({ count }) => count > 0)
@@ -76,21 +76,23 @@ export const HeatMap = ({
   from,
   to,
   stepMs,
-  isTall = false,
+  height = 160,
+  unit,
   label,
 }: {
   result: readonly MatrixSeriesDto[];
   from: Ms;
   to: Ms;
   stepMs: Ms;
-  isTall?: boolean;
+  height?: number;
+  /** Of the bounds of the buckets. */
+  unit: Unit | null;
   label: string;
 }) => {
   const lang = useLang();
   const cursor = useCursor();
   const [box, width] = useWidth<HTMLDivElement>();
   const heat = useMemo(() => heatMapOf(result), [result]);
-  const height = isTall ? 208 : 160;
   const bottom = height - AXIS;
   const scale = useMemo(
     () => timeScale(from, to, LEFT, Math.max(LEFT + 1, width - RIGHT)),
@@ -104,10 +106,12 @@ export const HeatMap = ({
     [bottom, heat, most, rowHeight, scale, stepMs],
   );
   if (heat === null) return null;
+  const edgeText = (edge: number): string =>
+    Number.isFinite(edge) ? tickText(edge, unit, lang) : valueText(edge);
   const every = Math.ceil(LABEL_HEIGHT / rowHeight);
   const at = cursor.at ?? to;
   const column = heat.columns.find((each) => at > each.at - stepMs && at <= each.at);
-  const said = column === undefined ? '' : columnText(heat, column.counts);
+  const said = column === undefined ? '' : columnText(heat, column.counts, edgeText);
   return (
     <div ref={box} className="w-full min-w-0" style={{ minHeight: height }} data-testid="heat-map">
       {width > LEFT && (

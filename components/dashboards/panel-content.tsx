@@ -1,7 +1,9 @@
 import { LineKey } from '#components/charts/line-key.tsx';
 import { chartLines } from '#components/explore/chart-lines.ts';
+import { HeatMaps, splitHistograms } from '#components/explore/histograms.tsx';
 import { useRanges, useValues } from '#components/explore/use-answers.ts';
 import type { Answered } from '#components/explore/use-answers.ts';
+import { useUnits } from '#components/explore/use-units.ts';
 import { ValueChart } from '#components/explore/value-chart.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -41,15 +43,18 @@ const Errors = ({ answers }: { answers: readonly Answered[] }) =>
 const ChartContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
   const t = useTranslations();
   const lang = useLang();
+  const units = useUnits();
   const { data: answers, error } = useRanges(filled(panel, view), view.grid);
   if (error !== undefined) return <Failure message={error.message} />; // not the values from before
   if (answers === undefined) return <div className="skeleton" style={{ height: HEIGHT }} />;
-  const legends = answers.flatMap((answered, i) =>
+  const { histograms, others } = splitHistograms(answers, panel.kind === 'heat');
+  const warnings = new Set(histograms.flatMap(({ answer }) => answer.warnings)); // buckets may have been left out
+  const legends = others.flatMap((answered, i) =>
     'error' in answered
       ? []
       : answered.answer.series.map(({ labels }) => fillLegend(panel.queries[i]?.legend ?? '', labels)),
   );
-  const lines = chartLines(answers, view.grid).map((line, i) => ({
+  const lines = chartLines(others, view.grid, units).map((line, i) => ({
     ...line,
     letter: '',
     name: visible(legends[i] ?? '') || line.name,
@@ -58,9 +63,14 @@ const ChartContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
   return (
     <>
       <Errors answers={answers} />
-      {lines.length === 0 ? (
-        <p className="text-ink-3">{t('dashboards.no-data')}</p>
-      ) : (
+      {lines.length + histograms.length === 0 && <p className="text-ink-3">{t('dashboards.no-data')}</p>}
+      <HeatMaps histograms={histograms} grid={view.grid} height={HEIGHT} unit={panel.unit} />
+      {[...warnings].map((warning) => (
+        <p key={warning} className="note">
+          {warning}
+        </p>
+      ))}
+      {lines.length > 0 && (
         <ValueChart
           lines={lines}
           grid={view.grid}
@@ -87,6 +97,7 @@ const ChartContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
 const ValueContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
   const t = useTranslations();
   const lang = useLang();
+  const units = useUnits();
   const { isPast } = useInstant();
   const now = useNow(); // the chart's last step may be a minute ago
   const expressions = filled(panel, view);
@@ -100,7 +111,7 @@ const ValueContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
           name: visible(
             fillLegend(panel.queries[i]?.legend ?? '', labels) || Object.values(labels).join(' · '),
           ),
-          text: measureText(points.at(-1)?.value ?? null, panel.unit ?? unitOf(answered.expr), lang),
+          text: measureText(points.at(-1)?.value ?? null, panel.unit ?? unitOf(answered.expr, units), lang),
         })),
   );
   const isTable = panel.kind === 'table';
@@ -139,6 +150,7 @@ export const PanelContent = ({ panel, view }: { panel: Panel; view: PanelView })
   switch (panel.kind) {
     case 'lines':
     case 'stacked':
+    case 'heat':
       return <ChartContent panel={panel} view={view} />;
     case 'value':
     case 'table':

@@ -74,6 +74,7 @@ export const PanelFrame = ({
 }) => {
   const [element, isSeen] = useSeen<HTMLElement>();
   const query = new URLSearchParams(filled(panel, view).map((expr) => ['expr', expr]));
+  if (panel.kind === 'stacked' || panel.kind === 'heat') query.set('draw', panel.kind);
   const isSection = panel.kind === 'section';
   const Title = isSection ? 'h2' : 'h3';
   return (

@@ -6,6 +6,7 @@ import { LineKey } from '#components/charts/line-key.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import { metricUnitOf } from '#lib/view/format/measure.ts';
 
 import { overviewPage, pastOf } from './addresses.ts';
 import { PanelFrame } from './frame.tsx';
@@ -42,7 +43,14 @@ export const ChartPanel = ({ data }: { data: EmbedOf<'chart'> }) => {
       )}
       {histograms.length > 0 && (
         <CursorProvider>
-          <HeatMap result={histograms} from={to - rangeMs} to={to} stepMs={stepMs} label={query} />
+          <HeatMap
+            result={histograms}
+            from={to - rangeMs}
+            to={to}
+            stepMs={stepMs}
+            unit={metricUnitOf(query)}
+            label={query}
+          />
         </CursorProvider>
       )}
       {lines.length + histograms.length === 0 && <RangeAxis at={at} rangeMs={rangeMs} past={data.past} />}

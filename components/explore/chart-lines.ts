@@ -5,6 +5,7 @@ import { valuesOn } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Unit } from '#lib/model/unit.ts';
 import { unitOf } from '#lib/view/format/measure.ts';
+import type { DeclaredUnits } from '#lib/view/format/measure.ts';
 
 import type { Answered } from './use-answers.ts';
 
@@ -47,13 +48,17 @@ const shortNames = (all: readonly Labels[]): string[] => {
 };
 
 /** The lines of all expressions, on one grid. */
-export const chartLines = (answers: readonly Answered[], grid: TimeGrid): ChartLine[] => {
+export const chartLines = (
+  answers: readonly Answered[],
+  grid: TimeGrid,
+  units: DeclaredUnits,
+): ChartLine[] => {
   const series = answers.flatMap((answered, i) =>
     'error' in answered
       ? []
       : answered.answer.series.map(({ labels, points }) => ({
           letter: answers.length > 1 ? letterOf(i) : '',
-          unit: unitOf(answered.expr),
+          unit: unitOf(answered.expr, units),
           labels,
           values: valuesOn(grid, points),
         })),

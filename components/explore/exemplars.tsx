@@ -7,7 +7,9 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import { queryExemplars } from '#lib/view/client/prometheus.ts';
-import { measureText, unitOf } from '#lib/view/format/measure.ts';
+import { measureText, metricUnitOf } from '#lib/view/format/measure.ts';
+
+import { useUnits } from './use-units.ts';
 
 const MAX_LISTED = 8;
 
@@ -15,6 +17,7 @@ const MAX_LISTED = 8;
 export const Exemplars = ({ expressions, grid }: { expressions: readonly string[]; grid: TimeGrid }) => {
   const t = useTranslations();
   const lang = useLang();
+  const units = useUnits();
   const { clock } = useTimes();
   const { data = [] } = useSWR(
     ['exemplars', expressions, grid.from, grid.to],
@@ -35,7 +38,9 @@ export const Exemplars = ({ expressions, grid }: { expressions: readonly string[
           <li key={traceId} className="border-b border-line">
             <Link href={traceHref(traceId)} className="flex min-h-7 items-baseline gap-4 py-1">
               <span className="text-ink-3">{clock(at)}</span>
-              <b className="min-w-16 text-right">{measureText(value, unitOf(series.__name__ ?? ''), lang)}</b>
+              <b className="min-w-16 text-right">
+                {measureText(value, metricUnitOf(series.__name__ ?? '', units), lang)}
+              </b>
               <span className="min-w-0 flex-1 truncate font-mono text-12 text-ink-2">
                 {series.__name__?.replace(/_bucket$/, '')} {series.node ?? series.instance}
               </span>

@@ -5,7 +5,6 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
-import { HeatMap } from '#components/charts/heat-map.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import { AddPanelButton } from '#components/dashboards/add-panel.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
@@ -18,11 +17,11 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { heatMapOf } from '#lib/view/heat-map.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { chartLines } from './chart-lines.ts';
 import { Exemplars } from './exemplars.tsx';
+import { HeatMaps, splitHistograms } from './histograms.tsx';
 import { MetricBrowser } from './metric-browser.tsx';
 import { pastQueries, rememberQueries } from './past-queries.ts';
 import { QueryRows, useQueryRows } from './query-rows.tsx';
@@ -32,10 +31,13 @@ import { useChart, useValues } from './use-answers.ts';
 import type { Answered } from './use-answers.ts';
 import { DRAWINGS, useExplore, VIEWS } from './use-explore.ts';
 import type { Drawing } from './use-explore.ts';
+import { useUnits } from './use-units.ts';
 import { ValueChart } from './value-chart.tsx';
 import { ValueJson, ValueTable } from './value-table.tsx';
 
 const Explain = dynamic(() => import('./explain.tsx'), { ssr: false });
+
+const HEAT_HEIGHT = 360;
 
 /** What belongs on the time axis of any chart. */
 const MARKS = [
@@ -67,12 +69,6 @@ const Cost = ({ answers, grid }: { answers: readonly Answered[]; grid: TimeGrid 
   );
 };
 
-/** Whether a result is drawn as a heat map: native histograms always are, classic ones if the reader wants it. */
-const isHeat = (answered: Answered, drawing: Drawing): boolean =>
-  'answer' in answered &&
-  (drawing === 'heat' || answered.answer.result.some(({ histograms }) => histograms !== undefined)) &&
-  heatMapOf(answered.answer.result) !== null;
-
 const Graph = ({
   answers,
   grid,
@@ -88,17 +84,10 @@ const Graph = ({
   const newest = useSnapshot().events.find(({ kind }) => MARKS.some((mark) => mark === kind));
   const { log } = useEventLog(spanMs, EVENTS, newest);
   const [only, choose] = useState<string | null>(null);
-  const heats = answers.filter((answered) => isHeat(answered, drawing));
-  const lines = chartLines(
-    answers.map((answered) =>
-      'answer' in answered && heats.includes(answered)
-        ? { ...answered, answer: { ...answered.answer, series: [] } }
-        : answered,
-    ),
-    grid,
-  );
+  const { histograms, others } = splitHistograms(answers, drawing === 'heat');
+  const lines = chartLines(others, grid, useUnits());
   const shown = lines.filter(({ key }) => key === only);
-  if (lines.length + heats.length === 0)
+  if (lines.length + histograms.length === 0)
     return answers.some((answered) => 'answer' in answered) ? (
       <p className="text-ink-2" data-testid="explore-nothing">
         {t('explore.nothing')}
@@ -106,18 +95,7 @@ const Graph = ({
     ) : null;
   return (
     <CursorProvider>
-      {heats.map(
-        (answered) =>
-          'answer' in answered && (
-            <HeatMap
-              key={answered.expr}
-              result={answered.answer.result}
-              {...grid}
-              isTall
-              label={answered.expr}
-            />
-          ),
-      )}
+      <HeatMaps histograms={histograms} grid={grid} height={HEAT_HEIGHT} />
       {lines.length > 0 && (
         <>
           <ValueChart
@@ -227,10 +205,7 @@ export const Explore = () => {
           </Link>
         )}
         {first !== undefined && !isPast && (
-          <AddPanelButton
-            expressions={expressions}
-            kind={view !== 'graph' ? 'table' : drawing === 'heat' ? 'lines' : drawing}
-          />
+          <AddPanelButton expressions={expressions} kind={view !== 'graph' ? 'table' : drawing} />
         )}
         {first !== undefined && <EmbedButton panel="chart" query={first} />}
       </div>

@@ -10,11 +10,15 @@ import type { Metric } from '#lib/view/client/prometheus.ts';
 
 const MAX_METRICS = 200;
 
-/** The expression that is usually wanted of a metric: the rate of a counter, the 99th percentile of a histogram. */
+/**
+ * The expression that is usually wanted of a metric: the rate of a counter or a native histogram, the 99th percentile of
+ * a classic histogram.
+ */
 const usualExpression = ({ name, type }: Metric): string => {
   if (name.endsWith('_bucket')) return `histogram_quantile(0.99, sum by (le) (rate(${name}[5m])))`;
   const metric = /^[a-zA-Z_:][\w:]*$/.test(name) ? name : `{${JSON.stringify(name)}}`;
   const isCounter = type === 'counter' || /_(?:total|sum|count)$/.test(name);
+  if (type === 'histogram' && !isCounter && !name.endsWith('_created')) return `sum(rate(${metric}[5m]))`;
   return isCounter ? `rate(${metric}[5m])` : metric;
 };
 

@@ -51,7 +51,9 @@ const isRecent = (answers: readonly Answered[], now: Ms): boolean =>
   answers.every(
     (answered) =>
       'answer' in answered &&
-      answered.answer.series.every(({ points }) => (points[0]?.at ?? now) > now - RECENT_MS),
+      answered.answer.series.every(({ points, histograms }) =>
+        [points[0], histograms[0]].every((first) => (first?.at ?? now) > now - RECENT_MS),
+      ),
   );
 
 const hasSeries = (answered: Answered): boolean => 'answer' in answered && answered.answer.series.length > 0;

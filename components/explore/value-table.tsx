@@ -3,6 +3,7 @@ import { labelText } from '#components/rules/label-text.ts';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import type { Series } from '#lib/view/client/prometheus.ts';
 
 import { letterOf } from './chart-lines.ts';
 import type { Answered } from './use-answers.ts';
@@ -13,7 +14,18 @@ const exact = (value: number): string =>
 
 /** What each expression returns at the page's time, also ranges of samples and texts. */
 export const ValueTable = ({ answers }: { answers: readonly Answered[] }) => {
+  const t = useTranslations();
   const { clock } = useTimes();
+  const valueText = ({ points, histograms }: Series): string => {
+    const all = [
+      ...points.map(({ at, value }) => ({ at, text: exact(value) })),
+      ...histograms.map(({ at, count, sum }) => ({
+        at,
+        text: t('explore.histogram', { observed: count, sum }),
+      })),
+    ].toSorted((a, b) => a.at - b.at);
+    return all.map(({ at, text }) => (all.length === 1 ? text : `${text}  ${clock(at)}`)).join('\n');
+  };
   return (
     <Table testId="explore-values" columns={['ui.rules.series', ['ui.rules.value', 'num']]}>
       {answers.flatMap((answered, i) => {
@@ -29,17 +41,13 @@ export const ValueTable = ({ answers }: { answers: readonly Answered[] }) => {
                   <td className="num">{text}</td>
                 </tr>,
               ]),
-          ...series.map(({ labels, points }) => (
-            <tr key={`${letter}${labelText(labels)}`}>
+          ...series.map((each) => (
+            <tr key={`${letter}${labelText(each.labels)}`}>
               <td className="wrap align-top font-mono text-12">
                 {letter}
-                {labelText(labels)}
+                {labelText(each.labels)}
               </td>
-              <td className="num whitespace-pre">
-                {points.length === 1
-                  ? exact(points[0]?.value ?? NaN)
-                  : points.map(({ at, value }) => `${exact(value)}  ${clock(at)}`).join('\n')}
-              </td>
+              <td className="num whitespace-pre">{valueText(each)}</td>
             </tr>
           )),
         ];
@@ -57,9 +65,13 @@ export const ValueJson = ({ answers }: { answers: readonly Answered[] }) => {
         ? { expr: answered.expr, error: answered.error.message }
         : {
             expr: answered.expr,
-            series: answered.answer.series.map(({ labels, points }) => ({
+            series: answered.answer.series.map(({ labels, points, histograms }) => ({
               labels,
               points: points.map(({ at, value }) => [new Date(at).toISOString(), exact(value)]),
+              histograms:
+                histograms.length === 0
+                  ? undefined
+                  : histograms.map(({ at, ...histogram }) => [new Date(at).toISOString(), histogram]),
             })),
           },
     ),

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { UNITS } from '#lib/model/unit.ts';
 
 /** `unsupported` stands for an imported panel that can't be drawn. Its text says what it was. */
-const PANEL_KINDS = ['lines', 'stacked', 'value', 'table', 'text', 'section', 'unsupported'] as const;
+const PANEL_KINDS = ['lines', 'stacked', 'heat', 'value', 'table', 'text', 'section', 'unsupported'] as const;
 
 /** Columns of a dashboard. A panel is at most that wide. */
 export const COLUMNS = 12;
@@ -23,7 +23,7 @@ const PanelSchema = z.strictObject({
     )
     .max(26)
     .default([]),
-  /** Null: as the names of the metrics say. */
+  /** Of the values, or in a heat map of the bounds of its buckets. Null: that of the metrics. */
   unit: z.enum(UNITS).nullable().default(null),
   text: z.string().max(20_000).default(''),
 });

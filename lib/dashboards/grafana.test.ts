@@ -82,6 +82,23 @@ test('panels keep their order, width, queries and unit; what can’t be drawn sa
   );
 });
 
+test('heat maps have the unit of their buckets, in the old and the new format', () => {
+  const heatmap = { type: 'heatmap', targets: [query('sum by (le) (rate(a_bucket[5m]))')] };
+  const draft = importGrafana({
+    panels: [
+      { ...heatmap, yAxis: { format: 's' } },
+      { ...heatmap, options: { yAxis: { unit: 'bytes' } }, fieldConfig: { defaults: { unit: 'percent' } } },
+    ],
+  });
+  assert.deepEqual(
+    draft?.panels.map(({ kind, unit }) => [kind, unit]),
+    [
+      ['heat', 'seconds'],
+      ['heat', 'bytes'],
+    ],
+  );
+});
+
 test('dashboards of Grafana 4 have rows; anything else isn’t a dashboard', () => {
   const old = importGrafana({
     title: 'Old',

@@ -30,7 +30,11 @@ const panelFields = {
   yaxes: z.array(z.object({ format: text })).catch([]),
   format: text,
   content: text,
-  options: z.object({ content: text }).catch({ content: '' }),
+  /** Of heat maps up to Grafana 8. */
+  yAxis: z.object({ format: text }).catch({ format: '' }),
+  options: z
+    .object({ content: text, yAxis: z.object({ unit: text }).catch({ unit: '' }) })
+    .catch({ content: '', yAxis: { unit: '' } }),
 };
 const GrafanaPanelSchema = z.object(panelFields);
 const RowPanelSchema = z.object({ ...panelFields, panels: z.array(GrafanaPanelSchema).catch([]) });
@@ -59,6 +63,7 @@ const KINDS: Readonly<Record<string, Panel['kind']>> = {
   timeseries: 'lines',
   graph: 'lines',
   barchart: 'lines',
+  heatmap: 'heat',
   stat: 'value',
   singlestat: 'value',
   gauge: 'value',
@@ -81,8 +86,13 @@ const UNIT_NAMES: Readonly<Record<string, Unit>> = {
 const widthOf = ({ gridPos, span }: GrafanaPanel): number =>
   Math.min(COLUMNS, Math.max(1, Math.round(gridPos === null ? span : gridPos.w / 2)));
 
+const unitNameOf = ({ type, options, yAxis, fieldConfig, yaxes, format }: GrafanaPanel): string =>
+  type === 'heatmap'
+    ? options.yAxis.unit || yAxis.format
+    : fieldConfig?.defaults.unit || yaxes[0]?.format || format;
+
 const panelOf = (panel: GrafanaPanel): Panel => {
-  const { type, title, targets, stack, fieldConfig, yaxes, format } = panel;
+  const { type, title, targets, stack, fieldConfig } = panel;
   const queries = targets
     .filter(({ expr, hide }) => expr !== '' && !hide)
     .map(({ expr, legendFormat }) => ({ expr, legend: legendFormat === '__auto' ? '' : legendFormat }));
@@ -97,7 +107,7 @@ const panelOf = (panel: GrafanaPanel): Panel => {
     title: title.slice(0, 500),
     width: kind === 'section' ? COLUMNS : widthOf(panel),
     queries: queries.slice(0, 26),
-    unit: UNIT_NAMES[fieldConfig?.defaults.unit || yaxes[0]?.format || format] ?? null,
+    unit: UNIT_NAMES[unitNameOf(panel)] ?? null,
     text: kind === 'unsupported' ? type : panel.options.content || panel.content,
   };
 };

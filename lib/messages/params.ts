@@ -861,6 +861,7 @@ export interface MessageParams {
   'explore.drawing.stacked': NoParams;
   'explore.recent': { spanMs: number | null };
   'explore.make-rule': NoParams;
+  'explore.histogram': { observed: string | null; sum: string | null };
   'explore.copy-json': NoParams;
   'explore.nothing': NoParams;
   'explore.chart': { count: number; from: string | null; to: string | null };

@@ -5,10 +5,13 @@ import type { Ms } from '#lib/model/time.ts';
 
 type Labels = Readonly<Record<string, string>>;
 type Sample = readonly [seconds: number, value: string];
+type HistogramSample = NonNullable<MatrixSeriesDto['histograms']>[number];
 
 interface Wire {
   readonly resultType: 'vector' | 'matrix' | 'scalar' | 'string';
-  readonly result: readonly (MatrixSeriesDto & { readonly value?: Sample })[] | Sample;
+  readonly result:
+    | readonly (MatrixSeriesDto & { readonly value?: Sample; readonly histogram?: HistogramSample })[]
+    | Sample;
   readonly stats?: {
     readonly timings: Readonly<Record<string, number>>;
     readonly samples: { readonly totalQueryableSamples: number };
@@ -38,6 +41,8 @@ export class QueryError extends Error {
 export interface Series {
   readonly labels: Labels;
   readonly points: readonly { readonly at: Ms; readonly value: number }[];
+  /** The points that are native histograms. */
+  readonly histograms: readonly ({ readonly at: Ms } & HistogramSample[1])[];
 }
 
 export interface QueryAnswer {
@@ -54,6 +59,7 @@ export interface QueryAnswer {
 const INFINITE: Readonly<Record<string, number>> = { '+Inf': Infinity, '-Inf': -Infinity };
 const numberOf = (text: string): number => INFINITE[text] ?? Number(text);
 const pointOf = ([seconds, text]: Sample) => ({ at: Math.round(seconds * 1000), value: numberOf(text) });
+const histogramOf = ([seconds, rest]: HistogramSample) => ({ at: Math.round(seconds * 1000), ...rest });
 
 type Success<Data> = Extract<Envelope<Data>, { status: 'success' }>;
 
@@ -83,10 +89,11 @@ const answerOf = ({ data, warnings = [], infos = [] }: Success<Wire>) => {
   const series = isSample(result)
     ? isText
       ? []
-      : [{ labels: {}, points: [pointOf(result)] }]
-    : result.map(({ metric, value, values }) => ({
+      : [{ labels: {}, points: [pointOf(result)], histograms: [] }]
+    : result.map(({ metric, value, values, histogram, histograms }) => ({
         labels: metric,
         points: (values ?? (value === undefined ? [] : [value])).map(pointOf),
+        histograms: (histograms ?? (histogram === undefined ? [] : [histogram])).map(histogramOf),
       }));
   return {
     series,
@@ -146,13 +153,23 @@ export interface Metric {
 
 const SUFFIX = /_(?:bucket|sum|count|total|created|info)$/;
 
+type Metadata = Record<string, readonly Readonly<Record<'type' | 'help' | 'unit', string>>[]>;
+
+const readMetadata = (): Promise<Success<Metadata>> => fetch('/api/v1/metadata').then(successOf<Metadata>);
+
+/** The unit of each metric family that declares one. */
+export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
+  new Map(
+    Object.entries((await readMetadata()).data).flatMap(([name, entries]) =>
+      entries.filter(({ unit }) => unit !== '').map(({ unit }) => [name, unit]),
+    ),
+  );
+
 /** All metrics that have series, with their types and descriptions. */
 export const readMetrics = async (): Promise<Metric[]> => {
   const [names, metadata] = await Promise.all([
     fetch('/api/v1/label/__name__/values').then(successOf<string[]>),
-    fetch('/api/v1/metadata').then(
-      successOf<Record<string, readonly { readonly type: string; readonly help: string }[]>>,
-    ),
+    readMetadata(),
   ]);
   return names.data.map((name) => {
     const known = (metadata.data[name] ?? metadata.data[name.replace(SUFFIX, '')])?.[0];

@@ -72,5 +72,5 @@ export const PROTOBUF_TYPE =
   'application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited';
 
 /** A target with one native histogram, `latency`. */
-export const histogramBody = (): Uint8Array =>
-  bodyOf(family('latency', HISTOGRAM, inside(4, inside(7, uint(1, 4), double(2, 9.5), ...NATIVE_PARTS))));
+export const histogramBody = (unit = ''): Uint8Array =>
+  bodyOf(family('latency', HISTOGRAM, inside(4, inside(7, uint(1, 4), double(2, 9.5), ...NATIVE_PARTS)), text(5, unit)));

@@ -1,25 +1,28 @@
 import { useMemo } from 'react';
 
 import { useLang } from '#components/translations.tsx';
-import type { MatrixSeriesDto } from '#lib/api/schema.ts';
+import type { EventDto, MatrixSeriesDto } from '#lib/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Unit } from '#lib/model/unit.ts';
 import { tickText } from '#lib/view/format/measure.ts';
 import { valueText } from '#lib/view/format/number.ts';
-import { axisTime } from '#lib/view/format/time.ts';
 import { heatMapOf } from '#lib/view/heat-map.ts';
 import type { HeatMap as Heat } from '#lib/view/heat-map.ts';
 
 import { CursorChart, CursorMark, useCursor } from './cursor.tsx';
+import { EventMarks } from './event-marks.tsx';
 import { LegendSwatch } from './legend.tsx';
+import { TimeAxis } from './time-axis.tsx';
 import { timeScale } from './time-scale.ts';
 import type { TimeScale } from './time-scale.ts';
 import { useWidth } from './use-width.ts';
 
 const LEFT = 52;
-const RIGHT = 18;
-const TOP = 8;
-const AXIS = 22;
+const RIGHT = 34;
+const AXIS = 26;
+const MARK_Y = 14;
+/** Lower charts have no labels on their events. */
+const TALL = 240;
 const LABEL_HEIGHT = 16;
 /** The shares of the highest count up to which a cell has each strength. Few observations must remain visible. */
 const STRENGTHS = [
@@ -30,7 +33,7 @@ const STRENGTHS = [
   { upTo: 1, opacity: 1 },
 ] as const;
 
-/** One path for all cells of each strength, because there may be many thousands. */
+/** One path for all cells of each strength, because there may be many thousands. Whole pixels leave no seams. */
 const pathsOf = (
   { columns }: Heat,
   most: number,
@@ -40,15 +43,14 @@ const pathsOf = (
   bottom: number,
 ): string[] => {
   const paths = STRENGTHS.map(() => '');
+  const yOf = (row: number): number => Math.round(bottom - row * rowHeight);
   for (const { at, counts } of columns) {
-    const x = scale.x(at - stepMs);
-    const width = scale.x(at) - x;
+    const x = Math.round(scale.x(at - stepMs));
+    const width = Math.round(scale.x(at)) - x;
     if (width <= 0) continue;
     counts.forEach((count, row) => {
       const strength = STRENGTHS.findIndex(({ upTo }) => count <= upTo * most);
-      if (count > 0)
-        paths[strength] +=
-          `M${x.toFixed(1)} ${(bottom - row * rowHeight).toFixed(1)}h${width.toFixed(1)}v${(-rowHeight).toFixed(1)}h${(-width).toFixed(1)}z`;
+      if (count > 0) paths[strength] += `M${x} ${yOf(row)}h${width}V${yOf(row + 1)}h${-width}z`;
     });
   }
   return paths;
@@ -78,6 +80,7 @@ export const HeatMap = ({
   stepMs,
   height = 160,
   unit,
+  events,
   label,
 }: {
   result: readonly MatrixSeriesDto[];
@@ -87,19 +90,22 @@ export const HeatMap = ({
   height?: number;
   /** Of the bounds of the buckets. */
   unit: Unit | null;
+  /** Marked above the cells, in room of their own. */
+  events?: readonly EventDto[];
   label: string;
 }) => {
   const lang = useLang();
   const cursor = useCursor();
   const [box, width] = useWidth<HTMLDivElement>();
   const heat = useMemo(() => heatMapOf(result), [result]);
+  const top = events === undefined ? 8 : 2 * MARK_Y;
   const bottom = height - AXIS;
   const scale = useMemo(
     () => timeScale(from, to, LEFT, Math.max(LEFT + 1, width - RIGHT)),
     [from, to, width],
   );
   const rows = Math.max(1, (heat?.edges.length ?? 0) - 1);
-  const rowHeight = (bottom - TOP) / rows;
+  const rowHeight = (bottom - top) / rows;
   const most = heat?.columns.reduce((high, { counts }) => Math.max(high, ...counts), 0) ?? 0;
   const paths = useMemo(
     () => (heat === null ? [] : pathsOf(heat, most, scale, stepMs, rowHeight, bottom)),
@@ -116,14 +122,7 @@ export const HeatMap = ({
     <div ref={box} className="w-full min-w-0" style={{ minHeight: height }} data-testid="heat-map">
       {width > LEFT && (
         <CursorChart scale={scale} at={at} label={label} said={said} width={width} height={height}>
-          {scale.ticks.map((tick) => (
-            <g key={tick}>
-              <path d={`M${scale.x(tick)} ${TOP}V${bottom}`} stroke="var(--grid)" />
-              <text x={scale.x(tick)} y={bottom + 16} textAnchor="middle" fontSize="11" fill="var(--ink-3)">
-                {axisTime(tick, scale.stepMs, lang)}
-              </text>
-            </g>
-          ))}
+          <TimeAxis scale={scale} top={top} bottom={bottom} hasRoom />
           {heat.edges.map(
             (edge, i) =>
               i % every === 0 && (
@@ -148,8 +147,14 @@ export const HeatMap = ({
               shapeRendering="crispEdges"
             />
           ))}
-          <path d={`M${scale.right} ${TOP}V${bottom}`} stroke="var(--ink)" strokeWidth="1.5" />
-          <CursorMark scale={scale} top={TOP} bottom={bottom} />
+          <EventMarks
+            events={events ?? []}
+            labelOf={(event) => (height < TALL ? '' : event.title.text)}
+            scale={scale}
+            y={MARK_Y}
+            line={[top - 4, bottom]}
+          />
+          <CursorMark scale={scale} top={top} bottom={bottom} />
         </CursorChart>
       )}
       <p className="mt-1 flex flex-wrap gap-x-4 text-12 text-ink-2">

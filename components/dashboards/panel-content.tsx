@@ -64,7 +64,13 @@ const ChartContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
     <>
       <Errors answers={answers} />
       {lines.length + histograms.length === 0 && <p className="text-ink-3">{t('dashboards.no-data')}</p>}
-      <HeatMaps histograms={histograms} grid={view.grid} height={HEIGHT} unit={panel.unit} />
+      <HeatMaps
+        histograms={histograms}
+        grid={view.grid}
+        events={view.events}
+        height={HEIGHT}
+        unit={panel.unit}
+      />
       {[...warnings].map((warning) => (
         <p key={warning} className="note">
           {warning}
@@ -125,7 +131,9 @@ const ValueContent = ({ panel, view }: { panel: Panel; view: PanelView }) => {
           <div
             key={`${i} ${name}`}
             className={
-              isTable ? 'flex justify-between gap-4 border-b border-line py-1' : 'flex flex-col-reverse'
+              isTable
+                ? 'flex items-baseline justify-between gap-4 border-b border-line py-1'
+                : 'flex flex-col-reverse'
             }
           >
             <dt

@@ -21,7 +21,7 @@ import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { chartLines } from './chart-lines.ts';
 import { Exemplars } from './exemplars.tsx';
-import { HeatMaps, splitHistograms } from './histograms.tsx';
+import { HeatMaps, isNative, splitHistograms } from './histograms.tsx';
 import { MetricBrowser } from './metric-browser.tsx';
 import { pastQueries, rememberQueries } from './past-queries.ts';
 import { QueryRows, useQueryRows } from './query-rows.tsx';
@@ -83,6 +83,7 @@ const Graph = ({
   const t = useTranslations();
   const newest = useSnapshot().events.find(({ kind }) => MARKS.some((mark) => mark === kind));
   const { log } = useEventLog(spanMs, EVENTS, newest);
+  const events = log?.events.events ?? [];
   const [only, choose] = useState<string | null>(null);
   const { histograms, others } = splitHistograms(answers, drawing === 'heat');
   const lines = chartLines(others, grid, useUnits());
@@ -95,13 +96,13 @@ const Graph = ({
     ) : null;
   return (
     <CursorProvider>
-      <HeatMaps histograms={histograms} grid={grid} height={HEAT_HEIGHT} />
+      <HeatMaps histograms={histograms} grid={grid} events={events} height={HEAT_HEIGHT} />
       {lines.length > 0 && (
         <>
           <ValueChart
             lines={shown.length === 0 ? lines : shown}
             grid={grid}
-            events={log?.events.events ?? []}
+            events={events}
             isStacked={drawing === 'stacked'}
           />
           <SeriesTable lines={lines} grid={grid} only={shown.length === 0 ? null : only} choose={choose} />
@@ -141,13 +142,14 @@ export const Explore = () => {
   const now = useNow();
   const { isPast } = useInstant();
   const range = useRange();
-  const { expressions, view, drawing, run, show, draw } = useExplore();
+  const { expressions, view, drawing: wanted, run, show, draw } = useExplore();
   const written = useQueryRows(expressions);
   const [open, setOpen] = useState<'metrics' | 'history' | null>(null);
   const [isExplained, setExplained] = useState(false);
   const { grid, spanMs, ...ranges } = useChart(view === 'graph' ? expressions : [], now, range.spanMs);
   const values = useValues(view === 'graph' ? [] : expressions, now, isPast);
   const { data: answers = [], error } = view === 'graph' ? ranges : values;
+  const drawing = answers.length > 0 && answers.every(isNative) ? 'heat' : wanted;
   const [first] = expressions;
   const runRows = (rows: readonly QueryRow[]): void => {
     const texts = rows.flatMap(({ text }) => text.trim() || []);

@@ -1,4 +1,5 @@
 import { HeatMap } from '#components/charts/heat-map.tsx';
+import type { EventDto } from '#lib/api/schema.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Unit } from '#lib/model/unit.ts';
 import { metricUnitOf } from '#lib/view/format/measure.ts';
@@ -8,6 +9,10 @@ import type { Answered } from './use-answers.ts';
 import { useUnits } from './use-units.ts';
 
 type Found = Extract<Answered, { answer: unknown }>;
+
+/** Whether a result has native histograms, which can only be drawn as a heat map. */
+export const isNative = (answered: Answered): boolean =>
+  'answer' in answered && answered.answer.series.some(({ histograms }) => histograms.length > 0);
 
 /**
  * Separates the results that are drawn as heat maps: native histograms always are, classic ones if that is wanted.
@@ -19,10 +24,7 @@ export const splitHistograms = (
 ): { readonly histograms: readonly Found[]; readonly others: readonly Answered[] } => {
   const histograms = answers
     .filter((answered) => 'answer' in answered)
-    .filter(
-      ({ answer: { result } }) =>
-        (isWanted || result.some((series) => series.histograms !== undefined)) && heatMapOf(result) !== null,
-    );
+    .filter((answered) => (isWanted || isNative(answered)) && heatMapOf(answered.answer.result) !== null);
   const others = answers.map((answered) =>
     'answer' in answered && histograms.includes(answered)
       ? { ...answered, answer: { ...answered.answer, series: [] } }
@@ -35,11 +37,13 @@ export const splitHistograms = (
 export const HeatMaps = ({
   histograms,
   grid,
+  events,
   height,
   unit = null,
 }: {
   histograms: readonly Found[];
   grid: TimeGrid;
+  events: readonly EventDto[];
   height: number;
   /** Of the bounds of the buckets. By default, that of the metrics. */
   unit?: Unit | null;
@@ -50,6 +54,7 @@ export const HeatMaps = ({
       key={expr}
       result={answer.result}
       {...grid}
+      events={events}
       height={height}
       unit={unit ?? metricUnitOf(expr, units)}
       label={expr}

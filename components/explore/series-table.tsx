@@ -45,7 +45,7 @@ const Row = ({
       <td className="wrap">
         <button
           type="button"
-          className="flex items-center gap-2.5 text-left hover:underline"
+          className="flex items-center gap-2.5 py-1 text-left hover:underline"
           aria-pressed={isOnly}
           title={t(isOnly ? 'explore.show-all' : 'explore.show-only')}
           onClick={toggle}

@@ -86,7 +86,7 @@ export const PanelFrame = ({
           </span>
         </div>
         <p className="panel-says" data-testid="sentence">
-          {glyph === null ? <span /> : <Glyph name={isolated === null ? glyph : 'unknown'} size={16} />}
+          {glyph !== null && <Glyph name={isolated === null ? glyph : 'unknown'} size={16} />}
           <span>{isolated === null ? sentence : `${write(isolated)}${between}${sentence}`}</span>
         </p>
         {children}

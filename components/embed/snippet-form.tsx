@@ -4,6 +4,7 @@ import { Choice } from '#components/marks/choice.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
+import { useRange } from '#components/shell/time-range.ts';
 import { LangProvider, useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import { EMBED_PANELS } from '#lib/api/schema-embed.ts';
@@ -34,6 +35,9 @@ const HEIGHT: Readonly<Record<EmbedSubject['panel'], (typeof HEIGHTS)[number]>> 
   alerts: '260',
   chart: '330',
 };
+
+/** The range of panels that don't begin with six hours. A chart begins with that of the page. */
+const RANGE: Readonly<Partial<Record<EmbedSubject['panel'], string>>> = { suspicion: '1h', uptime: '31d' };
 
 interface Form extends EmbedChoice {
   readonly width: string;
@@ -194,6 +198,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
   const t = useTranslations();
   const { text: at } = useInstant();
   const { status } = useSnapshot();
+  const shown = useRange();
   const { panel } = subject;
   const [form, setForm] = useState<Form>({
     panel,
@@ -202,7 +207,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
     query: subject.query ?? 'quorate_node_suspicion_phi',
     theme: 'light',
     lang: null,
-    range: panel === 'suspicion' ? '1h' : panel === 'uptime' ? '31d' : '6h',
+    range: panel === 'chart' ? shown.name : (RANGE[panel] ?? '6h'),
     refresh: '10s',
     at,
     width: '640',

@@ -44,17 +44,18 @@ const Leader = ({ cluster }: { cluster: ClusterRowDto }) => {
 };
 
 /** The member closest to its down limit, with its φ. For one that is down, how long it has been silent says more. */
-const Suspicion = ({ cluster }: { cluster: ClusterRowDto }) => {
+const Suspicion = ({ cluster, isWide }: { cluster: ClusterRowDto; isWide: boolean }) => {
   const t = useTranslations();
   const now = useNow();
   const { nodes } = useSnapshot();
   const { mostSuspect } = cluster.summary;
   if (mostSuspect === null) return <span className="text-ink-3">?</span>;
   const node = nodes.get(mostSuspect.node);
+  const name = <span className={`truncate ${isWide ? 'w-48' : 'w-16'}`}>{mostSuspect.node}</span>;
   if (node?.state === 'down' && node.silentSince !== null && now !== 0)
     return (
       <span className="flex items-center gap-2.5">
-        <span className="w-16 truncate">{mostSuspect.node}</span>
+        {name}
         <span className="text-12 text-down-ink">
           {t('ui.silent-for', { silentMs: Math.max(0, now - Date.parse(node.silentSince)) })}
         </span>
@@ -62,7 +63,7 @@ const Suspicion = ({ cluster }: { cluster: ClusterRowDto }) => {
     );
   return (
     <span className="flex items-center gap-2.5">
-      <span className="w-16 truncate">{mostSuspect.node}</span>
+      {name}
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
       <span>
         <b className={mostSuspect.phi >= 3 ? 'text-suspect-ink' : ''}>{phiText(mostSuspect.phi)}</b>{' '}
@@ -87,7 +88,7 @@ const Why = ({ cluster }: { cluster: ClusterRowDto }) => {
   );
 };
 
-const Row = ({ cluster }: { cluster: ClusterRowDto }) => {
+const Row = ({ cluster, hasConsensus }: { cluster: ClusterRowDto; hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
   const hasWhy = verdict.level !== 'healthy';
@@ -103,21 +104,25 @@ const Row = ({ cluster }: { cluster: ClusterRowDto }) => {
           </Link>
           <span className="ml-2 text-12 text-ink-3">{cluster.system}</span>
         </td>
+        {hasConsensus && (
+          <>
+            <td>
+              {quorum !== null && (
+                <span className="flex items-center gap-3">
+                  <span className="min-w-6 whitespace-nowrap">
+                    <Tolerance quorum={quorum} testId={`margin-${cluster.id}`} />
+                  </span>
+                  <QuorumPips voters={summary.voters} quorum={quorum} />
+                </span>
+              )}
+            </td>
+            <td data-testid={`leader-${cluster.id}`}>
+              <Leader cluster={cluster} />
+            </td>
+          </>
+        )}
         <td>
-          {quorum !== null && (
-            <span className="flex items-center gap-3">
-              <span className="min-w-6 whitespace-nowrap">
-                <Tolerance quorum={quorum} testId={`margin-${cluster.id}`} />
-              </span>
-              <QuorumPips voters={summary.voters} quorum={quorum} />
-            </span>
-          )}
-        </td>
-        <td data-testid={`leader-${cluster.id}`}>
-          <Leader cluster={cluster} />
-        </td>
-        <td>
-          <Suspicion cluster={cluster} />
+          <Suspicion cluster={cluster} isWide={!hasConsensus} />
         </td>
         <td>
           <span className="inline-grid grid-cols-[34px_34px_44px]">
@@ -144,7 +149,7 @@ const Row = ({ cluster }: { cluster: ClusterRowDto }) => {
       </tr>
       {hasWhy && (
         <tr className="why">
-          <td colSpan={8}>
+          <td colSpan={hasConsensus ? 8 : 6}>
             <Why cluster={cluster} />
           </td>
         </tr>
@@ -173,30 +178,40 @@ const Phone = ({ cluster }: { cluster: ClusterRowDto }) => {
           <Why cluster={cluster} />
         </span>
       )}
-      <span className="text-12 text-ink-2">
-        {quorum !== null && <Tolerance quorum={quorum} isSentence />}
-      </span>
-      <span className="truncate text-12 text-ink-2">
-        {leader === null ? (
-          t('ui.none-needed')
-        ) : leader.state === 'one' && leader.node !== null ? (
-          <>
-            <Glyph name="leader" /> {leader.node}
-            {leader.since !== null && now !== 0 && ` · ${since(leader.since)}`}
-          </>
-        ) : (
-          <>
-            <Glyph name="claim" /> {t(leader.state === 'contested' ? 'ui.contested' : 'ui.no-leader')}
-          </>
-        )}
-      </span>
-      {quorum === null ? <span /> : <QuorumPips voters={summary.voters} quorum={quorum} />}
+      {(quorum !== null || leader !== null) && (
+        <>
+          <span className="text-12 text-ink-2">
+            {quorum !== null && <Tolerance quorum={quorum} isSentence />}
+          </span>
+          <span className="truncate text-12 text-ink-2">
+            {leader === null ? (
+              t('ui.none-needed')
+            ) : leader.state === 'one' && leader.node !== null ? (
+              <>
+                <Glyph name="leader" /> {leader.node}
+                {leader.since !== null && now !== 0 && ` · ${since(leader.since)}`}
+              </>
+            ) : (
+              <>
+                <Glyph name="claim" /> {t(leader.state === 'contested' ? 'ui.contested' : 'ui.no-leader')}
+              </>
+            )}
+          </span>
+          {quorum === null ? <span /> : <QuorumPips voters={summary.voters} quorum={quorum} />}
+        </>
+      )}
     </li>
   );
 };
 
-/** One row per cluster, worst first. */
+const CONSENSUS_COLUMNS = [
+  ['ui.survives', 'w-[176px] xl:w-[200px]'],
+  ['ui.leader', 'w-[168px] xl:w-[216px]'],
+] as const;
+
+/** One row per cluster, worst first. If none has a quorum or a leader, the names get the room of those columns. */
 export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] }) => {
+  const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
   return (
     <>
       <div className="wide mb-6">
@@ -204,9 +219,8 @@ export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] 
           columns={[
             ['ui.state', 'w-[108px]'],
             'ui.cluster',
-            ['ui.survives', 'w-[176px] xl:w-[200px]'],
-            ['ui.leader', 'w-[168px] xl:w-[216px]'],
-            ['ui.most-suspect', 'w-[236px]'],
+            ...(hasConsensus ? CONSENSUS_COLUMNS : []),
+            ['ui.most-suspect', hasConsensus ? 'w-[236px]' : 'w-[380px]'],
             ['ui.nodes', 'w-[136px]'],
             ['alerts.firing', 'w-[92px]'],
             ['ui.last-6h', 'w-[166px] max-xl:hidden'],
@@ -214,7 +228,7 @@ export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] 
           className="steady"
         >
           {clusters.map((cluster) => (
-            <Row key={cluster.id} cluster={cluster} />
+            <Row key={cluster.id} cluster={cluster} hasConsensus={hasConsensus} />
           ))}
         </Table>
       </div>

@@ -25,12 +25,12 @@ export const SearchBox = ({
   };
   useEarlyText(box, text, take);
   return (
-    <label className="flex h-7 w-[380px] max-w-full items-center gap-2 rounded-2 border border-control bg-ground px-2.5 text-12 max-sm:h-11 max-sm:w-full">
+    <label className="flex h-7 w-[380px] max-w-full items-center gap-2 rounded-2 border border-control bg-ground px-2.5 text-12 has-focus-visible:shadow-(--focus-ring) max-sm:h-11 max-sm:w-full">
       <Search size={14} strokeWidth={1.5} aria-hidden="true" className="text-ink-3" />
       <input
         ref={box}
         type="search"
-        className="min-w-0 flex-1 bg-transparent outline-none placeholder:text-ink-3"
+        className="min-w-0 flex-1 bg-transparent shadow-none outline-none placeholder:text-ink-3"
         aria-label={label}
         placeholder={hint}
         value={text}

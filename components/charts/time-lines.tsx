@@ -69,6 +69,7 @@ const TimeLines = ({
           />
           <YAxis
             domain={domain}
+            niceTicks="snap125"
             tickFormatter={(value: number) => axisText(value, spread)}
             tick={AXIS}
             stroke="none"

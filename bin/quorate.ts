@@ -3,7 +3,12 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { enableFeatures, PERMANENT_FEATURES, PROMQL_FEATURES } from '#lib/query/promql/features.ts';
+import {
+  enableFeatures,
+  INGESTION_FEATURES,
+  PERMANENT_FEATURES,
+  PROMQL_FEATURES,
+} from '#lib/query/promql/features.ts';
 
 // Each command imports what it needs, because `serve` should start quickly.
 
@@ -17,13 +22,15 @@ const USAGE = `quorate [serve]              start the dashboard
   --demo                       start the sample cluster beside it
   --insecure                   let everybody who reaches it change everything, without accounts
   --enable-feature NAME,…      optional parts, by Prometheus's names; also for checks of rules:
-                               ${PROMQL_FEATURES.join(',\n                               ')}
+                               ${[...PROMQL_FEATURES, ...INGESTION_FEATURES].join(',\n                               ')}
   --web.cors.origin REGEX      let pages of these sites query metrics; by default, none may
   --web.enable-admin-api       allow /api/v1/admin/tsdb to delete samples
   --no-web.enable-lifecycle    don't reload the configuration by POST /-/reload
 quorate check-config FILE      check a configuration file; with --url, also which scrape targets would change there
 quorate check-rules FILE…      check rule files
 quorate test-rules FILE…       run unit tests of rules, in Prometheus's format
+quorate backup FILE            write all data of a running instance to a new file; with --data, of a stopped one
+quorate restore FILE           replace all data of a running instance, which restarts; with --data, of a stopped one
 quorate status                 show the status of a running instance
 quorate demo list|heal|stop    the sample cluster's processes and faults; heal all faults; end it
 quorate demo fault KIND NODE [PEER] [both|to|from] [VALUE]
@@ -56,6 +63,15 @@ const NEW_OBJECTS = '--max-semi-space-size=16';
  * after many requests. Twice its live size costs a few percent more CPU time in the threads with large heaps.
  */
 const HEAP_GROWTH = '--heap-growing-percent=100';
+/** Settings of the garbage collector that halve the CPU time of many queries. */
+const COLLECTION = [
+  // After one large query, V8 would allocate the objects of all later ones as if they lived long.
+  '--no-allocation-site-pretenuring',
+  // Waking other threads takes longer than most of these collections.
+  '--no-parallel-scavenge',
+  // Otherwise, every 64 MB of buffers start a collection of the whole heap. Later versions may not know this flag.
+  ...(process.versions.node.startsWith('24.') ? ['--external-memory-accounted-in-global-limit'] : []),
+];
 /** Node keeps compiled code here, which halves the time of the next start. Without write access, it does without. */
 const COMPILED = path.join(root, '.next/cache/compiled');
 
@@ -100,7 +116,19 @@ const serve = (options: {
   // Replaces this process, so that signals reach the server directly and no wrapper process is left behind.
   process.execve?.(
     process.execPath,
-    [process.execPath, NEW_OBJECTS, HEAP_GROWTH, next, 'start', '--hostname', host, '--port', port],
+    [
+      process.execPath,
+      NEW_OBJECTS,
+      HEAP_GROWTH,
+      ...COLLECTION,
+      `--require=${path.join(root, 'bin/starting.cjs')}`,
+      next,
+      'start',
+      '--hostname',
+      host,
+      '--port',
+      port,
+    ],
     env,
   );
 };
@@ -165,7 +193,12 @@ const main = async (): Promise<number> => {
   });
   const [command = 'serve', ...rest] = positionals;
   const features = values['enable-feature'].flatMap((names) => names.split(','));
-  const known: readonly string[] = [...PROMQL_FEATURES, ...PERMANENT_FEATURES, 'search-api'];
+  const known: readonly string[] = [
+    ...PROMQL_FEATURES,
+    ...INGESTION_FEATURES,
+    ...PERMANENT_FEATURES,
+    'search-api',
+  ];
   const unknown = features.filter((name) => !known.includes(name));
   if (unknown.length > 0) console.error(`quorate: --enable-feature: unknown: ${unknown.join(', ')}`);
   enableFeatures(features);
@@ -195,6 +228,17 @@ const main = async (): Promise<number> => {
     case 'test-rules':
       if (rest.length === 0) return fail('test-rules needs a file of unit tests');
       return (await import('./rules.ts')).testRules(rest);
+    case 'backup':
+    case 'restore': {
+      if (rest[0] === undefined) return fail(`${command} needs a file`);
+      if (values.data !== undefined && values.url !== undefined)
+        return fail('give --data or --url, not both');
+      const place =
+        values.data === undefined
+          ? { url: values.url ?? DEFAULT_URL }
+          : { folder: path.resolve(values.data) };
+      return (await import('./backup.ts'))[command](rest[0], place);
+    }
     case 'version':
       console.log('quorate 0.1.0');
       return 0;

@@ -27,7 +27,7 @@ export interface Store {
 
 const envelope = (answer: QueryAnswer): PeerAnswer =>
   answer.ok
-    ? { status: 'success', data: JSON.parse(new TextDecoder().decode(answer.json)) }
+    ? { status: 'success', data: JSON.parse(Buffer.concat(answer.json).toString()) }
     : {
         status: 'error',
         errorType: answer.kind,

@@ -5,6 +5,7 @@ import type { z } from 'zod';
 import type { TargetGroup } from '#lib/detection/config.ts';
 import { SCRAPE_PROTOCOLS } from '#lib/metrics/exposition/negotiate.ts';
 import { TEXT_PROTOCOLS } from '#lib/metrics/exposition/settings.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/histogram.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
@@ -16,6 +17,8 @@ import { discoveriesOf, httpAccess } from './discovery-keys.ts';
 import { pathText } from './reading.ts';
 import type { Reading } from './reading.ts';
 import type { globalKeys, limitKeys, rootKeys } from './schema.ts';
+import { accessWithClass, classOf, withClass } from './scrape-classes.ts';
+import type { ScrapeClass } from './scrape-classes.ts';
 
 const DEFAULT_BODY_BYTES = 64 * 1024 * 1024;
 const DEFAULT_SAMPLES = 1_000_000;
@@ -74,7 +77,9 @@ const expositionOf = (job: ScrapeKeys, global: GlobalKeys): ExpositionSettings =
     job.metric_name_validation_scheme === undefined ? global.metric_name_escaping_scheme : undefined;
   return {
     protocols:
-      job.scrape_protocols ?? global.scrape_protocols ?? (readsNative ? SCRAPE_PROTOCOLS : TEXT_PROTOCOLS),
+      job.scrape_protocols ??
+      global.scrape_protocols ??
+      (readsNative || readsStarts() ? SCRAPE_PROTOCOLS : TEXT_PROTOCOLS),
     fallbackProtocol: job.fallback_scrape_protocol ?? null,
     escaping:
       job.metric_name_escaping_scheme ?? inherited ?? (hasLegacyNames ? 'underscores' : 'allow-utf-8'),
@@ -93,15 +98,23 @@ const expositionOf = (job: ScrapeKeys, global: GlobalKeys): ExpositionSettings =
 
 const TIMEOUT_MS = 10_000;
 
+/** What the jobs of all files inherit. */
+export interface ScrapeDefaults {
+  readonly global: GlobalKeys;
+  readonly classes: readonly ScrapeClass[];
+}
+
 /** The scrape jobs of one file. */
 export const scrapeJobs = (
   jobs: NonNullable<Root['scrape_configs']>,
-  global: GlobalKeys,
+  { global, classes }: ScrapeDefaults,
   reading: Reading,
 ): ScrapeJob[] => {
   const { problems, places, access } = reading;
   const globalTimeoutMs = global.scrape_timeout ?? Math.min(TIMEOUT_MS, global.scrape_interval);
-  return jobs.map((job, index) => {
+  return jobs.map((written, index) => {
+    const scrapeClass = classOf(written, ['scrape_configs', index], classes, reading);
+    const job = scrapeClass === null ? written : withClass(written, scrapeClass);
     const intervalMs = job.scrape_interval ?? global.scrape_interval;
     const timeoutMs = job.scrape_timeout ?? Math.min(globalTimeoutMs, intervalMs);
     if (timeoutMs > intervalMs)
@@ -122,6 +135,7 @@ export const scrapeJobs = (
         ),
       );
     const { discoveries, relabel } = sourcesOf(job, ['scrape_configs', index], reading);
+    const own = httpAccess(job, ['scrape_configs', index], access);
     return {
       name: job.job_name,
       intervalMs,
@@ -134,7 +148,7 @@ export const scrapeJobs = (
       compression: job.enable_compression,
       exposition,
       failureLog: failureLog === undefined ? null : path.resolve(access.folder, failureLog),
-      access: httpAccess(job, ['scrape_configs', index], access),
+      access: scrapeClass === null ? own : accessWithClass(job, own, scrapeClass),
       limits: {
         bodyBytes: limitOf('body_size_limit') || DEFAULT_BODY_BYTES,
         samples: limitOf('sample_limit') || DEFAULT_SAMPLES,

@@ -12,6 +12,7 @@ import { familyMetadata, readFamilies } from './protobuf.ts';
 import type { HistogramSettings } from './histogram-settings.ts';
 import { CLASSIC_HISTOGRAMS } from './settings.ts';
 import { SeriesTable } from './series-table.ts';
+import { startsBySeries, startsIn } from './starts.ts';
 import { keysIn, Lines, readLines } from './text-body.ts';
 import type { Held } from './text-body.ts';
 import { deltaOf } from './text-delta.ts';
@@ -114,13 +115,17 @@ export const createExpositionCache = (
   let last: { readonly body: Uint8Array; readonly format: ExpositionFormat } | null = null;
   let held: Held | null = null;
 
-  /** Reads a body that only has other values than the last one, as most have; null: it needs `scrape`. */
+  /**
+   * Reads a body that only has other values than the last one, as most have; null: it needs `scrape`. The result is
+   * valid until any cache reads another body.
+   */
   const update = (body: Uint8Array, format: ExpositionFormat): AcceptedScrape | null => {
     const before = held;
     if (before === null || before.format !== format) return null;
     const delta = deltaOf(before, body, series.values);
     if (delta === null) return null;
-    for (const { line, length } of delta.lengths) before.lines.length[line] = length;
+    const { lengths } = delta;
+    for (let i = 0; i < lengths.length; i += 2) before.lines.length[lengths[i] ?? 0] = lengths[i + 1] ?? 0;
     held = { ...before, body };
     last = { body, format };
     const { samples, kept } = before;
@@ -142,7 +147,10 @@ export const createExpositionCache = (
     if (format === 'protobuf') yield* readFamilies(body, histograms, draft);
     else if (histograms.convertsClassic) yield* readJoined(body, format, histograms.keepsClassic, draft);
     else lines = yield* readLines(body, format, held?.format === format ? held : null, draft);
-    const accepted = yield* series.accept(draft.finish(), lines);
+    draft.finish();
+    const starts = draft.offsets === null ? null : yield* startsIn(body, format);
+    let accepted = yield* series.accept(draft, lines);
+    if (starts !== null) accepted = { ...accepted, starts: startsBySeries(starts, draft, series) };
     const { kept } = accepted;
     held =
       format === 'protobuf' || histograms.convertsClassic

@@ -5,6 +5,7 @@ import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesBatch, SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { readsStarts } from '#lib/query/promql/features.ts';
 
 import { ValuesByRef } from './by-ref.ts';
 import type { Segments } from './segments.ts';
@@ -12,11 +13,16 @@ import { isInBounds, OrderedWrites, valueOf } from './ordered-writes.ts';
 import type { Written, WrittenNumbers } from './ordered-writes.ts';
 import { seriesPerTarget, seriesPerService } from './series-budget.ts';
 import type { SeriesIndex, SeriesInfo } from './series-index.ts';
+import { StartWriter } from './start-writer.ts';
+import type { ScrapedStart } from './start-writer.ts';
 
 /** Adds samples by their labels, for rules and for the metrics that this monitor derives. */
 export interface Appender {
-  /** @throws TooManySeries if there is no room for all of its series; then nothing is added */
-  append(batch: SeriesBatch): void;
+  /**
+   * @param refs where the series of its values are noted, so that a later batch with the same labels finds them at once
+   * @throws TooManySeries if there is no room for all of its series; then nothing is added
+   */
+  append(batch: SeriesBatch, refs?: (number | null)[]): void;
   /**
    * Adds samples with timestamps of their own, in the order of each series.
    * @returns how many were added, and why others weren't
@@ -29,13 +35,15 @@ export interface Appender {
 /** What one scrape changed. All other series of the target keep their values. */
 export interface ScrapeChanges {
   /** Parallel arrays. */
-  readonly changed: { readonly refs: readonly number[]; readonly values: readonly SampleValue[] };
+  readonly changed: { readonly refs: ArrayLike<number>; readonly values: ArrayLike<SampleValue> };
   /** Samples with timestamps from the target. */
   readonly stamped: readonly { readonly ref: number; readonly atMs: Ms; readonly value: SampleValue }[];
   /** The exemplars of series, by reference. */
   readonly exemplars: readonly { readonly ref: number; readonly exemplars: readonly Exemplar[] }[];
   /** Series that end. */
   readonly stale: readonly number[];
+  /** All start timestamps of the scrape. Absent if they are the same as before, or aren't read. */
+  readonly starts?: readonly ScrapedStart[];
 }
 
 /** Adds the scrapes of one target. It refers to its series by number, because most scrapes change few of them. */
@@ -75,7 +83,7 @@ export interface AppenderOptions {
   readonly maxSeries: () => number;
   /** @param at the time of the scrape */
   readonly onExemplars?: (series: Labels, exemplars: readonly Exemplar[], at: Ms) => void;
-  /** How much older than the newest one a written sample of a series may be; absent: not at all. */
+  /** How much older than the newest one of the store a written sample may be that is out of order; absent: not at all. */
   readonly outOfOrderMs?: () => Ms;
 }
 
@@ -114,6 +122,7 @@ interface ServiceStore {
   readonly outOfOrderMs: () => Ms;
   readonly find: (labels: Labels, clock: null) => number | null;
   readonly seriesOf: (labels: Labels, clock: null) => number;
+  readonly starts: StartWriter;
   readonly writer: number;
   /** How many series it may have. */
   readonly most: () => number;
@@ -126,6 +135,7 @@ const createServiceAppender = ({
   outOfOrderMs,
   find,
   seriesOf,
+  starts,
   writer,
   most,
 }: ServiceStore): Appender => {
@@ -137,17 +147,22 @@ const createServiceAppender = ({
     return ref;
   };
   return {
-    append: ({ at, values, stale }) => {
-      const known = values.map(({ labels }) => find(labels, null));
-      const added = known.filter((ref) => ref === null).length;
+    append: ({ at, values, stale }, refs = []) => {
+      let added = 0;
+      const lost: number[] = [];
+      for (const [i, { labels }] of values.entries()) {
+        const ref = refs[i] ?? null;
+        if (ref !== null && index.isWrittenBy(ref, writer)) continue;
+        lost.push(i);
+        refs[i] = find(labels, null);
+        if (refs[i] === null) added += 1;
+      }
       if (added > 0 && index.onClock(writer).size + added > most()) throw new TooManySeries(most());
       if (values.length + stale.length > 0) segments.changed(now());
       const { open } = segments;
-      for (const [i, { labels, value, histogram }] of values.entries()) {
-        const ref = known[i] ?? seriesOf(labels, null);
-        index.assign(ref, writer);
-        open.point(ref, at, histogram ?? value, false);
-      }
+      for (const i of lost) index.assign((refs[i] ??= seriesOf(values[i]?.labels ?? {}, null)), writer);
+      for (const [i, { value, histogram }] of values.entries())
+        open.point(refs[i] ?? 0, at, histogram ?? value, false);
       for (const labels of stale) {
         const ref = find(labels, null);
         if (ref !== null) open.point(ref, at, 0, true);
@@ -155,9 +170,11 @@ const createServiceAppender = ({
     },
     write: (series) => {
       const writes = new OrderedWrites(segments, now(), outOfOrderMs());
+      const withStarts = readsStarts();
       for (const { labels, samples } of series) {
         const ref = refOf(labels);
-        for (const sample of samples) writes.add(ref, sample.at, valueOf(sample), sample.stale);
+        if (withStarts && ref !== null) starts.write(ref, samples, writes, refOf);
+        else for (const sample of samples) writes.add(ref, sample.at, valueOf(sample), sample.stale);
       }
       return writes.written;
     },
@@ -192,6 +209,7 @@ export const createAppenders = (
   const running = new Set<number>();
   let ended = 0;
   let services = 0;
+  const starts = new StartWriter(index, segments, now);
 
   const find = (labels: Labels, clock: number | null): number | null =>
     index.find(labelsKey(labels), clock)?.ref ?? null;
@@ -209,16 +227,8 @@ export const createAppenders = (
     const writer = (services -= 1);
     const most = (): number =>
       seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size);
-    return createServiceAppender({
-      index,
-      segments,
-      now,
-      outOfOrderMs,
-      find,
-      seriesOf,
-      writer,
-      most,
-    });
+    const store = { index, segments, now, outOfOrderMs, find, seriesOf, starts };
+    return createServiceAppender({ ...store, writer, most });
   };
 
   const scrapeAppender = (tracksTimestamps = false): ScrapeAppender => {
@@ -259,6 +269,14 @@ export const createAppenders = (
       segments.open.point(own, at, value, false);
       tracked.add(ref);
     };
+    const followStarts = starts.follow({
+      clock,
+      most: () => seriesPerTarget(maxSeries(), index.size, running.size),
+      find,
+      seriesOf,
+      set: (ref, start) => write(ref, ordinalOf(), start),
+      end: (ref) => finish(ref, ordinalOf()),
+    });
     return {
       admit: (labels, isStamped) => {
         if (find(labels, clock) === null) added += 1;
@@ -276,9 +294,19 @@ export const createAppenders = (
         const ordinal = tick(at, scrape === null);
         tracked.end(scrape?.stale ?? null, at);
         if (scrape === null) return;
+        followStarts(at, scrape.starts);
         for (const ref of scrape.stale) finish(ref, ordinal);
         const { refs, values } = scrape.changed;
-        for (let i = 0; i < refs.length; i += 1) write(refs[i] ?? 0, ordinal, values[i] ?? 0);
+        const { log } = segments.open;
+        for (let i = 0; i < refs.length; i += 1) {
+          const ref = refs[i] ?? 0;
+          const value = values[i] ?? 0;
+          if (typeof value === 'object') write(ref, ordinal, value);
+          else {
+            log.push(ref, ordinal, value);
+            alive.setNumber(ref, value);
+          }
+        }
         for (const { ref, atMs, value } of scrape.stamped) point(ref, atMs, value);
         for (const { ref, exemplars } of scrape.exemplars) {
           const info = index.get(ref);

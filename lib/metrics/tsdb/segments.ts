@@ -4,6 +4,8 @@ import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ValuesByRef } from './by-ref.ts';
+import { ChangeLog } from './change-log.ts';
+import type { LogChunk } from './change-log.ts';
 import type { RefSet } from './ref-set.ts';
 import type { SteadySamples } from './page.ts';
 import { expandClocked, expandLast, expandOwn, NO_CHANGES, Segment, steadySamples } from './segment.ts';
@@ -64,7 +66,9 @@ const expand = (
 
 /** The samples in memory: one segment that is written, and closed ones that aren't on disk yet. */
 export class Segments {
-  open = new Segment();
+  /** The memory of the last dropped segment. */
+  readonly #spare: LogChunk[] = [];
+  open = new Segment(undefined, new ChangeLog(this.#spare));
   #closed: readonly Segment[] = [];
   /** Series that aren't in the journal yet. */
   #unrecorded: SeriesInfo[] = [];
@@ -72,6 +76,8 @@ export class Segments {
   dropped = 0;
   /** When the oldest sample was added that isn't in the journal yet; null if there is none. */
   changedSince: Ms | null = null;
+  /** The newest timestamp that was restored from the journal. */
+  replayedUntil: Ms = 0;
 
   get firstAt(): Ms | null {
     const found = [...this.#closed, this.open].flatMap(({ firstAt }) => firstAt ?? []);
@@ -94,7 +100,7 @@ export class Segments {
   /** @param anchors the current values when the segment starts */
   begin(anchors?: ValuesByRef): void {
     if (this.open.firstAt !== null) this.#closed = [...this.#closed, this.open];
-    this.open.following = new Segment(anchors);
+    this.open.following = new Segment(anchors, new ChangeLog(this.#spare));
     this.open = this.open.following;
   }
 
@@ -124,7 +130,7 @@ export class Segments {
     let newest = Number.NEGATIVE_INFINITY;
     for (let segment: Segment | undefined = this.open, next = 0; segment !== undefined; next += 1) {
       const i = segment.newestOwn(ref);
-      if (i !== undefined) newest = Math.max(newest, segment.ownAt.at(i));
+      if (i >= 0) newest = Math.max(newest, segment.ownAt.at(i));
       segment = this.#closed[next];
     }
     return newest;
@@ -213,6 +219,7 @@ export class Segments {
     open.markTaken();
     open.recordedAs(seq);
     open.lastRecord = seq;
+    this.replayedUntil = Math.max(this.replayedUntil, open.lastAt);
   }
 
   closed(infoOf: (ref: number) => SeriesInfo | undefined): readonly ClosedSegment[] {
@@ -243,6 +250,7 @@ export class Segments {
         drop: () => {
           this.#closed = this.#closed.filter((each) => each !== segment);
           this.dropped += 1;
+          segment.log.release();
         },
       };
     });

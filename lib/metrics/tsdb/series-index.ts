@@ -1,6 +1,7 @@
 import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import { ValuesByRef } from './by-ref.ts';
 import type { SeriesTest } from './matcher.ts';
 import { MetricSeries } from './metric-series.ts';
 
@@ -53,7 +54,7 @@ export class SeriesIndex {
   readonly #byName = new Map<string, MetricSeries>();
   readonly #byClock = new Map<number, Set<number>>();
   /** For a series without a clock: the clock that identifies its writer. */
-  readonly #writers = new Map<number, number>();
+  readonly #writers = new ValuesByRef();
   /** The first series reference and the first clock that were never used. */
   #next = { ref: 0, clock: 0 };
 
@@ -97,7 +98,7 @@ export class SeriesIndex {
   }
 
   #addKey(info: SeriesInfo): void {
-    const same = this.#sameLabels(info.key);
+    const same = this.sameLabels(info.key);
     info.mayRepeat = same.length > 0;
     this.#byKey.set(info.key, same.length === 0 ? info : [...same, info]);
   }
@@ -106,7 +107,7 @@ export class SeriesIndex {
   assign(ref: number, clock: number): void {
     const before = this.#writers.get(ref);
     if (before === clock) return;
-    if (before !== undefined) this.#leave(ref, before);
+    if (typeof before === 'number') this.#leave(ref, before);
     this.#writers.set(ref, clock);
     this.#join(ref, clock);
   }
@@ -121,7 +122,7 @@ export class SeriesIndex {
   }
 
   find(key: string, clock: number | null): SeriesInfo | undefined {
-    return this.#sameLabels(key).find((info) => info.clock === clock);
+    return this.sameLabels(key).find((info) => info.clock === clock);
   }
 
   all(): MapIterator<SeriesInfo> {
@@ -135,11 +136,11 @@ export class SeriesIndex {
 
   /** Frees the labels of a series for a new one. The old series can still be read. */
   retire(info: SeriesInfo): void {
-    const others = this.#sameLabels(info.key).filter((other) => other !== info);
+    const others = this.sameLabels(info.key).filter((other) => other !== info);
     if (others.length === 0) this.#byKey.delete(info.key);
     else this.#byKey.set(info.key, others);
     const clock = info.clock ?? this.#writers.get(info.ref);
-    if (clock !== undefined) this.#leave(info.ref, clock);
+    if (typeof clock === 'number') this.#leave(info.ref, clock);
     this.#writers.delete(info.ref);
     info.mayRepeat = true;
   }
@@ -171,7 +172,8 @@ export class SeriesIndex {
     }
   }
 
-  #sameLabels(key: string): readonly SeriesInfo[] {
+  /** The series with a label set, except for scraped ones from before this start. */
+  sameLabels(key: string): readonly SeriesInfo[] {
     const found = this.#byKey.get(key);
     return found === undefined ? [] : 'key' in found ? [found] : found;
   }

@@ -12,12 +12,18 @@ import { smoothedValue } from './extended-range.ts';
 import { multiplied } from './histogram-math.ts';
 import { chain } from './operations.ts';
 import { Matrix, RowWriter } from './row.ts';
+import { enteredSince } from './samples-read.ts';
 import { reachOf, type FetchedSeries, type QuerySteps, type Selection } from './selection.ts';
-import { Window, type HeldSeries, type Span } from './window.ts';
+import { Window, type HeldSeries, type HistogramPoint, type Span } from './window.ts';
 import { samplesOfHistogram, type Work } from './work.ts';
 
 /** As many inner steps of a subquery are evaluated together, about as many steps as a range query has at most. */
 const MAX_STEPS = 10_000;
+/** So many numbers of a window take about as long as other work takes for one sample. */
+const NUMBERS_PER_SAMPLE = 8;
+
+const samplesOfAll = (points: readonly HistogramPoint[]): number =>
+  points.reduce((sum, { histogram }) => sum + samplesOfHistogram(histogram), 0);
 
 /**
  * Evaluates expressions one series after another, each at all steps: so labels are read and grouped once per query,
@@ -31,10 +37,8 @@ export class Evaluator implements Evaluation {
   readonly alongside: Matrix;
   readonly #selection: Selection;
   readonly #instrumented: Expr | null;
-  /**
-   * How many subqueries surround the current expression. Only samples read outside of all subqueries are counted.
-   */
-  #depth = 0;
+  /** Within a subquery: for each of its current steps, the first step of the query that needs it. */
+  #outerSteps: ReadonlyMap<Ms, Ms> | null = null;
   /** Whether the current expression is evaluated several times, at different steps. */
   #isRepeated = false;
 
@@ -175,7 +179,7 @@ export class Evaluator implements Evaluation {
       if (withTimes) instants = new Float64Array(times.length);
       if (work.touch(times.length)) yield;
     }
-    this.#count(times, read);
+    this.#count(times, read, selector.at === null ? read : read.subarray(0, 1));
   }
 
   *windows(
@@ -203,62 +207,79 @@ export class Evaluator implements Evaluation {
         ? spans
         : spans.map((span) => reachOf(selector, span, lookbackMs));
     const read = new Float64Array(times.length);
-    const results = inner.kind === 'subquery' ? yield* this.#subquery(inner, spans) : null;
+    const entered = new Float64Array(times.length);
+    const results = inner.kind === 'subquery' ? yield* this.#subquery(inner, spans, times) : null;
     const series: Iterable<HeldSeries | null> =
       selector === null ? (results?.series ?? []) : selection.series(selector, this.#isRepeated);
+    /** Visits steps until it is time to pause. Such a loop is much slower in a generator. @returns the next step */
+    const slide = (window: Window, first: number): number => {
+      for (let step = first; step < spans.length; step += 1) {
+        const span = spans[step];
+        if (span === undefined) break;
+        const { end } = window;
+        window.moveTo(span, reaches[step] ?? span, closedWindows);
+        const { count, histograms } = window;
+        if (count + histograms.length === 0) continue;
+        read[step] = (read[step] ?? 0) + count + (histograms.length === 0 ? 0 : samplesOfAll(histograms));
+        entered[step] = (entered[step] ?? 0) + enteredSince(window, end, reaches, step);
+        visit(window, step);
+        if (work.touch(1 + Math.floor(count / NUMBERS_PER_SAMPLE) + histograms.length)) return step + 1;
+      }
+      return Number.POSITIVE_INFINITY;
+    };
     for (const one of series) {
       if (one === null) {
         yield;
         continue;
       }
       const window = new Window(one, extended);
-      for (let step = 0; step < times.length; step += 1) {
-        const span = spans[step];
-        if (span === undefined) break;
-        window.moveTo(span, reaches[step] ?? span, closedWindows);
-        const { count, histograms } = window;
-        if (count + histograms.length === 0) continue;
-        let samples = count;
-        for (const { histogram } of histograms) samples += samplesOfHistogram(histogram);
-        read[step] = (read[step] ?? 0) + samples;
-        visit(window, step);
-        if (work.touch(count + histograms.length)) yield;
-      }
+      for (let step = slide(window, 0); step <= spans.length; step = slide(window, step)) yield;
       onEnd(one.labels);
       if (work.touch()) yield;
     }
     results?.release();
-    this.#count(times, read);
+    this.#count(times, read, selector === null ? [] : entered);
   }
 
-  /** Counts the samples that a selector returned at each step. */
-  #count(times: readonly Ms[], read: Float64Array): void {
-    if (this.#depth === 0) for (const [step, at] of times.entries()) this.work.count(at, read[step] ?? 0);
+  /**
+   * @param returned the samples of a selector at each step, which only count outside of all subqueries
+   * @param read those of them that no earlier step had
+   */
+  #count(times: readonly Ms[], returned: Float64Array, read: ArrayLike<number>): void {
+    for (const [step, at] of times.entries()) {
+      if (this.#outerSteps === null) this.work.count(at, returned[step] ?? 0);
+      this.work.countRead(this.#outerSteps?.get(at) ?? at, read[step] ?? 0);
+    }
   }
 
   /** Evaluates the inner expression at each multiple of the step within the windows. */
-  *#subquery(node: Subquery, spans: readonly Span[]): Task<Matrix> {
+  *#subquery(node: Subquery, spans: readonly Span[], outerTimes: readonly Ms[]): Task<Matrix> {
     const selection = this.#selection;
     const { closedWindows, subqueryStepMs } = selection.options;
     const stepMs = node.step === null ? subqueryStepMs : selection.positiveMs(node.step);
     const matrix = new Matrix(this.work);
     let times: Ms[] = [];
     const outer = this.#isRepeated;
-    this.#depth += 1;
+    const around = this.#outerSteps;
+    const outerSteps = new Map<Ms, Ms>();
+    this.#outerSteps = outerSteps;
     let next = Number.NEGATIVE_INFINITY;
-    for (const { from, to } of spans) {
+    for (const [step, { from, to }] of spans.entries()) {
+      const at = outerTimes[step] ?? 0;
       const start = Math.ceil(from / stepMs) * stepMs;
       next = Math.max(next, start === from && !closedWindows ? start + stepMs : start);
       for (; next <= to; next += stepMs) {
         times.push(next);
+        outerSteps.set(next, around?.get(at) ?? at);
         if (times.length < MAX_STEPS) continue;
         this.#isRepeated = true;
         yield* this.#addSteps(node.expr, times, matrix);
         times = [];
+        outerSteps.clear();
       }
     }
     yield* this.#addSteps(node.expr, times, matrix);
-    this.#depth -= 1;
+    this.#outerSteps = around;
     this.#isRepeated = outer;
     return matrix;
   }

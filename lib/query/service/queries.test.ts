@@ -98,7 +98,7 @@ interface Data {
 const dataOf = async (queries: QueryReads, request: QueryRequest, shown = plain): Promise<Data | string> => {
   const answer = await queries.query(request, shown, never);
   if (!answer.ok) return `${answer.kind}: ${answer.message}`;
-  return JSON.parse(new TextDecoder().decode(answer.json)) as Data; // the documented shape
+  return JSON.parse(Buffer.concat(answer.json).toString()) as Data; // the documented shape
 };
 /** The values of an instant query, the timestamps of a range, or the error. */
 const query = async (
@@ -264,11 +264,16 @@ test('reports query statistics like Prometheus, and per step on request', async 
   assert.deepEqual(all?.samples, {
     totalQueryableSamplesPerStep: perStep,
     totalQueryableSamples: 14,
+    samplesReadPerStep: perStep.map(([at]) => [at, 2]),
+    samplesRead: 8,
+    seriesTouched: 2,
     peakSamples: 8,
   });
   const inner = { ...settings, text: 'max_over_time(m[20s:10s])', at: T + 20 * SECOND };
   assert.deepEqual((await statsOf('totals', inner))?.samples, {
     totalQueryableSamples: 4,
+    samplesRead: 4,
+    seriesTouched: 2,
     peakSamples: 7,
   });
 });
@@ -351,7 +356,7 @@ test('returns at most as many elements as requested, and says whether there are 
   ] as const) {
     const answer = await queries.query(request, { limit, stats: 'none' }, never);
     assert.ok(answer.ok);
-    const { result }: Data = JSON.parse(new TextDecoder().decode(answer.json)); // the documented shape
+    const { result }: Data = JSON.parse(Buffer.concat(answer.json).toString()); // the documented shape
     assert.deepEqual(
       [result.length, answer.isTruncated],
       [count, isTruncated],

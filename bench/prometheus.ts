@@ -1,3 +1,4 @@
+import { compareExpressions, compareRequests } from './prometheus/compatibility.ts';
 import { compareDisk } from './prometheus/disk.ts';
 import { measureHeartbeats } from './prometheus/heartbeats.ts';
 import { measureIdle } from './prometheus/idle.ts';
@@ -7,7 +8,7 @@ import { compareScraping } from './prometheus/scraping.ts';
 import { measureStart } from './prometheus/start.ts';
 
 /**
- * Compares what Quorate and an installed Prometheus cost for the same work: `node bench/prometheus.ts [PART]`. CPU is
+ * Compares what Quorate and an installed Prometheus cost for the same work, and what they respond: `node bench/prometheus.ts [PART]`. CPU is
  * what the operating system accounts to each process.
  */
 const PARTS: Readonly<Record<string, () => Promise<boolean>>> = {
@@ -18,6 +19,8 @@ const PARTS: Readonly<Record<string, () => Promise<boolean>>> = {
   start: measureStart,
   idle: measureIdle,
   heartbeats: measureHeartbeats,
+  requests: compareRequests,
+  expressions: compareExpressions,
 };
 
 const [, , only] = process.argv;

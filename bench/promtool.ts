@@ -75,7 +75,7 @@ const report = (what: string, found: readonly Difference[]): void => {
 
 const section = async (title: string, body: () => Promise<void>): Promise<void> => {
   const before = { ...counts };
-  console.log(`\n## ${title}\n`);
+  console.log(`\n### ${title}\n`);
   await body();
   const [same, explained, unexplained] = [
     counts.same - before.same,
@@ -138,9 +138,10 @@ try {
       const [own, other] = COMMANDS[command];
       const what = `promtool ${other.join(' ')}\`, \`${text.trim().split('\n')[0]}`;
       if (!isChosen(what)) continue;
+      // The promtool of version 2 rejects files that are valid now.
       const ran = await Promise.all([
         run(process.execPath, ['--conditions=react-server', quorate, ...own, file], { cwd }),
-        run('promtool', [...other, file], { cwd }),
+        run(path.join(process.env.NEWEST_PROMETHEUS ?? '', 'promtool'), [...other, file], { cwd }),
       ]);
       // Both print blank lines to the other output.
       const [mine, its] = ran.map(({ code, out }) => ({ code, out: out.split('\n').filter(Boolean) }));

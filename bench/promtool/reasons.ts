@@ -39,8 +39,6 @@ const REASONS: readonly Reason[] = [
     what: /status\/flags/,
     why: 'Prometheus has more settings on its command line; those of Quorate are in its file, or it needs none',
   },
-  { what: /tsdb\/blocks/, why: 'Quorate doesn’t store samples in blocks of Prometheus’s format' },
-  { what: /self_metrics/, why: 'our own metrics are only in /metrics' },
   { what: /v1\/search/, why: 'an experimental part of Prometheus that is off by default' },
   { what: /v1\/features/, why: 'experimental parts of Prometheus that Quorate doesn’t have' },
   { what: /openapi/, why: 'each has its own document' },

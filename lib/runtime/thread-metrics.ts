@@ -1,14 +1,37 @@
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ThreadVitals } from './loop-heartbeat.ts';
 
+/** The metrics that Prometheus's client libraries have for every process. Those of the library would wake the thread often. */
+const addProcessMetrics = (registry: Registry): void => {
+  const registers = [registry];
+  const cpu = new Counter({
+    name: 'process_cpu_seconds_total',
+    help: 'User and system CPU time.',
+    registers,
+    collect: () => {
+      const { user, system } = process.cpuUsage();
+      cpu.reset();
+      cpu.inc((user + system) / 1e6);
+    },
+  });
+  const memory: Gauge = new Gauge({
+    name: 'process_resident_memory_bytes',
+    help: 'Resident memory.',
+    registers,
+    collect: () => memory.set(process.memoryUsage.rss()),
+  });
+  const help = 'When the process started, in seconds since 1970.';
+  new Gauge({ name: 'process_start_time_seconds', help, registers }).set(performance.timeOrigin / 1000);
+};
+
 /** The main thread's own metrics, and those it collects about the other threads. */
 export const createThreadMetrics = () => {
   const registry = new Registry();
   const registers = [registry];
-  collectDefaultMetrics({ register: registry, prefix: 'quorate_main_', eventLoopMonitoringPrecision: 100 });
+  addProcessMetrics(registry);
   const latency = new Histogram({
     name: 'quorate_rpc_seconds',
     help: 'Calls between threads.',

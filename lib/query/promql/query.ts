@@ -28,7 +28,7 @@ const DEFAULTS: EvalOptions = {
   closedWindows: false,
 };
 
-const sorted = ({ series }: Matrix, work: Work): Task<MatrixSeries[]> =>
+const sorted = ({ series }: { readonly series: readonly MatrixSeries[] }, work: Work): Task<MatrixSeries[]> =>
   sortTask(series, (a, b) => compareLabels(a.labels, b.labels), work);
 
 /** The samples that a query selects from its source. */
@@ -107,7 +107,7 @@ function* instantValue(expr: Expr, at: Ms, evaluator: Evaluator): Task<QueryValu
         evaluator.work.hold(points.length);
       };
       yield* evaluator.windows(expr, [at], add, () => undefined);
-      return { type: 'matrix', series };
+      return { type: 'matrix', series: yield* sorted({ series }, evaluator.work) };
     }
   }
 }

@@ -38,7 +38,7 @@ export const openSpanFolder = async (
   }
   let last = Math.max(0, ...numbers.spans, ...numbers.journal);
   const fileOf = (number: number, type: 'spans' | 'journal'): string =>
-    path.join(folder, `${String(number).padStart(10, '0')}.${type}`);
+    path.join(/* turbopackIgnore: true */ folder, `${String(number).padStart(10, '0')}.${type}`);
   const newSegment = (): GrowingSegment => createSegment(fileOf(++last, 'spans'));
 
   const full: Segment[] = [];

@@ -1,5 +1,4 @@
 import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import type { Aggregate } from '#lib/query/promql/ast.ts';
 import { formatPlain } from '#lib/query/promql/format-value.ts';
 import { histogramText } from '#lib/query/promql/histogram-buckets.ts';
@@ -56,21 +55,25 @@ const ORDERS: Readonly<Record<string, (members: Vector) => Vector>> = {
   limitk: (members) => members,
 };
 
-const countValues = (group: Labels, members: Vector, label: string): Vector => {
-  const texts = Map.groupBy(members, ({ value }) =>
-    isNumber(value) ? formatPlain(value) : histogramText(value),
+/** Counts the series by their values, which become a label that they are grouped by, too. */
+const countValues = (node: Aggregate, vector: Vector, label: string): Vector =>
+  aggregate(
+    { ...node, op: 'count', grouping: node.without ? node.grouping : [...node.grouping, label] },
+    vector.map(({ labels, value }) => ({
+      labels: withLabel(labels, label, isNumber(value) ? formatPlain(value) : histogramText(value)),
+      value,
+    })),
+    0,
   );
-  return [...texts].map(([text, { length }]) => ({ labels: withLabel(group, label, text), value: length }));
-};
 
 /** Applies an aggregation to the vector of one step. */
 export const aggregate = (node: Aggregate, vector: Vector, parameter: number | string): Vector => {
+  if (typeof parameter === 'string') return countValues(node, vector, parameter);
   const { op, grouping } = node;
   const groups = groupsOf(vector, (labels) =>
     node.without ? without(labels, ['__name__', ...grouping]) : only(labels, grouping),
   );
   return groups.flatMap(({ labels, members }) => {
-    if (typeof parameter === 'string') return countValues(labels, members, parameter);
     const order = ORDERS[op];
     if (order !== undefined) return order(members).slice(0, Math.max(0, parameter));
     const reduce = REDUCTIONS[op];

@@ -46,12 +46,13 @@ const fail = (message: string, code = 1): never => {
 
 /**
  * By default, glibc keeps much of the memory that threads free: half a gigabyte after some hours of large bodies.
- * Fewer arenas and lower thresholds return large buffers to the system right away (mallopt(3)).
+ * Fewer arenas and fixed thresholds return large buffers to the system right away (mallopt(3)). Those of a usual request
+ * or journal record are used again, because new memory costs more than what is done with them.
  */
 const GLIBC_MEMORY = {
   MALLOC_ARENA_MAX: '2',
-  MALLOC_MMAP_THRESHOLD_: '262144',
-  MALLOC_TRIM_THRESHOLD_: '262144',
+  MALLOC_MMAP_THRESHOLD_: String(2 * 1024 * 1024),
+  MALLOC_TRIM_THRESHOLD_: String(64 * 1024 * 1024),
 };
 /**
  * In MB. By default, V8 lets the main thread allocate 128 MB of new objects before it collects them. The other

@@ -197,7 +197,16 @@ const respondFor = async ({ methods }: Resource, params: Params, request: Reques
 /** Resources by the number of their segments. */
 const byLength = Map.groupBy(resources, ({ segments }) => segments.length);
 
+/** Resources without parameters, by their path. */
+const fixed = new Map(
+  resources.flatMap((resource) =>
+    resource.segments.some(isParameter) ? [] : [[resource.segments.join('/'), resource] as const],
+  ),
+);
+
 const find = (pathname: string): readonly [Resource, Params] | null => {
+  const known = fixed.get(pathname);
+  if (known !== undefined) return [known, {}];
   const path = pathname.split('/');
   for (const resource of byLength.get(path.length) ?? []) {
     const params = paramsOf(resource, path);
@@ -213,8 +222,10 @@ export const isApiPath = (pathname: string): boolean =>
   (malformedPath(pathname) === null && find(pathname) !== null);
 
 /** Responds to a request for any path of the API. `listener.ts` has rejected malformed paths and foreign pages. */
-export const handle = async (request: Request): Promise<Response> => {
-  const { pathname } = new URL(request.url);
+export const handle = async (
+  request: Request,
+  pathname = new URL(request.url).pathname,
+): Promise<Response> => {
   const found = find(pathname);
   if (found !== null) return respondFor(...found, request);
   return respond(async () => {

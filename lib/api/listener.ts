@@ -48,7 +48,7 @@ const instead = async (request: Request, pathname: string): Promise<Response | n
 /** Responds to a request of the API, unless it may not be made or comes too early. */
 const respond = async (request: Request): Promise<Response> => {
   const { pathname } = new URL(request.url);
-  const response = (await instead(request, pathname)) ?? (await handle(request));
+  const response = (await instead(request, pathname)) ?? (await handle(request, pathname));
   const framing = framingHeaders(pathname, null); // only pages can be framed
   for (const [name, value] of Object.entries(framing)) response.headers.set(name, value);
   for (const [name, value] of Object.entries(corsHeaders(request) ?? {})) response.headers.set(name, value);
@@ -60,16 +60,18 @@ const respond = async (request: Request): Promise<Response> => {
 /** Accepts the WebSocket of a request for which `isTail` holds. */
 export const respondToTail = acceptTail(respond);
 
-const compressing = compress();
-/** For other clients, the compression would only turn each response into a stream. */
+const compressing = new Hono().use(compress()).all('*', ({ req }) => respond(req.raw));
 const COMPRESSED = /gzip|deflate|\*/i;
-const app = new Hono()
-  .use((context, next) =>
-    COMPRESSED.test(context.req.header('accept-encoding') ?? '') ? compressing(context, next) : next(),
-  )
-  .all('*', ({ req }) => respond(req.raw));
+
+const failed = (cause: unknown): Response => {
+  console.error(cause);
+  return new Response('Internal Server Error', { status: 500 });
+};
+
+/** Clients that send many small requests mostly don't ask for compression, which would make a stream of each response. */
 const send = async (request: Request, { outgoing }: { readonly outgoing: unknown }): Promise<Response> => {
-  const response = await app.fetch(request);
+  const isPlain = request.method !== 'HEAD' && !COMPRESSED.test(request.headers.get('accept-encoding') ?? '');
+  const response = await (isPlain ? respond(request).catch(failed) : compressing.fetch(request));
   if (!(response instanceof BufferedResponse && outgoing instanceof ServerResponse)) return response;
   response.writeTo(outgoing);
   return RESPONSE_ALREADY_SENT;

@@ -155,7 +155,9 @@ export const route = <
       params,
       query: parsed,
       body: body === undefined ? undefined : await bodyOf(request, body),
-      lang: langOf(request),
+      get lang() {
+        return langOf(request);
+      },
       version,
       jobs,
     };

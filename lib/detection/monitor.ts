@@ -10,7 +10,6 @@ import { createIsolation } from './isolation.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import { createMachineReadings } from './machine-readings.ts';
 import { createMemberReports } from './member-reports.ts';
-import type { MonitoredNode } from './monitored-node.ts';
 import { createNodeEvaluator } from './node-evaluator.ts';
 import { createOutput } from './output.ts';
 import type { Output } from './output.ts';
@@ -61,9 +60,6 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const machines = createMachineReadings(nodes);
   const symptoms = createSymptoms();
   let probes: ReadonlyMap<string, ProbeSpec> = new Map();
-  /** The same with the node of each, so that an answer needs one lookup. */
-  let probed: ReadonlyMap<string, { readonly spec: ProbeSpec; readonly entry: MonitoredNode | undefined }> =
-    new Map();
 
   const planned = (id: string) => nodes.get(id)?.runtime.plan;
   /** Applies a new plan to all parts, if there is one. */
@@ -73,7 +69,6 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     if (config === null || plan === null) return;
     registry.sync(plan, config.detection, at);
     probes = new Map(plan.probes.map((probe) => [probe.key, probe]));
-    probed = new Map(plan.probes.map((spec) => [spec.key, { spec, entry: nodes.get(spec.node) }]));
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
     isolation.follow(plan);
@@ -128,7 +123,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       case 'tick':
         return tick(input, at);
       case 'answer': {
-        const { spec, entry } = probed.get(input.key) ?? {};
+        const { spec, entry } = registry.probed(input.key) ?? {};
         if (spec === undefined) return;
         const isAnswered = !NO_ANSWER.includes(input.answer.outcome);
         if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered, at.mono);

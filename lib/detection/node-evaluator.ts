@@ -78,6 +78,18 @@ const hostAnswers = ({ onHost }: NodeRegistry, { runtime }: MonitoredNode, at: M
     return heard !== null && at - heard <= HOST_ANSWERS_MS && other.runtime.last()?.outcome === 'ok';
   });
 
+/** Requests extra probes of the other members. */
+const requestFromOthers = (
+  output: Output,
+  entry: MonitoredNode,
+  endpointsOf: (group: Group) => readonly string[],
+): void => {
+  for (const group of entry.groups)
+    for (const { node } of group.plan.members)
+      if (node !== entry.runtime.plan.id)
+        for (const endpoint of endpointsOf(group)) output.request(probeKey(group.plan.id, node, endpoint));
+};
+
 const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {
   entry.peakHistory = level === null ? entry.peakHistory : Math.max(entry.peakHistory ?? 0, level);
   if (!isDue) return;
@@ -108,17 +120,6 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   const { output, failures, registry, health, isolation, derivedMetrics, versions } = options;
   let lastHistory = 0;
   let evaluations = 0;
-
-  /** Requests extra probes of the other members. */
-  const requestFromOthers = (
-    entry: MonitoredNode,
-    endpointsOf: (group: Group) => readonly string[],
-  ): void => {
-    for (const group of entry.groups)
-      for (const { node } of group.plan.members)
-        if (node !== entry.runtime.plan.id)
-          for (const endpoint of endpointsOf(group)) output.request(probeKey(group.plan.id, node, endpoint));
-  };
 
   const evaluate = (entry: MonitoredNode, now: Instant): void => {
     const at = now.mono;
@@ -160,7 +161,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     entry.peakPhi = level; // the largest φ before belongs to the previous state
     derivedMetrics.writeNode(entry, at);
     // A removed member stops like a crashed one. Only the member lists of the others show the difference.
-    if (decision.state === 'down') requestFromOthers(entry, (group) => group.endpoints.lists);
+    if (decision.state === 'down') requestFromOthers(output, entry, (group) => group.endpoints.lists);
   };
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {
@@ -199,7 +200,8 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   /** Publishes changes of φ and silence that don't change the verdict. */
   const show = (entry: MonitoredNode, level: number | null, at: Ms): void => {
     // Peers may still hear a node that we don't.
-    if (entry.decision.state === 'suspect') requestFromOthers(entry, (group) => group.endpoints.peers);
+    if (entry.decision.state === 'suspect')
+      requestFromOthers(output, entry, (group) => group.endpoints.peers);
     const tenths = level === null ? null : Math.round(level * 10);
     const heard = heardBeforeSilence(entry.runtime, at);
     if (tenths !== entry.shownPhi || heard !== entry.shownHeard) {

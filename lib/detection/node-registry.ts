@@ -2,6 +2,7 @@ import { createGroup } from '#lib/consensus/group.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import type { NodeId } from '#lib/model/node.ts';
+import type { ProbeSpec } from '#lib/model/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -17,12 +18,19 @@ import type { Versions } from './versions.ts';
 import { monitoredNodeOf } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
+interface Probed {
+  readonly spec: ProbeSpec;
+  readonly entry: MonitoredNode | undefined;
+}
+
 /** The nodes and groups that are currently monitored. */
 export interface NodeRegistry {
   readonly nodes: ReadonlyMap<NodeId, MonitoredNode>;
   readonly groups: ReadonlyMap<string, Group>;
   /** When the nodes got their last points of φ. */
   readonly historySteps: TraceSteps;
+  /** A probe and its node, by the key of the probe. A canary has no node. */
+  probed(key: string): Probed | undefined;
   /** The nodes on a host. */
   onHost(host: string): readonly MonitoredNode[];
   /** Groups that changed since their last evaluation. */
@@ -51,6 +59,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const changed = new Set<Group>();
   const historySteps = new TraceSteps(HISTORY);
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
+  let byProbe: ReadonlyMap<string, Probed> = new Map();
   let detection: DetectionConfig | null = null;
 
   /** Emits events for nodes and clusters that are in the event log but no longer in the plan. */
@@ -112,6 +121,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     groups,
     changed,
     historySteps,
+    probed: (key) => byProbe.get(key),
     onHost: (host) => byHost.get(host) ?? [],
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
@@ -134,6 +144,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         entry.isCalm = false;
         entry.unchangedUntil = 0;
       }
+      byProbe = new Map(plan.probes.map((spec) => [spec.key, { spec, entry: nodes.get(spec.node) }]));
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
       for (const group of groups.values()) changed.add(group);

@@ -1,17 +1,11 @@
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 
+import type { MonitorState } from '#lib/detection/state.ts';
+import type { Outbox } from '#lib/events/service/outbox.ts';
 import type { ProbeOutcome } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ProbeCounters } from './probes.ts';
-
-interface CurrentState {
-  readonly probes: Readonly<ProbeCounters>;
-  readonly nodes: number;
-  readonly pending: { readonly events: number; readonly series: number; readonly dropped: number };
-  readonly stallSeconds: number;
-  readonly evaluations: number;
-}
 
 /** Metrics of the thread `watch` itself. */
 export const createWatchMetrics = () => {
@@ -50,16 +44,20 @@ export const createWatchMetrics = () => {
       counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
       if (rttMs !== null) rtts.observe(rttMs / 1000);
     },
-    text: (now: CurrentState): Promise<string> => {
+    text: (
+      probes: Readonly<ProbeCounters>,
+      waiting: ReturnType<Outbox['pending']>,
+      state: MonitorState,
+    ): Promise<string> => {
       for (const [outcome, count] of counts) outcomes.inc({ outcome }, count);
       counts.clear();
-      skipped.set(now.probes.skipped);
-      late.set(now.probes.late);
-      nodes.set(now.nodes);
-      pending.set(now.pending.events);
-      dropped.set(now.pending.dropped);
-      stalled.set(now.stallSeconds);
-      evaluated.set(now.evaluations);
+      skipped.set(probes.skipped);
+      late.set(probes.late);
+      nodes.set(state.nodes.size);
+      pending.set(waiting.events);
+      dropped.set(waiting.dropped);
+      stalled.set(state.stallSeconds());
+      evaluated.set(state.evaluations());
       return registry.metrics();
     },
   };

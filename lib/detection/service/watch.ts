@@ -1,20 +1,20 @@
 import type { MessagePort } from 'node:worker_threads';
 
 import type { TargetGroup } from '#lib/detection/config.ts';
-import type { Effects, Input } from '#lib/detection/machine.ts';
+import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
-import { IDLE_MS, TICK_MS } from '#lib/detection/self-monitoring.ts';
+import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
 import type { EventDraft } from '#lib/events/event.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Clock, Instant, Ms } from '#lib/model/time.ts';
+import type { Clock, Instant } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from './probe.ts';
 
 import type { Config } from '#lib/config/config.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
-import { BACKGROUND, loopCountOf, setIdle, THREADS } from '#lib/runtime/loop-heartbeat.ts';
+import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { createDeliveryWay } from './delivery.ts';
@@ -24,6 +24,8 @@ import { createProbes } from './probes.ts';
 import { createSeeds } from './seeds.ts';
 import type { DetectionService, WatchControl } from './services.ts';
 import { createStartup } from './startup.ts';
+import { createTicks } from './ticks.ts';
+import type { Load } from './ticks.ts';
 
 export interface WatchOptions {
   readonly monitor: string;
@@ -40,6 +42,18 @@ const RESTORE_WAIT_MS = 5000;
 const KEEP_MS = 3_600_000;
 const STOP_MS = 1000;
 
+const LARGE_PROBES = 2000;
+
+const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
+  Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
+
+/** A monitor without a network needs its canaries, even without nodes. */
+const loadOf = ({ clusters, heartbeats }: Config, state: MonitorState): Load => {
+  if (state.probes().size >= LARGE_PROBES) return 'large';
+  const isEmpty = clusters.length + heartbeats.length === 0;
+  return isEmpty && state.projection().monitor.isolatedSince === null ? 'none' : 'usual';
+};
+
 const unreadableMember = (cluster: string, node: string, error: string): Input => {
   const title = message('member.unreadable', { node, error });
   const detail = { cluster, ...title.params };
@@ -53,6 +67,19 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
   };
   return { kind: 'event', event, actor: null };
 };
+
+/** What pages read of a monitor. */
+const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, 'push'> => ({
+  changesSince: (version) => {
+    const at = now();
+    const changes = changesSince(monitor.state, version, at);
+    monitor.step({ kind: 'snapshot-taken' }, at);
+    return changes;
+  },
+  node: (id) => nodeDetail(monitor.state, id, now()),
+  heartbeatTargets: () => heartbeatTargets(monitor.state),
+  groups: (query) => groupsPage(monitor.state, query),
+});
 
 /**
  * Runs in the thread `watch`: feeds time and I/O to a monitor (`detection/monitor`) and carries out its effects. It
@@ -134,52 +161,23 @@ export const createWatch = (
     plan,
   });
 
-  let isIdle = false;
-  let ticks: NodeJS.Timeout | undefined;
-  const tickEvery = (ms: Ms): void => {
-    clearInterval(ticks);
-    ticks = setInterval(() => contain(null, turn), ms);
-  };
-  /** Lets all threads sleep longer while there are no nodes. */
-  const pace = (): void => {
-    const isEmpty =
-      startup.isPlanned() &&
-      config.clusters.length + config.heartbeats.length === 0 &&
-      monitor.state.projection().monitor.isolatedSince === null;
-    if (isEmpty === isIdle) return;
-    isIdle = isEmpty;
-    setIdle(options.loopCounters, isIdle);
-    tickEvery(isIdle ? IDLE_MS : TICK_MS);
-  };
-
-  const turn = (): void => {
-    if (!isIdle) probes.turn();
+  const turn = (wasIdle: boolean): void => {
+    if (!wasIdle) probes.turn();
     startup.planWhenReady();
-    step({
-      kind: 'tick',
-      wasIdle: isIdle,
-      loopCounters: Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(options.loopCounters, name)])),
-    });
+    step({ kind: 'tick', wasIdle, loopCounters: countsOf(options.loopCounters) });
     for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
     void delivery.deliver();
-    pace();
+    ticks.follow(startup.isPlanned() ? loadOf(config, monitor.state) : 'usual');
   };
-  /** Acts on a change at once instead of at the next idle tick. */
-  const wake = (): void => {
-    if (isIdle) contain(null, turn);
-  };
+  const ticks = createTicks(
+    options.loopCounters,
+    (wasIdle) => contain(null, () => turn(wasIdle)),
+    () => contain(null, probes.turn),
+  );
 
   const detection: DetectionService = {
-    changesSince: (version) => {
-      const at = now();
-      const changes = changesSince(monitor.state, version, at);
-      monitor.step({ kind: 'snapshot-taken' }, at);
-      return changes;
-    },
-    node: (id) => nodeDetail(monitor.state, id, now()),
-    heartbeatTargets: () => heartbeatTargets(monitor.state),
-    groups: (query) => groupsPage(monitor.state, query),
+    ...readsOf(monitor, now),
     push: async (heartbeats, jobs) => {
       if (!startup.isPlanned()) await startup.firstPlan(heartbeats.length);
       const { rejected } = step({ kind: 'heartbeats', heartbeats, jobs });
@@ -189,7 +187,7 @@ export const createWatch = (
   const control: WatchControl = {
     record: ({ actor, ...event }) => {
       step({ kind: 'event', event: { ...event, cluster: null }, actor });
-      wake();
+      ticks.wake();
     },
     configure: (next, found) => {
       config = next;
@@ -197,16 +195,9 @@ export const createWatch = (
       discovered = new Map(found);
       seeds.sync(config);
       if (startup.isPlanned()) plan();
-      wake();
+      ticks.wake();
     },
-    metrics: () =>
-      metrics.text({
-        probes: probes.counters,
-        nodes: monitor.state.nodes.size,
-        pending: outbox.pending(),
-        stallSeconds: monitor.state.stallSeconds(),
-        evaluations: monitor.state.evaluations(),
-      }),
+    metrics: () => metrics.text(probes.counters, outbox.pending(), monitor.state),
   };
 
   const stop = async (): Promise<void> => {
@@ -225,12 +216,10 @@ export const createWatch = (
       new Promise<void>((resolve) => {
         seeds.sync(config);
         const wait = setTimeout(() => startup.begin(null), RESTORE_WAIT_MS);
-        setIdle(options.loopCounters, false); // the thread may have been restarted
-        tickEvery(TICK_MS);
+        ticks.start();
         const end = (): void => {
           clearTimeout(wait);
-          clearInterval(ticks);
-          isIdle = false;
+          ticks.stop();
           void stop().then(resolve);
         };
         signal.addEventListener('abort', end, { once: true });

@@ -191,23 +191,145 @@ const createServiceAppender = ({
   };
 };
 
+/** What the appenders of all targets share. */
+class ScrapedSeries {
+  /** The current value of each series on a clock. */
+  readonly alive = new ValuesByRef();
+  /**
+   * Series on a clock whose samples have their own timestamps. Scrapes still refer to them, although nothing is
+   * written to them.
+   */
+  readonly stamped = new Set<number>();
+  /** Clocks with series that were looked up for a scrape that isn't written yet. */
+  readonly awaited = new Set<number>();
+  /** Clocks of targets that are still scraped. The series about their scrapes may not have samples yet. */
+  readonly running = new Set<number>();
+  /** How many series ended in the open segment. */
+  ended = 0;
+}
+
+/** What the appender of a target needs of the store. */
+interface ScrapeStore
+  extends
+    Pick<ServiceStore, 'index' | 'segments' | 'now' | 'starts'>,
+    Pick<Required<AppenderOptions>, 'maxSeries' | 'onExemplars'> {
+  readonly find: (labels: Labels, clock: number | null) => number | null;
+  readonly seriesOf: (labels: Labels, clock: number | null, report?: boolean, key?: string) => number;
+  readonly scraped: ScrapedSeries;
+}
+
+const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): ScrapeAppender => {
+  const { index, segments, now, maxSeries, onExemplars, find, seriesOf, starts, scraped } = store;
+  const { alive, stamped, awaited, running } = scraped;
+  const clock = index.newClock();
+  running.add(clock);
+  /** How many series the next scrape adds. */
+  let added = 0;
+  /** The keys of its series, which are needed twice. */
+  const admitted = new Map<Labels, string>();
+  const ordinalOf = (): number => (segments.open.clocks.get(clock)?.at.length ?? 0) - 1;
+  const tick = (at: Ms, down: boolean): number => {
+    segments.changed(now());
+    segments.open.tick({ clock, at, down });
+    awaited.delete(clock);
+    return ordinalOf();
+  };
+  const write = (ref: number, ordinal: number, given: SampleValue): void => {
+    const value = typeof given === 'object' ? withSharedLists(given, alive.get(ref)) : given;
+    segments.open.change(ref, ordinal, value, false);
+    alive.set(ref, value);
+  };
+  const tracked = createTracked(tracksTimestamps, (ref, at) => {
+    const info = index.get(ref);
+    if (info !== undefined) segments.open.point(seriesOf(info.labels, null), at, 0, true);
+  });
+  const finish = (ref: number, ordinal: number): void => {
+    stamped.delete(ref);
+    if (!alive.delete(ref)) return;
+    scraped.ended += 1;
+    segments.open.change(ref, ordinal, 0, true);
+  };
+  const point = (ref: number, at: Ms, value: SampleValue): void => {
+    const info = index.get(ref);
+    if (info === undefined) return;
+    finish(ref, ordinalOf()); // ends its plain samples
+    stamped.add(ref);
+    if (!isInBounds(at, now())) return;
+    const own = seriesOf(info.labels, null);
+    index.assign(own, clock);
+    segments.open.point(own, at, value, false);
+    tracked.add(ref);
+  };
+  const followStarts = starts.follow({
+    clock,
+    most: () => seriesPerTarget(maxSeries(), index.size, running.size),
+    find,
+    seriesOf,
+    set: (ref, start) => write(ref, ordinalOf(), start),
+    end: (ref) => finish(ref, ordinalOf()),
+  });
+  return {
+    admit: (labels, isStamped) => {
+      const key = labelsKey(labels);
+      admitted.set(labels, key);
+      if (index.find(key, clock) === undefined) added += 1;
+      if (isStamped && index.find(key, null) === undefined) added += 1;
+      if (added === 0) return;
+      const most = seriesPerTarget(maxSeries(), index.size, running.size);
+      if (index.onClock(clock).size + added > most) throw new TooManySeries(most);
+    },
+    series: (labels, isReport) => {
+      awaited.add(clock);
+      return seriesOf(labels, clock, isReport, admitted.get(labels));
+    },
+    commit: (at, scrape) => {
+      added = 0;
+      if (admitted.size > 0) admitted.clear();
+      const ordinal = tick(at, scrape === null);
+      tracked.end(scrape?.stale ?? null, at);
+      if (scrape === null) return;
+      followStarts(at, scrape.starts);
+      for (const ref of scrape.stale) finish(ref, ordinal);
+      const { refs, values } = scrape.changed;
+      const { log } = segments.open;
+      for (let i = 0; i < refs.length; i += 1) {
+        const ref = refs[i] ?? 0;
+        const value = values[i] ?? 0;
+        if (typeof value === 'object') write(ref, ordinal, value);
+        else {
+          log.push(ref, ordinal, value);
+          alive.setNumber(ref, value);
+        }
+      }
+      for (const { ref, atMs, value } of scrape.stamped) point(ref, atMs, value);
+      for (const { ref, exemplars } of scrape.exemplars) {
+        const info = index.get(ref);
+        if (info !== undefined) onExemplars(info.labels, exemplars, at);
+      }
+    },
+    report: (refs, values) => {
+      const ordinal = ordinalOf();
+      refs.forEach((ref, i) => {
+        const value = values[i] ?? 0;
+        if (!Object.is(alive.get(ref), value)) write(ref, ordinal, value);
+      });
+    },
+    end: (at) => {
+      const ordinal = tick(at, false);
+      tracked.end(null, at);
+      for (const ref of index.onClock(clock)) finish(ref, ordinal);
+      running.delete(clock);
+    },
+  };
+};
+
 export const createAppenders = (
   index: SeriesIndex,
   segments: Segments,
   { now, maxSeries, onExemplars = () => undefined, outOfOrderMs = () => 0 }: AppenderOptions,
 ): Appenders => {
-  /** The current value of each series on a clock. */
-  const alive = new ValuesByRef();
-  /**
-   * Series on a clock whose samples have their own timestamps. Scrapes still refer to them, although nothing is
-   * written to them.
-   */
-  const stamped = new Set<number>();
-  /** Clocks with series that were looked up for a scrape that isn't written yet. */
-  const awaited = new Set<number>();
-  /** Clocks of targets that are still scraped. The series about their scrapes may not have samples yet. */
-  const running = new Set<number>();
-  let ended = 0;
+  const scraped = new ScrapedSeries();
+  const { alive, stamped, awaited, running } = scraped;
   let services = 0;
   const starts = new StartWriter(index, segments, now);
 
@@ -226,124 +348,33 @@ export const createAppenders = (
     return info.ref;
   };
 
+  const store = {
+    index,
+    segments,
+    now,
+    maxSeries,
+    onExemplars,
+    outOfOrderMs,
+    find,
+    seriesOf,
+    starts,
+    scraped,
+  };
+
   const appender = (): Appender => {
     /** Identifies the writer, so that its series are counted. Negative: no target has such a clock. */
     const writer = (services -= 1);
     const most = (): number =>
       seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size);
-    const store = { index, segments, now, outOfOrderMs, find, seriesOf, starts };
     return createServiceAppender({ ...store, writer, most });
-  };
-
-  const scrapeAppender = (tracksTimestamps = false): ScrapeAppender => {
-    const clock = index.newClock();
-    running.add(clock);
-    /** How many series the next scrape adds. */
-    let added = 0;
-    /** The keys of its series, which are needed twice. */
-    const admitted = new Map<Labels, string>();
-    const ordinalOf = (): number => (segments.open.clocks.get(clock)?.at.length ?? 0) - 1;
-    const tick = (at: Ms, down: boolean): number => {
-      segments.changed(now());
-      segments.open.tick({ clock, at, down });
-      awaited.delete(clock);
-      return ordinalOf();
-    };
-    const write = (ref: number, ordinal: number, given: SampleValue): void => {
-      const value = typeof given === 'object' ? withSharedLists(given, alive.get(ref)) : given;
-      segments.open.change(ref, ordinal, value, false);
-      alive.set(ref, value);
-    };
-    const tracked = createTracked(tracksTimestamps, (ref, at) => {
-      const info = index.get(ref);
-      if (info !== undefined) segments.open.point(seriesOf(info.labels, null), at, 0, true);
-    });
-    const finish = (ref: number, ordinal: number): void => {
-      stamped.delete(ref);
-      if (!alive.delete(ref)) return;
-      ended += 1;
-      segments.open.change(ref, ordinal, 0, true);
-    };
-    const point = (ref: number, at: Ms, value: SampleValue): void => {
-      const info = index.get(ref);
-      if (info === undefined) return;
-      finish(ref, ordinalOf()); // ends its plain samples
-      stamped.add(ref);
-      if (!isInBounds(at, now())) return;
-      const own = seriesOf(info.labels, null);
-      index.assign(own, clock);
-      segments.open.point(own, at, value, false);
-      tracked.add(ref);
-    };
-    const followStarts = starts.follow({
-      clock,
-      most: () => seriesPerTarget(maxSeries(), index.size, running.size),
-      find,
-      seriesOf,
-      set: (ref, start) => write(ref, ordinalOf(), start),
-      end: (ref) => finish(ref, ordinalOf()),
-    });
-    return {
-      admit: (labels, isStamped) => {
-        const key = labelsKey(labels);
-        admitted.set(labels, key);
-        if (index.find(key, clock) === undefined) added += 1;
-        if (isStamped && index.find(key, null) === undefined) added += 1;
-        if (added === 0) return;
-        const most = seriesPerTarget(maxSeries(), index.size, running.size);
-        if (index.onClock(clock).size + added > most) throw new TooManySeries(most);
-      },
-      series: (labels, isReport) => {
-        awaited.add(clock);
-        return seriesOf(labels, clock, isReport, admitted.get(labels));
-      },
-      commit: (at, scrape) => {
-        added = 0;
-        if (admitted.size > 0) admitted.clear();
-        const ordinal = tick(at, scrape === null);
-        tracked.end(scrape?.stale ?? null, at);
-        if (scrape === null) return;
-        followStarts(at, scrape.starts);
-        for (const ref of scrape.stale) finish(ref, ordinal);
-        const { refs, values } = scrape.changed;
-        const { log } = segments.open;
-        for (let i = 0; i < refs.length; i += 1) {
-          const ref = refs[i] ?? 0;
-          const value = values[i] ?? 0;
-          if (typeof value === 'object') write(ref, ordinal, value);
-          else {
-            log.push(ref, ordinal, value);
-            alive.setNumber(ref, value);
-          }
-        }
-        for (const { ref, atMs, value } of scrape.stamped) point(ref, atMs, value);
-        for (const { ref, exemplars } of scrape.exemplars) {
-          const info = index.get(ref);
-          if (info !== undefined) onExemplars(info.labels, exemplars, at);
-        }
-      },
-      report: (refs, values) => {
-        const ordinal = ordinalOf();
-        refs.forEach((ref, i) => {
-          const value = values[i] ?? 0;
-          if (!Object.is(alive.get(ref), value)) write(ref, ordinal, value);
-        });
-      },
-      end: (at) => {
-        const ordinal = tick(at, false);
-        tracked.end(null, at);
-        for (const ref of index.onClock(clock)) finish(ref, ordinal);
-        running.delete(clock);
-      },
-    };
   };
 
   return {
     appender,
-    scrapeAppender,
+    scrapeAppender: (tracksTimestamps = false) => createScrapeAppender(store, tracksTimestamps),
     roll: () => {
       segments.begin(alive.copy());
-      ended = 0;
+      scraped.ended = 0;
     },
     isInUse: ({ ref, clock, report }) =>
       alive.has(ref) ||
@@ -352,7 +383,7 @@ export const createAppenders = (
       (report && clock !== null && running.has(clock)) ||
       segments.has(ref),
     get ended() {
-      return ended;
+      return scraped.ended;
     },
   };
 };

@@ -55,6 +55,23 @@ export class ChangeLog {
     return this.#chunks[entry >>> CHUNK_BITS]?.value[entry & IN_CHUNK] ?? 0;
   }
 
+  /**
+   * Reads all entries of a series, newest first.
+   * @returns how many there are; the arrays may be longer
+   */
+  chain(ref: number, ordinals: number[], values: number[]): number {
+    let count = 0;
+    for (let entry = this.tail.get(ref); entry >= 0; count += 1) {
+      const chunk = this.#chunks[entry >>> CHUNK_BITS];
+      if (chunk === undefined) break;
+      const at = entry & IN_CHUNK;
+      ordinals[count] = chunk.ordinal[at] ?? 0;
+      values[count] = chunk.value[at] ?? 0;
+      entry = chunk.previous[at] ?? -1;
+    }
+    return count;
+  }
+
   /** A copy of the entries from `from` on, before `to`. */
   slice(from: number, to: number): { ref: Int32Array; ordinal: Int32Array; value: Float64Array } {
     const count = Math.min(to, this.length) - from;

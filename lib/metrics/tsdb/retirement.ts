@@ -27,7 +27,10 @@ export class Retirement {
     let tested = 0;
     let ended: number[] = [];
     for (const info of this.#index.all()) {
-      if (!this.#retired.has(info.ref) && this.#hasEnded(info, at, sealed.has(info.ref))) {
+      if (
+        (this.#retired.size === 0 || !this.#retired.has(info.ref)) &&
+        this.#hasEnded(info, at, sealed.has(info.ref))
+      ) {
         this.#index.retire(info);
         this.#retired.add(info.ref);
         ended.push(info.ref);
@@ -49,7 +52,7 @@ export class Retirement {
 
   #hasEnded(info: SeriesInfo, at: Ms, wasSealed: boolean): boolean {
     if (this.#isInUse(info)) {
-      this.#idleSince.delete(info.ref);
+      if (info.clock === null) this.#idleSince.delete(info.ref);
       return false;
     }
     if (info.clock !== null) return true;

@@ -350,6 +350,8 @@ export const expandLast = (
 
 /** The entries of one series after another, in the same memory. */
 const newestFirst: number[] = [];
+const chainOrdinals: number[] = [];
+const chainValues: number[] = [];
 /** The changes of one series after another, so that the columns that are kept have the exact size. */
 const changedValues: number[] = [];
 const changeGaps: number[] = [];
@@ -406,27 +408,23 @@ export const steadySamples = (
   const { log, histograms } = segment;
   const times = segment.clocks.get(series.clock);
   if (times === undefined || times.hasFailed || !times.isRising) return null;
-  let count = 0;
-  for (let entry = log.tail.get(series.ref); entry >= 0; entry = log.before(entry)) {
-    if (log.ordinal(entry) < 0 || (histograms.size > 0 && histograms.has(entry))) return null;
-    newestFirst[count++] = entry;
-  }
+  let count = log.chain(series.ref, chainOrdinals, chainValues);
   const anchor = segment.anchors.get(series.ref);
   if (typeof anchor === 'object') return null;
-  const oldest = newestFirst[count - 1] ?? 0;
-  const isFirst = count > 0 && log.ordinal(oldest) === 0;
+  // A histogram is NaN in the log.
+  if (histograms.size > 0 && chainValues.slice(0, count).some(Number.isNaN)) return null;
+  const isFirst = count > 0 && chainOrdinals[count - 1] === 0;
   if (isFirst) count -= 1;
-  const first = isFirst ? log.value(oldest) : anchor;
+  const first = isFirst ? chainValues[count] : anchor;
   if (first === undefined) return null;
   changedValues[0] = first;
   let changes = 1;
   let last = 0;
   for (let i = count - 1; i >= 0; i -= 1) {
-    const entry = newestFirst[i] ?? 0;
-    const ordinal = log.ordinal(entry);
-    if (ordinal <= last) return null;
+    const ordinal = chainOrdinals[i] ?? 0;
+    if (ordinal <= last) return null; // also where it became stale
     changeGaps[changes - 1] = ordinal - last - 1;
-    changedValues[changes] = log.value(entry);
+    changedValues[changes] = chainValues[i] ?? 0;
     changes += 1;
     last = ordinal;
   }

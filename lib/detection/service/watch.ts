@@ -25,7 +25,6 @@ import { createSeeds } from './seeds.ts';
 import type { DetectionService, WatchControl } from './services.ts';
 import { createStartup } from './startup.ts';
 import { createTicks } from './ticks.ts';
-import type { Load } from './ticks.ts';
 
 export interface WatchOptions {
   readonly monitor: string;
@@ -42,17 +41,12 @@ const RESTORE_WAIT_MS = 5000;
 const KEEP_MS = 3_600_000;
 const STOP_MS = 1000;
 
-const LARGE_PROBES = 2000;
-
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
 
 /** A monitor without a network needs its canaries, even without nodes. */
-const loadOf = ({ clusters, heartbeats }: Config, state: MonitorState): Load => {
-  if (state.probes().size >= LARGE_PROBES) return 'large';
-  const isEmpty = clusters.length + heartbeats.length === 0;
-  return isEmpty && state.projection().monitor.isolatedSince === null ? 'none' : 'usual';
-};
+const isEmpty = ({ clusters, heartbeats }: Config, state: MonitorState): boolean =>
+  clusters.length + heartbeats.length === 0 && state.projection().monitor.isolatedSince === null;
 
 const unreadableMember = (cluster: string, node: string, error: string): Input => {
   const title = message('member.unreadable', { node, error });
@@ -168,13 +162,9 @@ export const createWatch = (
     for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
     void delivery.deliver();
-    ticks.follow(startup.isPlanned() ? loadOf(config, monitor.state) : 'usual');
+    ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
-  const ticks = createTicks(
-    options.loopCounters,
-    (wasIdle) => contain(null, () => turn(wasIdle)),
-    () => contain(null, probes.turn),
-  );
+  const ticks = createTicks(options.loopCounters, (wasIdle) => contain(null, () => turn(wasIdle)));
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),

@@ -65,7 +65,7 @@ const ownBuffer = (value: unknown): Transferable[] =>
   value.byteLength === value.buffer.byteLength
     ? [value.buffer]
     : [];
-/** The large buffers of a list of pieces. Whoever returns such a list gives up their memory. */
+/** The large buffers of a list of pieces. A method that returns such a list gives up their memory. */
 const piecesOf = (value: unknown): Transferable[] =>
   Array.isArray(value) && value[0] instanceof Uint8Array
     ? value.flatMap(({ buffer, byteOffset }: Uint8Array) =>

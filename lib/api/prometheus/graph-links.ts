@@ -49,7 +49,7 @@ export const exploreAddress = (link: URLSearchParams): string => {
 
 const HTML = 'text/html; charset=utf-8';
 /** The first table of Prometheus's page about its store: the metrics with the most series. */
-const MOST_SERIES = 'topk(10, count by (__name__) ({__name__!=""}))';
+const MAX_SERIES = 'topk(10, count by (__name__) ({__name__!=""}))';
 
 /** @param address our page for the parameters of a link */
 const redirect = (address: (link: URLSearchParams) => string) =>
@@ -79,6 +79,6 @@ export const graphLinkRoutes = [
   }),
   route('get /tsdb-status', {
     summary: 'Opens the metrics with the most series on the Explore page',
-    ...redirect(() => `/explore?${new URLSearchParams({ expr: MOST_SERIES, view: 'table' })}`),
+    ...redirect(() => `/explore?${new URLSearchParams({ expr: MAX_SERIES, view: 'table' })}`),
   }),
 ];

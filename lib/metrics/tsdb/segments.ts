@@ -1,5 +1,5 @@
-import { SampleBuffer } from '#lib/model/points.ts';
-import { SampleColumns } from '#lib/model/points.ts';
+import type { SampleValue } from '#lib/model/histogram.ts';
+import { SampleBuffer, SampleColumns } from '#lib/model/points.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -51,6 +51,11 @@ const RECORD_ENTRIES = 1_000_000;
 const RECORD_SERIES = 5000;
 
 const buffer = new SampleBuffer();
+
+const valueIn = ({ value, histograms }: Changes['anchors'], i: number): SampleValue => {
+  const number = value[i] ?? 0;
+  return Number.isNaN(number) ? (histograms.get(i) ?? number) : number;
+};
 
 /** Adds the samples that a series has in a segment to the buffer. */
 const expand = (
@@ -199,23 +204,16 @@ export class Segments {
   replay({ fresh, anchors, clocks, log, own }: Changes, seq: number): void {
     if (fresh) this.begin();
     const { open } = this;
-    anchors.ref.forEach((ref, i) =>
-      open.anchors.set(ref, anchors.histograms.get(i) ?? anchors.value[i] ?? 0),
-    );
+    anchors.ref.forEach((ref, i) => open.anchors.set(ref, valueIn(anchors, i)));
     for (const each of clocks) open.tick(each);
     for (let i = 0; i < log.ref.length; i += 1) {
       const ordinal = log.ordinal[i] ?? 0;
       const isStale = ordinal < 0;
-      const value = log.histograms.get(i) ?? log.value[i] ?? 0;
+      const value = valueIn(log, i);
       open.change(log.ref[i] ?? 0, isStale ? -1 - ordinal : ordinal, value, isStale);
     }
     for (let i = 0; i < own.ref.length; i += 1)
-      open.point(
-        own.ref[i] ?? 0,
-        own.at[i] ?? 0,
-        own.histograms.get(i) ?? own.value[i] ?? 0,
-        own.stale[i] === 1,
-      );
+      open.point(own.ref[i] ?? 0, own.at[i] ?? 0, valueIn(own, i), own.stale[i] === 1);
     open.markTaken();
     open.recordedAs(seq);
     open.lastRecord = seq;

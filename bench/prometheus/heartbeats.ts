@@ -7,7 +7,7 @@ import { counterOf, median, serve, shareOfCore, shown, startQuorate } from './pe
 
 const NODES = 10_000;
 const ROUNDS = 3;
-const ROUND_MS = 30_000;
+const ROUND_MS = 20_000;
 const WARM_UP_MS = 60_000;
 const GOAL = 0.25;
 

@@ -179,7 +179,13 @@ const recover = (head: DatabaseSync): Recovered => {
     records: head
       .prepare('SELECT seq, data, crc FROM wal ORDER BY seq')
       .all()
-      .map((row) => ({ seq: Number(row.seq), data: dataOfRecord(row) })),
+      .map((row) => ({
+        seq: Number(row.seq),
+        // One after another, so that they share memory.
+        get data() {
+          return dataOfRecord(row);
+        },
+      })),
     exemplars: head.prepare('SELECT at_ms, value, labels FROM exemplar ORDER BY id').all().map(rowToExemplar),
     lastSeq: Math.max(0, top('seq', 'wal'), top('id', 'block')),
   };

@@ -106,7 +106,7 @@ export const startPrometheus = async (config: string): Promise<Peer> => {
   await eventually('Prometheus is ready', async () => (await fetch(`http://${address}/-/ready`)).ok);
   return {
     url: `http://${address}`,
-    userAgent: /^Prometheus\//,
+    userAgent: /^Prometheus\/\S+$/, // ours begins like this, too
     pid: server.pid ?? 0,
     folder: path.join(folder, 'data'),
     stop: async () => {

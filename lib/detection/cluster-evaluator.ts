@@ -15,6 +15,9 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   /** How many peers last heard each member of a group, as JSON. */
   const counted = new WeakMap<Group, string>();
 
+  /** Groups whose last evaluation ended with an error, so that their status may be outdated. */
+  const failed = new WeakSet<Group>();
+
   /** Whether every group could be evaluated once. Before, those that are known first would look like all. */
   let hasBegun = false;
 
@@ -102,6 +105,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
         if (
           !registry.changed.delete(group) &&
+          !failed.delete(group) &&
           group.plan.adapter === null &&
           group.status()?.level === 'healthy'
         ) {
@@ -111,6 +115,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         try {
           isElected = evaluate(group, at) || isElected;
         } catch (cause) {
+          failed.add(group);
           failures.note({ cluster: group.plan.id, node: null, cause }, at);
         }
       }

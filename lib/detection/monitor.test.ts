@@ -80,6 +80,7 @@ const begin = (
   step({ kind: 'restored', past });
   step({ kind: 'configured', config: loaded.config, discovered: new Map() });
   return {
+    state: monitor.state,
     /** Blocks the monitor's thread for some time while the others run. */
     block: (ms: Ms): void => {
       now += ms;
@@ -344,4 +345,27 @@ test('a monitor on a busy machine delays suspicion by seconds, but does not hide
   }
   assert.ok(lines.some((line) => line.includes('node.suspect: 10.0.0.3:1')));
   assert.equal(past().projection.clusters[0]?.level, 'degraded');
+});
+
+test('nodes that are on time aren’t evaluated, but have their history, and one that falls silent is noticed', () => {
+  const config = `heartbeats:
+  - { name: web, interval: 1s, pull: { path: / }, static_configs: [{ targets: ["10.0.0.1:1", "10.0.0.2:1"] }] }\n`;
+  const isSilent = (node: string, at: Ms): boolean => node === '10.0.0.2:1' && at >= 60_000;
+  const { run, state } = begin((node, at) => (isSilent(node, at) ? 'nothing' : 'ok'), { config });
+  run(10_000);
+  const evaluations = state.evaluations();
+  run(50_000);
+  assert.equal(state.evaluations(), evaluations);
+  assert.equal(state.groups.get('web')?.status()?.level, 'healthy');
+  assert.match(run(40_000).join('\n'), /node\.suspect: 10\.0\.0\.2:1[^]*node\.down: 10\.0\.0\.2:1/);
+  assert.equal(state.groups.get('web')?.status()?.level, 'degraded');
+  const [punctual = [], silent = []] = Array.from(state.nodes.values(), ({ runtime }) =>
+    runtime.history.points().map(({ value }) => value),
+  );
+  assert.deepEqual(
+    punctual,
+    Array.from({ length: 99 }, () => 0),
+  );
+  assert.deepEqual(silent.slice(0, 59), punctual.slice(0, 59));
+  assert.ok(silent.slice(62).every((phi) => phi !== null && phi > 0));
 });

@@ -107,7 +107,7 @@ test('slow ticks while there is nothing to monitor aren’t pauses, but a pause 
   const idle = [0, 1, 1, 3, 4].flatMap((main, second) => kinds(1000 * second, main, true));
   const busyAgain = Array.from({ length: 30 }, (_, i) => kinds(4050 + 50 * i, i < 20 ? 4 : i, false));
   assert.deepEqual([...idle, ...busyAgain.flat()], []);
-  assert.equal(health.stallSeconds(), 0);
+  assert.deepEqual([health.stallSeconds(), health.silence(0, 5500, PUSHES)], [0, 5500]);
   assert.deepEqual(kinds(9500, 40, true), ['monitor.stall']);
   assert.equal(health.stallSeconds(), 3);
 });

@@ -106,10 +106,10 @@ export const createSelfMonitoring = (output: Output) => {
           'warning',
           message('monitor.clock-jump', { jumpMs: Math.round(clockJumpMs) }),
         );
-      const blockedSince = otherStalls.stalledSince(PUSHED_THROUGH, mono);
-      if (blockedSince !== null) pushed.stalls.add(blockedSince, mono);
       // The others return to their usual interval with their next heartbeat.
       const slackMs = mono - idleAt <= 2 * IDLE_MS ? 2 * IDLE_MS : 0;
+      const blockedSince = otherStalls.stalledSince(PUSHED_THROUGH, mono, slackMs);
+      if (blockedSince !== null) pushed.stalls.add(blockedSince, mono);
       for (const other of otherStalls.evaluate(loopCounters, mono, slackMs))
         emitStall('monitor.stall', other.from, other.to, other.thread);
       emitDegraded();

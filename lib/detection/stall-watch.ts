@@ -30,9 +30,9 @@ export const createStallWatch = (stallMs: Ms) => {
       return ended;
     },
     /** Since when a thread has been stalled; null: it is running. */
-    stalledSince: (thread: string, at: Ms): Ms | null => {
+    stalledSince: (thread: string, at: Ms, slackMs: Ms = 0): Ms | null => {
       const last = seen.get(thread);
-      return last !== undefined && at - last.at >= stallMs ? last.at : null;
+      return last !== undefined && at - last.at >= stallMs + slackMs ? last.at : null;
     },
     /** Restarts the measurement: after our own stall, the old counts prove nothing about the others. */
     reset: (at: Ms): void => {

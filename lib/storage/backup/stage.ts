@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, statfs, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -23,16 +23,25 @@ export const assertRoom = async (folder: string, bytes: number): Promise<void> =
     throw refusal('too-large', 'the disk of the data folder has no room for this backup');
 };
 
-/** Data is replaced by renaming it, which only works within a file system. */
+/** Data is replaced by renaming it, which only works within one mount. Two mounts may be of the same file system. */
 const assertMovable = (folder: string): void => {
-  const { dev } = statSync(folder);
+  const outside = path.join(/* turbopackIgnore: true */ folder, '.movable');
   for (const name of JOURNALLED_FOLDERS) {
     const inner = path.join(/* turbopackIgnore: true */ folder, name);
-    if ((statSync(/* turbopackIgnore: true */ inner, { throwIfNoEntry: false })?.dev ?? dev) !== dev)
+    if (!existsSync(/* turbopackIgnore: true */ inner)) continue;
+    const inside = path.join(inner, '.movable');
+    writeFileSync(outside, '');
+    try {
+      renameSync(outside, inside);
+    } catch (cause) {
+      const text = `${name} can’t be moved, probably because it is mounted apart from the data folder`;
       throw refusal(
         'conflict',
-        `${name} is on another file system than the data folder; restore into a new folder with --data instead`,
+        `${text} (${messageOf(cause)}); restore into a new folder with --data instead`,
       );
+    } finally {
+      for (const file of [outside, inside]) rmSync(file, { force: true });
+    }
   }
 };
 

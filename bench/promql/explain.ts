@@ -55,11 +55,13 @@ const REASONS: readonly Reason[] = [
   {
     why: 'the date of NaN or Inf: Go leaves their conversion to an integer to the machine, here it is NaN',
     applies: ({ query, what }) =>
-      CALENDAR.test(query) && (/^value: .* NaN \|/.test(what) || /\bodd\b/.test(query)),
+      CALENDAR.test(query) &&
+      (/^value: .* NaN \||^only ours: .*"value","NaN"/.test(what) || /\bodd\b/.test(query)),
   },
   {
     why: 'a histogram times NaN: Prometheus also multiplies the empty buckets that it keeps',
-    applies: ({ query, what }) => /NaN|Inf|scalar/.test(query) && /^only theirs: .*…\S+ NaN$/.test(what),
+    applies: ({ query, what }) =>
+      /NaN|Inf|scalar|\bodd\b/.test(query) && /^only theirs: .*…\S+ NaN$/.test(what),
   },
   {
     why: 'rate of gauges within histogram_count or histogram_sum: Prometheus then reads no buckets, and misses resets',
@@ -102,6 +104,10 @@ const REASONS: readonly Reason[] = [
   {
     why: 'powers differ in their last bit between languages, and the remainder or the angle of a large number shows nothing else',
     applies: ({ query, what }) => /\^.*%|\b(?:sin|cos|tan)\(.*\^/.test(query) && what.startsWith('value'),
+  },
+  {
+    why: 'quantiles of native histograms are interpolated with powers, whose last bit a remainder shows',
+    applies: ({ query, what }) => /%.*histogram_quantile/.test(query) && isWithin(what, 1e-6),
   },
   {
     why: 'stddev and stdvar of values that are large beside their spread: the last digits depend on the order of the series',

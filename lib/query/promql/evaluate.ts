@@ -147,7 +147,10 @@ export class Evaluator implements Evaluation {
         const value =
           window.histograms.length > 0 ? smoothedHistogram(window, to) : smoothedValue(window, to);
         if (value === null) continue;
-        if (withTimes) instants[step] = window.instants.findLast((at) => at <= to) ?? times[step] ?? to;
+        if (withTimes) {
+          const sampled = [...window.instants, ...window.histograms.map(({ at }) => at)];
+          instants[step] = sampled.findLast((at) => at <= to) ?? times[step] ?? to;
+        }
         writer.setAny(step, value);
         read[step] = (read[step] ?? 0) + (typeof value === 'number' ? 1 : samplesOfHistogram(value));
       }

@@ -110,7 +110,10 @@ export class Groups {
     for (const group of this.#groups.values()) {
       const { labels, totals, has, others } = group;
       for (let step = 0; step < has.length; step += 1) {
-        const found = others.length === 0 ? others : others.filter(({ histograms }) => histograms.has(step));
+        const found =
+          others.length === 0
+            ? others
+            : others.filter((row) => row.has[step] === 1 && row.histograms.has(step));
         if (found.length > 0) {
           const histogram = this.#histogramOf(found, step, has[step] === 1);
           if (histogram !== null) writer.setHistogram(step, histogram);

@@ -29,9 +29,11 @@ export type Input =
       readonly loopCounters: Readonly<Record<string, number>>;
       /** Whether there was nothing to monitor since the last tick, so that ticks and counters came every `IDLE_MS`. */
       readonly wasIdle?: boolean;
+      /** Whether the first probes of some endpoints are postponed, so that their nodes can't be heard yet. */
+      readonly isBehind?: boolean;
     }
-  /** A probe ended. */
-  | { readonly kind: 'answer'; readonly key: string; readonly answer: ProbeAnswer }
+  /** A probe ended. `index` is its position in `Effects.probes`, where it is found faster than by its key. */
+  | { readonly kind: 'answer'; readonly key: string; readonly index?: number; readonly answer: ProbeAnswer }
   /** The held connection of an endpoint closed between two probes. */
   | { readonly kind: 'reset'; readonly key: string }
   /** Nodes sent heartbeats themselves; `jobs` are the jobs that the sender may push to. */

@@ -75,11 +75,14 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
   };
 
+  let tickedAt = 0;
   let evaluatedAt = 0;
   let fullyEvaluatedAt = 0;
 
-  const tick = ({ loopCounters, wasIdle }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
+  const tick = ({ loopCounters, wasIdle, isBehind }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
     const slept = health.tick(loopCounters, at, wasIdle);
+    if (isBehind === true) health.deaf(tickedAt, at.mono);
+    tickedAt = at.mono;
     if (planning.config() === null || slept) return; // read pending responses from the sockets first
     follow(at);
     const isFull = at.mono - fullyEvaluatedAt >= FULL_EVALUATION_MS;
@@ -123,7 +126,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       case 'tick':
         return tick(input, at);
       case 'answer': {
-        const { spec, entry } = registry.probed(input.key) ?? {};
+        const { spec, entry } = registry.probed(input.key, input.index) ?? {};
         if (spec === undefined) return;
         const isAnswered = !NO_ANSWER.includes(input.answer.outcome);
         if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered, at.mono);

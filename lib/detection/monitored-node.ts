@@ -8,8 +8,7 @@ import type { JudgedNode } from './live.ts';
 import type { NodeRuntime } from './node-runtime.ts';
 import { RemoteClock } from './remote-clock.ts';
 import type { Decision } from './verdict.ts';
-import { createVitals } from './vitals.ts';
-import type { Vitals } from './vitals.ts';
+import { Vitals } from './vitals.ts';
 
 /** A monitored node: its detector, and everything else that is tracked for it. */
 export interface MonitoredNode {
@@ -49,7 +48,7 @@ export interface MonitoredNode {
 /** @param known the node's last known status */
 export const monitoredNodeOf = (runtime: NodeRuntime, known: NodeStatus | null): MonitoredNode => ({
   runtime,
-  vitals: createVitals(),
+  vitals: new Vitals(),
   clock: new RemoteClock(),
   isLocal: isLocal(runtime.plan.address ?? ''),
   decision: {

@@ -30,7 +30,7 @@ export interface NodeRegistry {
   /** When the nodes got their last points of φ. */
   readonly historySteps: TraceSteps;
   /** A probe and its node, by the key of the probe. A canary has no node. */
-  probed(key: string): Probed | undefined;
+  probed(key: string, index?: number): Probed | undefined;
   /** The nodes on a host. */
   onHost(host: string): readonly MonitoredNode[];
   /** Groups that changed since their last evaluation. */
@@ -59,6 +59,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const changed = new Set<Group>();
   const historySteps = new TraceSteps(HISTORY);
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
+  let inPlanOrder: readonly Probed[] = [];
   let byProbe: ReadonlyMap<string, Probed> = new Map();
   let detection: DetectionConfig | null = null;
 
@@ -121,7 +122,10 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     groups,
     changed,
     historySteps,
-    probed: (key) => byProbe.get(key),
+    probed: (key, index = 0) => {
+      const probed = inPlanOrder[index];
+      return probed?.spec.key === key ? probed : byProbe.get(key);
+    },
     onHost: (host) => byHost.get(host) ?? [],
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
@@ -144,7 +148,8 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         entry.isCalm = false;
         entry.unchangedUntil = 0;
       }
-      byProbe = new Map(plan.probes.map((spec) => [spec.key, { spec, entry: nodes.get(spec.node) }]));
+      inPlanOrder = plan.probes.map((spec) => ({ spec, entry: nodes.get(spec.node) }));
+      byProbe = new Map(inPlanOrder.map((probed) => [probed.spec.key, probed]));
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
       for (const group of groups.values()) changed.add(group);

@@ -58,6 +58,8 @@ export class NodeRuntime {
   /** NaN: never. A field that is always a number is changed in place. */
   #lastHeard: Ms = Number.NaN;
   #hasLearned = false;
+  /** Whether nothing but heartbeats has happened since the last one. */
+  #isSteady = false;
   #isCrashed: boolean;
   #incarnation: Incarnation;
 
@@ -94,6 +96,8 @@ export class NodeRuntime {
     this.#isCrashed = false;
     if (reported !== null && (reported.id !== null || reported.startedAt !== null))
       this.#incarnation = reported;
+    if (this.#isSteady && this.#state === 'up' && !restarted) return false;
+    this.#isSteady = true;
     this.#evidence.outcome(at, 'ok', true);
     this.#verdict.heard(at, restarted);
     return restarted;
@@ -115,11 +119,13 @@ export class NodeRuntime {
   }
 
   reset(): void {
+    this.#isSteady = false;
     this.#evidence.reset();
   }
 
   /** @returns whether the outcome proves that the process is gone */
   failed(answer: ProbeAnswer, hostAnswers: boolean): boolean {
+    this.#isSteady = false;
     if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers)) return false;
     this.#isCrashed = true;
     this.#verdict.crashed(answer.monoAt);

@@ -12,36 +12,45 @@ const NEWS_MS = 600_000;
  * its CPU time don't prove it: a thawed member catches up within a heartbeat, and uses more CPU for that than an
  * isolated one in ten seconds.
  */
-export const createVitals = () => {
-  let firstHeardAt: Ms | null = null;
-  let bootedAt: Ms | null = null;
-  let storageError: string | null = null;
-  let silence: { readonly endedAt: Ms; readonly ms: Ms; didWork: boolean | null } | null = null;
-  return {
-    /** A heartbeat arrived after a silence of `silentMs`; null: the first one. */
-    heard: (at: Ms, silentMs: Ms | null): void => {
-      firstHeardAt ??= at;
-      if (silentMs !== null && silentMs >= SILENCE_MS) silence = { endedAt: at, ms: silentMs, didWork: null };
-    },
-    reported: ({ at, machineUptimeMs, longestPauseMs, storageError: error }: SelfReport): void => {
-      storageError = error;
-      if (machineUptimeMs !== null) bootedAt = at - machineUptimeMs;
-      if (silence !== null && at >= silence.endedAt && longestPauseMs !== null)
-        silence.didWork ??= longestPauseMs < silence.ms / 2;
-    },
-    /** When its machine booted. */
-    booted: (at: Ms): void => {
-      bootedAt = at;
-    },
-    /** Whether its machine rebooted in the last ten minutes, after the node was first heard. */
-    isRebooted: (at: Ms): boolean | null =>
-      bootedAt === null || firstHeardAt === null ? null : bootedAt > firstHeardAt && at - bootedAt < NEWS_MS,
-    /** Why its disk rejects writes, from its last report. */
-    storageError: (): string | null => storageError,
-    /** Whether the process ran during the node's last silence, if that ended in the last ten minutes. */
-    workedWhileSilent: (at: Ms): boolean | null =>
-      silence !== null && at - silence.endedAt < NEWS_MS ? silence.didWork : null,
-  };
-};
+export class Vitals {
+  #firstHeardAt: Ms | null = null;
+  #bootedAt: Ms | null = null;
+  #storageError: string | null = null;
+  #silence: { readonly endedAt: Ms; readonly ms: Ms; didWork: boolean | null } | null = null;
 
-export type Vitals = ReturnType<typeof createVitals>;
+  /** A heartbeat arrived after a silence of `silentMs`; null: the first one. */
+  heard(at: Ms, silentMs: Ms | null): void {
+    this.#firstHeardAt ??= at;
+    if (silentMs !== null && silentMs >= SILENCE_MS) this.#silence = { endedAt: at, ms: silentMs, didWork: null };
+  }
+
+  reported({ at, machineUptimeMs, longestPauseMs, storageError }: SelfReport): void {
+    const silence = this.#silence;
+    this.#storageError = storageError;
+    if (machineUptimeMs !== null) this.#bootedAt = at - machineUptimeMs;
+    if (silence !== null && at >= silence.endedAt && longestPauseMs !== null)
+      silence.didWork ??= longestPauseMs < silence.ms / 2;
+  }
+
+  /** When its machine booted. */
+  booted(at: Ms): void {
+    this.#bootedAt = at;
+  }
+
+  /** Whether its machine rebooted in the last ten minutes, after the node was first heard. */
+  isRebooted(at: Ms): boolean | null {
+    const [bootedAt, firstHeardAt] = [this.#bootedAt, this.#firstHeardAt];
+    return bootedAt === null || firstHeardAt === null ? null : bootedAt > firstHeardAt && at - bootedAt < NEWS_MS;
+  }
+
+  /** Why its disk rejects writes, from its last report. */
+  storageError(): string | null {
+    return this.#storageError;
+  }
+
+  /** Whether the process ran during the node's last silence, if that ended in the last ten minutes. */
+  workedWhileSilent(at: Ms): boolean | null {
+    const silence = this.#silence;
+    return silence !== null && at - silence.endedAt < NEWS_MS ? silence.didWork : null;
+  }
+}

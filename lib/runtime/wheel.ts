@@ -1,6 +1,6 @@
 import type { Ms } from '#lib/model/time.ts';
 
-const SLOT_MS = 10;
+export const SLOT_MS = 10;
 const SECOND_SLOTS = 1000 / SLOT_MS;
 
 /** The timers that are due at the same time. Those that were canceled or moved leave a gap. */

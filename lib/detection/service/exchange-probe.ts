@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Access } from '#lib/model/access.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { classify, createConfirmation, createLanding, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
+import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** What is sent over a new connection, and where its reply ends. */
@@ -68,7 +68,7 @@ export const createExchangeProber = (
       const line = ahead === null || ahead.socket.destroyed ? connect() : ahead;
       const { socket, received } = line;
       ahead = null;
-      const landing = createLanding(clock, (answer) => {
+      const landing = new Landing(clock, (answer) => {
         socket.destroy();
         if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
@@ -76,7 +76,7 @@ export const createExchangeProber = (
       });
       const read = (): void => {
         if (line.bytes > MAX_BODY_BYTES) landing.land('http-status', `${where} answered more than 4 MiB`);
-        if (readReply === undefined || landing.landed()) return;
+        if (readReply === undefined || landing.hasLanded) return;
         try {
           const body = readReply(Buffer.concat(received));
           if (body !== null) landing.land('ok', null, { body });
@@ -96,7 +96,7 @@ export const createExchangeProber = (
       else socket.write(send);
       return {
         expire: () => {
-          if (landing.landed()) return;
+          if (landing.hasLanded) return;
           const error = `no answer from ${where} after ${landing.elapsedText()}`;
           landing.land('timeout', error, { accepted: confirmation.request() });
         },

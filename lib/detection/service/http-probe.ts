@@ -2,19 +2,18 @@ import type { Socket } from 'node:net';
 
 import type { Dispatcher } from 'undici';
 
-import type { ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { maskQuery } from '#lib/model/secret.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
 
-import { classify, createConfirmation, createLanding, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
+import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
+import type { Flight, Prober, ProberOptions } from './probe-result.ts';
 
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
-type Landing = ReturnType<typeof createLanding>;
 
 const USER_AGENT = 'Quorate';
 /** Undici's code if it closed the connection itself, since the server wouldn't take another request. */
@@ -60,17 +59,7 @@ const landResponse = (
 const landLarge = ({ url }: HttpTarget, landing: Landing, status: number, date: Ms | undefined): void =>
   landing.land('http-status', `${maskQuery(url)} answered more than 4 MiB`, { status, date });
 
-/** A probe that waits for its response. */
-interface Exchange {
-  readonly reader: ResponseReader;
-  readonly landing: Landing;
-}
-
-/** Probes a plain HTTP endpoint. Most nodes of a large fleet are monitored like this, so it takes little CPU time. */
-const createPlainProber = (target: HttpTarget, options: ProberOptions): Prober => {
-  const url = new URL(target.url);
-  const port = Number(url.port || 80);
-  const where = `${url.hostname}:${port}`;
+const requestOf = (target: HttpTarget, url: URL): Buffer => {
   const body = target.body ?? '';
   const lines = Object.entries({
     host: url.host,
@@ -80,97 +69,136 @@ const createPlainProber = (target: HttpTarget, options: ProberOptions): Prober =
   }).map(([name, value]) => `${name}: ${value.replace(/[\r\n\0]/g, ' ')}\r\n`);
   const method = target.body === null ? 'GET' : 'POST';
   const text = `${method} ${url.pathname}${url.search} HTTP/1.1\r\n${lines.join('')}\r\n`;
-  const request = Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
-  const confirmation = createConfirmation(() => options.connector.tcp(url.hostname, port));
-  let socket: Socket | null = null;
-  let current: Exchange | null = null;
-  let isClosed = false;
+  return Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
+};
 
-  const drop = (): void => {
-    const old = socket;
-    socket = null;
-    old?.destroy();
-  };
-  const finish = ({ reader, landing }: Exchange): void => {
-    current = null;
-    if (!reader.isReusable) drop();
-    landResponse(target, landing, { status: reader.status, date: dateIn(reader), body: reader.body });
-  };
-  const fail = ({ reader, landing }: Exchange, cause: unknown): void => {
-    current = null;
-    drop();
-    if (cause instanceof LargeResponse) landLarge(target, landing, reader.status, dateIn(reader));
-    else
-      landing.land(
-        cause instanceof MalformedResponse ? 'http-status' : classify(cause),
-        withPlace(where, messageOf(cause)),
-      );
-  };
-  const arrived = (exchange: Exchange, count: number): void => {
-    try {
-      exchange.reader.read(SHARED.subarray(0, count));
-    } catch (cause) {
-      fail(exchange, cause);
-      return;
-    }
-    if (exchange.reader.isDone) finish(exchange);
-  };
-  const closed = (from: Socket, error: Error | null): void => {
-    if (socket !== from) return;
-    socket = null;
-    const exchange = current;
-    if (exchange === null) {
-      if (!isClosed) options.onReset();
-    } else if (exchange.reader.end()) finish(exchange);
-    else fail(exchange, error ?? Object.assign(new Error('other side closed'), { code: 'ECONNRESET' }));
-  };
-  const open = (): Socket => {
+/** A probe that waits for its response. */
+interface Exchange {
+  readonly reader: ResponseReader;
+  readonly landing: Landing;
+}
+
+/**
+ * Probes a plain HTTP endpoint. Most nodes of a large fleet are monitored like this. Each of their objects has left the
+ * processor's cache by the next probe, so a prober is one object instead of several closures.
+ */
+class PlainProber implements Prober {
+  #socket: Socket | null = null;
+  #current: Exchange | null = null;
+  /** Null: the last probe didn't time out. */
+  #confirmation: ReturnType<typeof createConfirmation> | null = null;
+  #isClosed = false;
+  readonly #request: Buffer;
+  readonly #clock: Clock;
+  readonly #target: HttpTarget;
+  readonly #options: ProberOptions;
+  readonly #host: string;
+  readonly #port: number;
+
+  constructor(target: HttpTarget, options: ProberOptions) {
+    const url = new URL(target.url);
+    this.#request = requestOf(target, url);
+    this.#clock = options.clock;
+    this.#target = target;
+    this.#options = options;
+    this.#host = url.hostname;
+    this.#port = Number(url.port || 80);
+  }
+
+  probe(fresh: boolean, done: (answer: ProbeAnswer) => void): Flight {
+    if (fresh) this.#drop();
+    const landing = new Landing(this.#clock, (answer) => {
+      if (answer.outcome !== 'timeout') this.#endConfirmation();
+      done(answer);
+    });
+    const exchange = { reader: new ResponseReader(null, MAX_BODY_BYTES), landing };
+    this.#current = exchange;
+    (this.#socket ??= this.#open()).write(this.#request);
+    return { expire: () => this.#expire(exchange) };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#endConfirmation();
+    this.#drop();
+  }
+
+  #open(): Socket {
     let error: Error | null = null;
-    const opened = options.connector.tcp(url.hostname, port, undefined, {
+    const opened = this.#options.connector.tcp(this.#host, this.#port, undefined, {
       buffer: SHARED,
       callback: (count: number) => {
-        if (socket !== opened) return true;
-        if (current !== null) arrived(current, count);
-        else drop(); // nobody asked for more
+        if (this.#socket === opened) this.#arrived(count);
         return true;
       },
     });
     return opened
       .on('error', (cause) => (error = cause))
-      .on('end', () => closed(opened, null))
-      .on('close', () => closed(opened, error));
-  };
+      .on('end', () => this.#closed(opened, null))
+      .on('close', () => this.#closed(opened, error));
+  }
 
-  return {
-    probe: (fresh, done) => {
-      if (fresh) drop();
-      const landing = createLanding(options.clock, (answer) => {
-        if (answer.outcome !== 'timeout') confirmation.end();
-        done(answer);
-      });
-      const exchange = { reader: new ResponseReader(null, MAX_BODY_BYTES), landing };
-      current = exchange;
-      socket ??= open();
-      socket.write(request);
-      return {
-        expire: () => {
-          if (landing.landed()) return;
-          if (current === exchange) {
-            current = null;
-            drop();
-          }
-          const late = `no answer from ${maskQuery(target.url)} after ${landing.elapsedText()}`;
-          landing.land('timeout', late, { accepted: confirmation.request() });
-        },
-      };
-    },
-    close: () => {
-      isClosed = true;
-      confirmation.end();
-      drop();
-    },
-  };
-};
+  #arrived(count: number): void {
+    const exchange = this.#current;
+    if (exchange === null) return this.#drop(); // nobody asked for more
+    try {
+      exchange.reader.read(SHARED, count);
+    } catch (cause) {
+      return this.#fail(exchange, cause);
+    }
+    if (exchange.reader.isDone) this.#finish(exchange);
+  }
+
+  #closed(from: Socket, error: Error | null): void {
+    if (this.#socket !== from) return;
+    this.#socket = null;
+    const exchange = this.#current;
+    if (exchange === null) {
+      if (!this.#isClosed) this.#options.onReset();
+    } else if (exchange.reader.end()) this.#finish(exchange);
+    else this.#fail(exchange, error ?? Object.assign(new Error('other side closed'), { code: 'ECONNRESET' }));
+  }
+
+  #finish({ reader, landing }: Exchange): void {
+    this.#current = null;
+    if (!reader.isReusable) this.#drop();
+    landResponse(this.#target, landing, { status: reader.status, date: dateIn(reader), body: reader.body });
+  }
+
+  #fail({ reader, landing }: Exchange, cause: unknown): void {
+    this.#current = null;
+    this.#drop();
+    if (cause instanceof LargeResponse) landLarge(this.#target, landing, reader.status, dateIn(reader));
+    else
+      landing.land(
+        cause instanceof MalformedResponse ? 'http-status' : classify(cause),
+        withPlace(`${this.#host}:${this.#port}`, messageOf(cause)),
+      );
+  }
+
+  #expire(exchange: Exchange): void {
+    const { landing } = exchange;
+    if (landing.hasLanded) return;
+    if (this.#current === exchange) {
+      this.#current = null;
+      this.#drop();
+    }
+    this.#confirmation ??= createConfirmation(() => this.#options.connector.tcp(this.#host, this.#port));
+    const late = `no answer from ${maskQuery(this.#target.url)} after ${landing.elapsedText()}`;
+    landing.land('timeout', late, { accepted: this.#confirmation.request() });
+  }
+
+  #endConfirmation(): void {
+    this.#confirmation?.end();
+    this.#confirmation = null;
+  }
+
+  #drop(): void {
+    const old = this.#socket;
+    this.#socket = null;
+    old?.destroy();
+  }
+}
 
 /** Probes an endpoint with TLS or through a proxy. */
 const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober => {
@@ -209,7 +237,7 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
       client ??= open();
       const used = client;
       inFlight += 1;
-      const landing = createLanding(options.clock, (answer) => {
+      const landing = new Landing(options.clock, (answer) => {
         inFlight -= 1;
         if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
@@ -234,7 +262,7 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
           onResponseData: (_controller, chunk) => {
             bytes += chunk.length;
             if (bytes <= MAX_BODY_BYTES) parts.push(chunk);
-            else if (!landing.landed()) {
+            else if (!landing.hasLanded) {
               if (client === used) client = null; // we close the connection ourselves: not a reset
               landLarge(target, landing, status, date);
               used.destroy().catch(() => undefined);
@@ -242,14 +270,14 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
           },
           onResponseEnd: () => landResponse(target, landing, { status, date, body: Buffer.concat(parts) }),
           onResponseError: (_controller, error) => {
-            if (!landing.landed() && client === used) drop();
+            if (!landing.hasLanded && client === used) drop();
             landing.land(classify(error), withPlace(where, messageOf(error)));
           },
         },
       );
       return {
         expire: () => {
-          if (landing.landed()) return;
+          if (landing.hasLanded) return;
           const text = `no answer from ${maskQuery(target.url)} after ${landing.elapsedText()}`;
           landing.land('timeout', text, { accepted: confirmation.request() });
           if (client === used) drop();
@@ -266,6 +294,6 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
 };
 
 export const createHttpProber = (target: HttpTarget, options: ProberOptions): Prober =>
-  (target.url.startsWith('http:') && target.access.http?.proxy == null
-    ? createPlainProber
-    : createUndiciProber)(target, options);
+  target.url.startsWith('http:') && target.access.http?.proxy == null
+    ? new PlainProber(target, options)
+    : createUndiciProber(target, options);

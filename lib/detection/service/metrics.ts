@@ -1,4 +1,4 @@
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, Gauge, Registry } from 'prom-client';
 
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { Outbox } from '#lib/events/service/outbox.ts';
@@ -6,6 +6,31 @@ import type { ProbeOutcome } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ProbeCounters } from './probes.ts';
+
+const RTT = 'quorate_probe_rtt_seconds';
+const RTT_BOUNDS = [0.001, 0.005, 0.02, 0.1, 0.5, 1, 5, Number.POSITIVE_INFINITY];
+
+/** The histogram of round trips. With that of prom-client, each observation takes as long as reading the response. */
+const createRtts = () => {
+  const counts = new Float64Array(RTT_BOUNDS.length);
+  let sum = 0;
+  return {
+    observe: (seconds: number): void => {
+      const bucket = RTT_BOUNDS.findIndex((bound) => seconds <= bound);
+      counts[bucket] = (counts[bucket] ?? 0) + 1;
+      sum += seconds;
+    },
+    text: (): string => {
+      let count = 0;
+      const buckets = RTT_BOUNDS.map((bound, i) => {
+        count += counts[i] ?? 0;
+        return `${RTT}_bucket{le="${Number.isFinite(bound) ? bound : '+Inf'}"} ${count}\n`;
+      });
+      const head = `# HELP ${RTT} Round trips of probes.\n# TYPE ${RTT} histogram\n`;
+      return `${head}${buckets.join('')}${RTT}_sum ${sum}\n${RTT}_count ${count}\n`;
+    },
+  };
+};
 
 /** Metrics of the thread `watch` itself. */
 export const createWatchMetrics = () => {
@@ -17,16 +42,11 @@ export const createWatchMetrics = () => {
     labelNames: ['outcome'],
     registers,
   });
-  const rtts = new Histogram({
-    name: 'quorate_probe_rtt_seconds',
-    help: 'Round trips of probes.',
-    buckets: [0.001, 0.005, 0.02, 0.1, 0.5, 1, 5],
-    registers,
-  });
+  const rtts = createRtts();
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers });
   const skipped = gauge(
     'quorate_probes_skipped',
-    'Probes not sent since the one before was still on its way.',
+    'Probes not sent, because the one before was still on its way or this monitor stalled.',
   );
   const late = gauge('quorate_probes_late', 'Probes begun more than 100 ms late.');
   const nodes = gauge('quorate_nodes', 'Monitored nodes.');
@@ -44,7 +64,7 @@ export const createWatchMetrics = () => {
       counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
       if (rttMs !== null) rtts.observe(rttMs / 1000);
     },
-    text: (
+    text: async (
       probes: Readonly<ProbeCounters>,
       waiting: ReturnType<Outbox['pending']>,
       state: MonitorState,
@@ -58,7 +78,7 @@ export const createWatchMetrics = () => {
       dropped.set(waiting.dropped);
       stalled.set(state.stallSeconds());
       evaluated.set(state.evaluations());
-      return registry.metrics();
+      return `${await registry.metrics()}\n${rtts.text()}`;
     },
   };
 };

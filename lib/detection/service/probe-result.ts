@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 
 import type { ProbeOutcome } from '#lib/model/node.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
-import type { Clock } from '#lib/model/time.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
 import { BLOCKED_CODE } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
@@ -108,33 +108,43 @@ export const createConfirmation = (connect: () => Socket) => {
 };
 
 /** Calls `done` once, with the outcome that comes first. */
-export const createLanding = (clock: Clock, done: (answer: ProbeAnswer) => void) => {
-  const sentAt = clock.wall();
-  const sentMono = clock.mono();
-  let landed = false;
-  return {
-    landed: () => landed,
-    land: (
-      outcome: ProbeAnswer['outcome'],
-      error: string | null,
-      more: Partial<Pick<ProbeAnswer, 'body' | 'status' | 'date' | 'accepted'>> = {},
-    ): void => {
-      if (landed) return;
-      landed = true;
-      const monoAt = clock.mono();
-      done({
-        sentAt,
-        at: clock.wall(),
-        monoAt,
-        outcome,
-        rttMs: outcome === 'timeout' ? null : monoAt - sentMono,
-        error,
-        body: more.body ?? null,
-        status: more.status ?? null,
-        date: more.date,
-        accepted: more.accepted,
-      });
-    },
-    elapsedText: () => `${((clock.mono() - sentMono) / 1000).toFixed(1)} s`,
-  };
-};
+export class Landing {
+  hasLanded = false;
+  readonly #clock: Clock;
+  readonly #done: (answer: ProbeAnswer) => void;
+  readonly #sentAt: Ms;
+  readonly #sentMono: Ms;
+
+  constructor(clock: Clock, done: (answer: ProbeAnswer) => void) {
+    this.#clock = clock;
+    this.#done = done;
+    this.#sentAt = clock.wall();
+    this.#sentMono = clock.mono();
+  }
+
+  land(
+    outcome: ProbeAnswer['outcome'],
+    error: string | null,
+    more: Partial<Pick<ProbeAnswer, 'body' | 'status' | 'date' | 'accepted'>> = {},
+  ): void {
+    if (this.hasLanded) return;
+    this.hasLanded = true;
+    const monoAt = this.#clock.mono();
+    this.#done({
+      sentAt: this.#sentAt,
+      at: this.#clock.wall(),
+      monoAt,
+      outcome,
+      rttMs: outcome === 'timeout' ? null : monoAt - this.#sentMono,
+      error,
+      body: more.body ?? null,
+      status: more.status ?? null,
+      date: more.date,
+      accepted: more.accepted,
+    });
+  }
+
+  elapsedText(): string {
+    return `${((this.#clock.mono() - this.#sentMono) / 1000).toFixed(1)} s`;
+  }
+}

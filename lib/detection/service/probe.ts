@@ -9,7 +9,7 @@ import { createHttpProber } from './http-probe.ts';
 import { createKafkaProber } from './kafka-probe.ts';
 import { createMongoProber } from './mongo-probe.ts';
 import { createMysqlProber } from './mysql-probe.ts';
-import { classify, createLanding, messageOf } from './probe-result.ts';
+import { classify, Landing, messageOf } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 import { createSerfProber } from './serf-probe.ts';
@@ -34,7 +34,7 @@ const createTcpProber = (target: Extract<ProbeTarget, { kind: 'tcp' }>, options:
   return {
     probe: (_fresh, done) => {
       inFlight += 1;
-      const landing = createLanding(options.clock, (answer) => {
+      const landing = new Landing(options.clock, (answer) => {
         inFlight -= 1;
         done(answer);
       });

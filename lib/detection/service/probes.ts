@@ -18,8 +18,8 @@ export interface ProbesOptions {
   readonly connector: Connector;
   /** Uniform in [0, 1): spreads first probes over the interval. */
   readonly random: () => number;
-  /** Must not throw. */
-  readonly onAnswer: (spec: ProbeSpec, answer: ProbeAnswer) => void;
+  /** Must not throw. Gets the position of the probe in the last `sync`, too. */
+  readonly onAnswer: (spec: ProbeSpec, answer: ProbeAnswer, index: number) => void;
   /** The held connection of an endpoint closed between probes. */
   readonly onReset: (spec: ProbeSpec) => void;
   readonly proberOf: typeof createProber;
@@ -33,6 +33,8 @@ export interface Probes {
   /** Schedules an extra probe of an endpoint after a delay. */
   soon(key: string, afterMs: Ms, fresh: boolean): void;
   readonly counters: Readonly<ProbeCounters>;
+  /** Whether some endpoints still wait for their first probe, because thousands were added at once. */
+  isBehind(): boolean;
   /** Handles every timer that is due. */
   turn(): void;
   close(): void;
@@ -40,6 +42,10 @@ export interface Probes {
 
 const LATE_MS = 100;
 const DRAIN_MS = 100;
+/** The first probes of new endpoints are spread over this time. */
+const SPREAD_MS = 1000;
+/** First probes per turn. They take twenty times as long as later ones, so that more would delay those. */
+const MAX_OPENED = 100;
 /** Of more endpoints, neighbors are probed together. They lie together in memory, which makes that much faster. */
 const MAX_OFFSETS = 200;
 /**
@@ -54,6 +60,7 @@ interface Running {
   readonly onExtra: Timer;
   readonly onDeadline: Timer;
   readonly spec: ProbeSpec;
+  index: number;
   isRemoved: boolean;
   /** Null: not probed yet. */
   prober: Prober | null;
@@ -89,6 +96,8 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const wheel = createWheel();
   const running = new Map<string, Running>();
   const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0 };
+  let opened = 0;
+  let postponedUntil = Number.NEGATIVE_INFINITY;
 
   const start = (entry: Running, fresh: boolean): void => {
     if (entry.flight !== null) {
@@ -105,7 +114,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
       if (answer.outcome !== 'ok') counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       entry.isReset = false;
-      if (!entry.isRemoved) options.onAnswer(spec, answer);
+      if (!entry.isRemoved) options.onAnswer(spec, answer, entry.index);
     };
     try {
       entry.prober ??= options.proberOf(spec.target, {
@@ -130,11 +139,18 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const tick = (entry: Running): void => {
     if (entry.isRemoved) return; // while others of the same turn were probed
     const now = clock.mono();
+    if (entry.prober === null && (opened += 1) > MAX_OPENED) {
+      entry.nextAt += Math.min(entry.spec.intervalMs, SPREAD_MS);
+      postponedUntil = Math.max(postponedUntil, entry.nextAt);
+      wheel.schedule(entry.nextAt, entry.onTick);
+      return;
+    }
     if (now - entry.nextAt > LATE_MS) counters.late += 1;
     const fresh = entry.freshNext;
     entry.freshNext = false;
     // The next probe stays on the interval grid; probes missed during a stall are skipped.
     const missed = Math.max(0, Math.floor((now - entry.nextAt) / entry.spec.intervalMs));
+    if (entry.prober !== null) counters.skipped += missed;
     entry.nextAt += (missed + 1) * entry.spec.intervalMs;
     wheel.schedule(entry.nextAt, entry.onTick);
     start(entry, fresh);
@@ -180,13 +196,14 @@ export const createProbes = (options: ProbesOptions): Probes => {
       let offset = 0;
       for (const [i, spec] of added.entries()) {
         if (i % together === 0) offset = options.random();
-        const nextAt = clock.mono() + offset * Math.min(spec.intervalMs, 1000);
+        const nextAt = clock.mono() + offset * Math.min(spec.intervalMs, SPREAD_MS);
         const entry: Running = {
           onTick: new Timer(() => tick(entry)),
           onExtra: new Timer(() => extra(entry)),
           onDeadline: new Timer(() => deadline(entry)),
           isRemoved: false,
           spec,
+          index: 0,
           prober: null,
           nextAt,
           flight: null,
@@ -196,6 +213,10 @@ export const createProbes = (options: ProbesOptions): Probes => {
         };
         running.set(spec.key, entry);
         wheel.schedule(nextAt, entry.onTick);
+      }
+      for (const [index, { key }] of specs.entries()) {
+        const entry = running.get(key);
+        if (entry !== undefined) entry.index = index;
       }
     },
     now: (key, fresh) => {
@@ -208,7 +229,9 @@ export const createProbes = (options: ProbesOptions): Probes => {
       entry.freshNext ||= fresh;
       wheel.schedule(clock.mono() + afterMs, entry.onExtra);
     },
+    isBehind: () => clock.mono() <= postponedUntil,
     turn: () => {
+      opened = 0;
       for (const { run } of wheel.due(clock.mono())) run();
     },
     close: () => {

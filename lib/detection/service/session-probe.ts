@@ -1,6 +1,6 @@
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { createConfirmation, createLanding } from './probe-result.ts';
+import { createConfirmation, Landing } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** An open connection of a library that speaks the server's own protocol. */
@@ -16,7 +16,7 @@ export interface SessionKind {
   readonly open: (stop: AbortController) => Promise<Session>;
   readonly describe: (error: unknown) => {
     /** `ok`: the server is alive, but refuses to report its status. The rules read the error as `denial`. */
-    readonly outcome: Parameters<ReturnType<typeof createLanding>['land']>[0];
+    readonly outcome: Parameters<Landing['land']>[0];
     readonly error: string;
     /** As HTTP would say it: 401 if the credentials are rejected. */
     readonly status: number | null;
@@ -68,7 +68,7 @@ export const createSessionProber = (
       if (fresh) drop();
       const used = (held ??= open());
       inFlight += 1;
-      const landing = createLanding(clock, (answer) => {
+      const landing = new Landing(clock, (answer) => {
         inFlight -= 1;
         if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
@@ -91,7 +91,7 @@ export const createSessionProber = (
         });
       return {
         expire: () => {
-          if (landing.landed()) return;
+          if (landing.hasLanded) return;
           const text = `no answer from ${where} after ${landing.elapsedText()}`;
           landing.land('timeout', text, { accepted: confirmation.request() });
           onTimeout?.();

@@ -1,19 +1,34 @@
 import { IDLE_MS, TICK_MS } from '#lib/detection/self-monitoring.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { setIdle } from '#lib/runtime/loop-heartbeat.ts';
+import { SLOT_MS } from '#lib/runtime/wheel.ts';
 
 /**
  * The timer of thread `watch`. While there is nothing to monitor, all threads sleep longer.
+ *
+ * Ticks don't drift, and fall in the middle of the wheel's slots. Otherwise, some probes would come a tick later than
+ * the one before, and their nodes would look late.
  * @param tick gets whether it was due after `IDLE_MS`
  */
-export const createTicks = (loopCounters: SharedArrayBuffer, tick: (wasIdle: boolean) => void) => {
+export const createTicks = (loopCounters: SharedArrayBuffer, mono: () => Ms, tick: (wasIdle: boolean) => void) => {
   /** Null: stopped. */
   let isIdle: boolean | null = null;
   let timer: NodeJS.Timeout | undefined;
+  let dueAt: Ms = 0;
+  const schedule = (idle: boolean): void => {
+    const [now, periodMs] = [mono(), idle ? IDLE_MS : TICK_MS];
+    dueAt += periodMs * (1 + Math.max(0, Math.floor((now - dueAt) / periodMs)));
+    timer = setTimeout(() => {
+      schedule(idle);
+      tick(idle);
+    }, Math.round(dueAt - now));
+  };
   const change = (next: boolean | null): void => {
     isIdle = next;
-    clearInterval(timer);
+    clearTimeout(timer);
     setIdle(loopCounters, next === true);
-    if (next !== null) timer = setInterval(() => tick(next), next ? IDLE_MS : TICK_MS);
+    dueAt = (Math.floor(mono() / SLOT_MS) - 0.5) * SLOT_MS;
+    if (next !== null) schedule(next);
   };
   return {
     start: (): void => change(false),

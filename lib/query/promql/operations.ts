@@ -19,22 +19,49 @@ function* operand(evaluation: Evaluation, expr: Expr, times: readonly Ms[]): Tas
     : yield* heldRows(evaluation, expr, times);
 }
 
-/** Applies an operator to a vector and a scalar, in either order. */
-function* operateScalar(operation: Operation, left: Operand, right: Operand, work: Work): Task<HeldRows> {
+/** Applies an operator to a scalar and to one series after another. */
+const withScalar = (operation: Operation, scalar: Float64Array, isScalarLeft: boolean, work: Work) => {
   const results = new HeldRows(work);
   const unique = new Uniqueness(computedLabels);
-  const sideOf = (side: Operand, row: Row): StepValues =>
-    side instanceof Float64Array ? { values: side, histograms: NO_HISTOGRAMS } : row;
+  const side: StepValues = { values: scalar, histograms: NO_HISTOGRAMS };
+  const { keepsName } = operation;
+  return {
+    add: (row: Row): void => {
+      const labels = keepsName ? row.labels : computedLabels(row.labels);
+      const result = operation.apply(isScalarLeft ? side : row, isScalarLeft ? row : side, row.has, row, labels);
+      if (result === null) return;
+      results.add(result);
+      if (!keepsName) unique.add(row.labels, result.has, nameOf(row.labels));
+    },
+    *end(): Task<HeldRows> {
+      yield* unique.check(work);
+      return results;
+    },
+  };
+};
+
+/** Applies an operator to a vector and a scalar, in either order. */
+function* operateScalar(operation: Operation, left: Operand, right: Operand, work: Work): Task<HeldRows> {
+  const scalar = left instanceof Float64Array ? left : right;
   const vector = left instanceof HeldRows ? left : right;
-  for (const row of vector instanceof HeldRows ? vector.all : []) {
+  if (scalar instanceof HeldRows || vector instanceof Float64Array) throw new Error('no vector and scalar');
+  const results = withScalar(operation, scalar, scalar === left, work);
+  for (const row of vector.all) {
     if (work.touch(row.has.length)) yield;
-    const labels = operation.keepsName ? row.labels : computedLabels(row.labels);
-    const result = operation.apply(sideOf(left, row), sideOf(right, row), row.has, row, labels);
-    if (result === null) continue;
-    results.add(result);
-    if (!operation.keepsName) unique.add(row.labels, result.has, nameOf(row.labels));
+    results.add(row);
   }
-  yield* unique.check(work);
+  return yield* results.end();
+}
+
+/** Evaluates a selector and an operation with a number. Most rules are like this, and keep few of the series. */
+function* operateSelected(evaluation: Evaluation, node: Binary, times: readonly Ms[]): Task<HeldRows | null> {
+  const { op, left, right } = node;
+  if (left.kind !== 'selector' || right.kind !== 'number' || isSetOp(op)) return null;
+  const operation = new Operation(node, op, times.length);
+  const selected = withScalar(operation, yield* evaluation.scalar(right, times), false, evaluation.work);
+  yield* evaluation.rows(left, times, selected.add);
+  const results = yield* selected.end();
+  operation.annotate(evaluation.notes);
   return results;
 }
 
@@ -72,8 +99,11 @@ export function* chain(
   onResult: (operation: Binary, rows: readonly Row[]) => Task<void> = () => done(undefined),
 ): Task<Operand> {
   const { first, operations } = chainOf(expr);
-  let left = yield* operand(evaluation, first, times);
-  for (const operation of operations) {
+  const [innermost] = operations;
+  const selected = innermost === undefined ? null : yield* operateSelected(evaluation, innermost, times);
+  if (innermost !== undefined && selected !== null) yield* onResult(innermost, selected.all);
+  let left = selected ?? (yield* operand(evaluation, first, times));
+  for (const operation of operations.slice(selected === null ? 0 : 1)) {
     const right = yield* operand(evaluation, operation.right, times);
     const result: Operand = yield* operate(evaluation, operation, left, right, times.length);
     for (const used of [left, right]) if (used instanceof HeldRows) used.release();

@@ -8,6 +8,9 @@ const MAX_HEAD_BYTES = 65_536;
 /** A little room, so that a body that grows slowly needs no new buffer each time. */
 const SLACK_BYTES = 1024;
 const EMPTY = Buffer.alloc(0);
+const NO_HEADERS: ReadonlyMap<string, string> = new Map();
+/** Up to this many bytes, a loop is faster than a call to Node's own functions. */
+const FEW_BYTES = 64;
 
 /** The response isn't valid HTTP/1.1. */
 export class MalformedResponse extends Error {}
@@ -21,10 +24,14 @@ type Part =
   | { readonly kind: 'until-end' };
 
 interface Head {
-  readonly text: string;
+  /** As it arrived, with the empty line at its end. */
+  readonly bytes: Buffer;
   readonly status: number;
   readonly headers: ReadonlyMap<string, string>;
   readonly isReusable: boolean;
+  readonly isChunked: boolean;
+  /** Of the body. Null: not given; NaN: not a number. */
+  readonly length: number | null;
 }
 
 /** @param text without the empty line at its end. @throws MalformedResponse */
@@ -40,12 +47,21 @@ const parseHead = (text: string): Head => {
     if (!headers.has(name)) headers.set(name, line.slice(colon + 1).trim());
   }
   const connection = headers.get('connection')?.toLowerCase() ?? '';
+  const length = headers.get('content-length');
   return {
-    text,
+    bytes: Buffer.from(text + HEAD_END, 'latin1'),
     status: Number(status),
     headers,
     isReusable: minor === '1' ? !connection.includes('close') : connection.includes('keep-alive'),
+    isChunked: headers.get('transfer-encoding')?.toLowerCase().includes('chunked') === true,
+    length: length === undefined ? null : Number(/^\d{1,15}$/.exec(length)?.[0]),
   };
+};
+
+const startsWith = (chunk: Buffer, length: number, start: Buffer): boolean => {
+  if (length < start.length) return false;
+  for (let i = 0; i < start.length; i += 1) if (chunk[i] !== start[i]) return false;
+  return true;
 };
 
 /** Servers of one kind mostly send the same headers within a second. */
@@ -55,7 +71,7 @@ let lastHead: Head | null = null;
 export class ResponseReader {
   status = 0;
   /** By lower-case name. Of repeated headers, the first. */
-  headers: ReadonlyMap<string, string> = new Map();
+  headers = NO_HEADERS;
   /** Of the body. */
   bytes = 0;
   isDone = false;
@@ -94,12 +110,13 @@ export class ResponseReader {
 
   /**
    * Takes what has arrived. The memory of `chunk` may be reused afterwards.
+   * @param length how many bytes of it
    * @throws MalformedResponse, LargeResponse
    */
-  read(chunk: Buffer): void {
-    let at = this.#part === null ? this.#readHead(chunk) : 0;
-    while (at < chunk.length && !this.isDone) at = this.#readBody(chunk, at);
-    if (at < chunk.length) this.isReusable = false; // nobody asked for more
+  read(chunk: Buffer, length = chunk.length): void {
+    let at = this.#part === null ? this.#readHead(chunk, length) : 0;
+    while (at < length && !this.isDone) at = this.#readBody(chunk, at, length);
+    if (at < length) this.isReusable = false; // nobody asked for more
   }
 
   /** The connection was closed. @returns whether the response is complete */
@@ -108,7 +125,12 @@ export class ResponseReader {
     return this.isDone;
   }
 
-  #readHead(chunk: Buffer): number {
+  #readHead(memory: Buffer, length: number): number {
+    if (this.#head === '' && lastHead !== null && startsWith(memory, length, lastHead.bytes)) {
+      this.#begin(lastHead);
+      return lastHead.bytes.length;
+    }
+    const chunk = memory.subarray(0, length);
     const before = this.#head.length;
     const until = chunk.indexOf(HEAD_END_BYTES);
     this.#head += chunk.toString('latin1', 0, until === -1 ? chunk.length : until + HEAD_END.length);
@@ -119,45 +141,46 @@ export class ResponseReader {
       if (this.#head.length > MAX_HEAD_BYTES) throw new MalformedResponse('the headers don’t end');
       return chunk.length;
     }
-    const text = this.#head.slice(0, end);
-    const head = lastHead?.text === text ? lastHead : parseHead(text);
-    lastHead = head;
+    const head = parseHead(this.#head.slice(0, end));
     const at = end + 4 - before;
     if (Math.floor(head.status / 100) === 1) {
       this.#head = '';
-      return at < chunk.length ? at + this.#readHead(chunk.subarray(at)) : at;
+      return at < chunk.length ? at + this.#readHead(chunk.subarray(at), length - at) : at;
     }
-    this.status = head.status;
-    this.headers = head.headers;
-    this.isReusable = head.isReusable;
-    this.#part = this.#firstPart();
+    lastHead = head;
+    this.#begin(head);
     return at;
   }
 
-  #firstPart(): Part {
-    const length = this.headers.get('content-length');
-    if (this.headers.get('transfer-encoding')?.toLowerCase().includes('chunked') === true)
-      return { kind: 'line', ends: 'size', text: '' };
-    if (this.status === 204 || this.status === 304 || length === '0') this.isDone = true;
-    if (length === undefined) {
+  #begin(head: Head): void {
+    this.status = head.status;
+    this.headers = head.headers;
+    this.isReusable = head.isReusable;
+    this.#part = this.#firstPart(head);
+  }
+
+  #firstPart({ status, isChunked, length: left }: Head): Part {
+    if (isChunked) return { kind: 'line', ends: 'size', text: '' };
+    if (status === 204 || status === 304 || left === 0) this.isDone = true;
+    if (left === null) {
       if (!this.isDone) this.isReusable = false;
       return { kind: 'until-end' };
     }
-    if (!/^\d{1,15}$/.test(length)) throw new MalformedResponse('its Content-Length isn’t a number');
-    const left = Number(length);
+    if (Number.isNaN(left)) throw new MalformedResponse('its Content-Length isn’t a number');
     if (left > this.#maxBytes) throw new LargeResponse();
     this.#reserve(left);
     return { kind: 'data', left, isChunk: false };
   }
 
-  #readBody(chunk: Buffer, at: number): number {
+  #readBody(chunk: Buffer, at: number, length: number): number {
     const part = this.#part;
-    if (part?.kind === 'line') return this.#readLine(part, chunk, at);
-    const end = part?.kind === 'data' ? Math.min(chunk.length, at + part.left) : chunk.length;
+    if (part?.kind === 'line') return this.#readLine(part, chunk.subarray(0, length), at);
+    const end = part?.kind === 'data' ? Math.min(length, at + part.left) : length;
     const count = end - at;
     if (this.bytes + count > this.#maxBytes) throw new LargeResponse();
     this.#reserve(this.bytes + count);
-    chunk.copy(this.#buffer, this.bytes, at, end);
+    if (count > FEW_BYTES) chunk.copy(this.#buffer, this.bytes, at, end);
+    else for (let i = 0; i < count; i += 1) this.#buffer[this.bytes + i] = chunk[at + i] ?? 0;
     this.bytes += count;
     if (part?.kind === 'data') {
       part.left -= count;

@@ -99,7 +99,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
   let opened = 0;
   let postponedUntil = Number.NEGATIVE_INFINITY;
 
-  const start = (entry: Running, fresh: boolean): void => {
+  const start = (entry: Running, fresh: boolean, now = clock.mono()): void => {
     if (entry.flight !== null) {
       counters.skipped += 1;
       return;
@@ -128,7 +128,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
       });
       const flight = entry.prober.probe(fresh, land);
       if (landed) return;
-      const deadline = clock.mono() + spec.timeoutMs;
+      const deadline = now + spec.timeoutMs;
       entry.flight = { flight, deadline, drained: false };
       wheel.schedule(deadline, entry.onDeadline);
     } catch (cause) {
@@ -153,7 +153,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     if (entry.prober !== null) counters.skipped += missed;
     entry.nextAt += (missed + 1) * entry.spec.intervalMs;
     wheel.schedule(entry.nextAt, entry.onTick);
-    start(entry, fresh);
+    start(entry, fresh, now);
   };
 
   const deadline = (entry: Running): void => {

@@ -110,6 +110,11 @@ const REASONS: readonly Reason[] = [
     applies: ({ query, what }) => /%.*histogram_quantile/.test(query) && isWithin(what, 1e-6),
   },
   {
+    why: 'quantiles of native histograms are interpolated with powers, whose last bit count_values shows in a label',
+    applies: ({ query, what }) =>
+      /count_values.*histogram_quantile/.test(query) && /^only .*"value","-?\d+\.\d{12}/.test(what),
+  },
+  {
     why: 'stddev and stdvar of values that are large beside their spread: the last digits depend on the order of the series',
     applies: ({ query, what }) => /\bstd(?:dev|var)\b/.test(query) && isWithin(what, 1e-5),
   },

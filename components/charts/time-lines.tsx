@@ -1,6 +1,8 @@
 import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 
 import { useLang } from '#components/translations.tsx';
+import type { Unit } from '#lib/model/unit.ts';
+import { tickText } from '#lib/view/format/measure.ts';
 import { axisText } from '#lib/view/format/number.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 
@@ -29,6 +31,7 @@ const TimeLines = ({
   to,
   limits = [],
   domain = ['auto', 'auto'],
+  unit = null,
   isTall = false,
   label,
 }: {
@@ -38,6 +41,7 @@ const TimeLines = ({
   to: number;
   limits?: readonly Limit[];
   domain?: [AxisEnd, AxisEnd];
+  unit?: Unit | null;
   isTall?: boolean;
   label: string;
 }) => {
@@ -70,10 +74,12 @@ const TimeLines = ({
           <YAxis
             domain={domain}
             niceTicks="snap125"
-            tickFormatter={(value: number) => axisText(value, spread)}
+            tickFormatter={(value: number) =>
+              unit === null ? axisText(value, spread) : tickText(value, unit, lang)
+            }
             tick={AXIS}
             stroke="none"
-            width={52}
+            width={unit === null ? 52 : 72}
           />
           {limits.map((limit) => (
             <ReferenceLine

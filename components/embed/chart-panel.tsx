@@ -4,9 +4,9 @@ import { CursorProvider } from '#components/charts/cursor.tsx';
 import { HeatMap } from '#components/charts/heat-map.tsx';
 import { LineKey } from '#components/charts/line-key.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
-import { metricUnitOf } from '#lib/view/format/measure.ts';
+import { measureText, metricUnitOf, unitOf } from '#lib/view/format/measure.ts';
 
 import { overviewPage, pastOf } from './addresses.ts';
 import { PanelFrame } from './frame.tsx';
@@ -21,7 +21,13 @@ const TimeLines = dynamic(() => import('#components/charts/time-lines.tsx'), {
 export const ChartPanel = ({ data }: { data: EmbedOf<'chart'> }) => {
   const t = useTranslations();
   const { series, histograms, instants, query, total, at, rangeMs, stepMs } = data;
-  const lines = linesOf(series);
+  const lang = useLang();
+  const units = new Map(Object.entries(data.units));
+  const unit = unitOf(query, units);
+  const lines = linesOf(series).map((line) => ({
+    ...line,
+    last: measureText(line.values.at(-1) ?? null, unit, lang),
+  }));
   const note =
     total === 0
       ? t('embed.series-none')
@@ -38,6 +44,7 @@ export const ChartPanel = ({ data }: { data: EmbedOf<'chart'> }) => {
           lines={lines}
           from={to - rangeMs}
           to={to}
+          unit={unit}
           label={query}
         />
       )}
@@ -48,7 +55,7 @@ export const ChartPanel = ({ data }: { data: EmbedOf<'chart'> }) => {
             from={to - rangeMs}
             to={to}
             stepMs={stepMs}
-            unit={metricUnitOf(query)}
+            unit={metricUnitOf(query, units)}
             label={query}
           />
         </CursorProvider>

@@ -40,6 +40,9 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
     : null;
   const histograms =
     buckets?.ok === true ? MatrixSchema.parse(JSON.parse(Buffer.concat(buckets.json).toString())).result : [];
+  const declared = (await queries.metadata('')).filter(
+    ({ metric, unit }) => unit !== '' && query.includes(metric),
+  );
   const steps = Math.round((grid.to - grid.from) / grid.stepMs) + 1;
   return {
     panel: 'chart',
@@ -55,6 +58,7 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
             values: valuesOn(grid, points),
           })),
     histograms,
+    units: Object.fromEntries(declared.map(({ metric, unit }) => [metric, unit])),
     total: answer.total,
     warnings: [...answer.warnings],
   };

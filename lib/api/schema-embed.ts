@@ -118,6 +118,8 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     ),
     /** Instead of series, if the expression returns histograms: a part of the response of the query API. */
     histograms: z.array(MatrixSeriesSchema),
+    /** The units that the metadata of the expression's metrics declares, by metric family. */
+    units: z.record(z.string(), z.string()),
     /** How many series the expression returns; at most 12 are drawn. */
     total: z.number(),
     warnings: z.array(z.string()),

@@ -106,7 +106,7 @@ const begin = (
       lastAliveAt: EPOCH + now,
     }),
     /** @returns the events since the last call */
-    run: (ms: Ms): string[] => {
+    run: (ms: Ms, isBehind = false): string[] => {
       for (const end = now + ms; now < end; now += STEP_MS) {
         pulse += 1;
         const due = landing.filter(({ at }) => at <= now);
@@ -117,7 +117,7 @@ const begin = (
             probe.at = now + probe.spec.intervalMs;
             request(probe.spec);
           }
-        if (now % TICK_MS === 0) step({ kind: 'tick', loopCounters: { main: pulse, data: pulse } });
+        if (now % TICK_MS === 0) step({ kind: 'tick', isBehind, loopCounters: { main: pulse, data: pulse } });
       }
       return lines.splice(0);
     },
@@ -191,6 +191,18 @@ test('does not count our own stall as silence of the nodes', () => {
   assert.deepEqual(run(20_000), [
     '35.0 monitor.stall: Quorate paused for 15 s (watch thread). Heartbeats missed meanwhile don’t count.',
   ]);
+});
+
+test('a node isn’t silent while first probes are postponed, but afterwards', () => {
+  const before = begin(() => 'ok');
+  before.run(20_000);
+  const isUnheard = from(30_000);
+  const { run } = begin((node, at) => (isUnheard(node, at) ? 'nothing' : 'ok'), {
+    past: before.past(),
+    from: 30_000,
+  });
+  assert.deepEqual(run(20_000, true), ['30.0 monitor.started: Quorate started.']);
+  assert.match(run(20_000).join(), /node\.down: n3/);
 });
 
 test('after our restart, a node that was down stays down without a new event until it is heard', () => {

@@ -21,7 +21,8 @@ export class Vitals {
   /** A heartbeat arrived after a silence of `silentMs`; null: the first one. */
   heard(at: Ms, silentMs: Ms | null): void {
     this.#firstHeardAt ??= at;
-    if (silentMs !== null && silentMs >= SILENCE_MS) this.#silence = { endedAt: at, ms: silentMs, didWork: null };
+    if (silentMs !== null && silentMs >= SILENCE_MS)
+      this.#silence = { endedAt: at, ms: silentMs, didWork: null };
   }
 
   reported({ at, machineUptimeMs, longestPauseMs, storageError }: SelfReport): void {
@@ -40,7 +41,9 @@ export class Vitals {
   /** Whether its machine rebooted in the last ten minutes, after the node was first heard. */
   isRebooted(at: Ms): boolean | null {
     const [bootedAt, firstHeardAt] = [this.#bootedAt, this.#firstHeardAt];
-    return bootedAt === null || firstHeardAt === null ? null : bootedAt > firstHeardAt && at - bootedAt < NEWS_MS;
+    return bootedAt === null || firstHeardAt === null
+      ? null
+      : bootedAt > firstHeardAt && at - bootedAt < NEWS_MS;
   }
 
   /** Why its disk rejects writes, from its last report. */

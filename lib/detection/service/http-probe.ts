@@ -40,8 +40,14 @@ const dateOf = (date: string | null, age: string | null): Ms | undefined => {
   return Number.isNaN(lastDate.at) ? undefined : lastDate.at;
 };
 
-const dateIn = ({ headers }: ResponseReader): Ms | undefined =>
-  dateOf(headers.get('date') ?? null, headers.get('age') ?? null);
+/** Most responses within a second even have the same headers. */
+let lastHeaders: { readonly headers: unknown; readonly date: Ms | undefined } | null = null;
+
+const dateIn = ({ headers }: ResponseReader): Ms | undefined => {
+  if (lastHeaders?.headers !== headers)
+    lastHeaders = { headers, date: dateOf(headers.get('date') ?? null, headers.get('age') ?? null) };
+  return lastHeaders.date;
+};
 
 const landResponse = (
   { url, status: expected }: HttpTarget,

@@ -104,6 +104,7 @@ test('after a freeze of this process, missed probes are not made up for, and wai
   run(2000);
   assert.deepEqual(log(), ['6050 a ok', '7000 a', '7100 a ok', '8000 a']);
   assert.ok(probes.counters.late > 0);
+  assert.equal(probes.counters.skipped, 5);
 });
 
 test('a new plan keeps the connections of unchanged endpoints, and drops what the others still respond', () => {
@@ -147,4 +148,19 @@ test('a server that closes idle connections isn’t probed more often for it', (
     '3000 a',
     '3000 a ok',
   ]);
+});
+
+test('of thousands of new endpoints, some wait for their first probe, and the others keep their interval', () => {
+  const { run, log, probes } = start(Array.from({ length: 250 }, (_, i) => specOf(`n${i}`)));
+  const probed = (): number => log().filter((line) => !line.endsWith('ok')).length;
+  for (const [count, isBehind] of [
+    [100, true],
+    [200, true],
+    [250, false],
+    [250, false],
+  ]) {
+    run(1000);
+    assert.deepEqual([probed(), probes.isBehind()], [count, isBehind]);
+  }
+  assert.deepEqual([probes.counters.skipped, probes.counters.late], [0, 0]);
 });

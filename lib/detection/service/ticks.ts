@@ -10,7 +10,11 @@ import { SLOT_MS } from '#lib/runtime/wheel.ts';
  * the one before, and their nodes would look late.
  * @param tick gets whether it was due after `IDLE_MS`
  */
-export const createTicks = (loopCounters: SharedArrayBuffer, mono: () => Ms, tick: (wasIdle: boolean) => void) => {
+export const createTicks = (
+  loopCounters: SharedArrayBuffer,
+  mono: () => Ms,
+  tick: (wasIdle: boolean) => void,
+) => {
   /** Null: stopped. */
   let isIdle: boolean | null = null;
   let timer: NodeJS.Timeout | undefined;
@@ -18,10 +22,13 @@ export const createTicks = (loopCounters: SharedArrayBuffer, mono: () => Ms, tic
   const schedule = (idle: boolean): void => {
     const [now, periodMs] = [mono(), idle ? IDLE_MS : TICK_MS];
     dueAt += periodMs * (1 + Math.max(0, Math.floor((now - dueAt) / periodMs)));
-    timer = setTimeout(() => {
-      schedule(idle);
-      tick(idle);
-    }, Math.round(dueAt - now));
+    timer = setTimeout(
+      () => {
+        schedule(idle);
+        tick(idle);
+      },
+      Math.round(dueAt - now),
+    );
   };
   const change = (next: boolean | null): void => {
     isIdle = next;

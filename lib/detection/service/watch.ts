@@ -158,13 +158,20 @@ export const createWatch = (
   const turn = (wasIdle: boolean): void => {
     if (!wasIdle) probes.turn();
     startup.planWhenReady();
-    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters: countsOf(options.loopCounters) });
+    step({
+      kind: 'tick',
+      wasIdle,
+      isBehind: probes.isBehind(),
+      loopCounters: countsOf(options.loopCounters),
+    });
     for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
     void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
-  const ticks = createTicks(options.loopCounters, clock.mono, (wasIdle) => contain(null, () => turn(wasIdle)));
+  const ticks = createTicks(options.loopCounters, clock.mono, (wasIdle) =>
+    contain(null, () => turn(wasIdle)),
+  );
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),

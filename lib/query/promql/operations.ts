@@ -28,7 +28,13 @@ const withScalar = (operation: Operation, scalar: Float64Array, isScalarLeft: bo
   return {
     add: (row: Row): void => {
       const labels = keepsName ? row.labels : computedLabels(row.labels);
-      const result = operation.apply(isScalarLeft ? side : row, isScalarLeft ? row : side, row.has, row, labels);
+      const result = operation.apply(
+        isScalarLeft ? side : row,
+        isScalarLeft ? row : side,
+        row.has,
+        row,
+        labels,
+      );
       if (result === null) return;
       results.add(result);
       if (!keepsName) unique.add(row.labels, result.has, nameOf(row.labels));

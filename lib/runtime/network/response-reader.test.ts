@@ -14,8 +14,7 @@ const readIn = (response: Buffer, sizes: readonly number[]): ResponseReader => {
   for (let at = 0, i = 0; at < response.length; i += 1) {
     const size = sizes[i % sizes.length] ?? 1;
     const count = response.copy(shared, 0, at, at + size);
-    reader.read(shared.subarray(0, count));
-    shared.fill(0);
+    reader.read(shared, count);
     at += count;
   }
   return reader;
@@ -54,6 +53,14 @@ test('a body is the same however it is sent, and in whatever pieces it arrives',
       },
     ),
   );
+});
+
+test('a response with the headers of the one before has its own body, and nothing of what is left in memory', () => {
+  const head = 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n';
+  for (const body of ['ok', 'no']) assert.equal(String(readIn(Buffer.from(head + body), [100]).body), body);
+  const reader = new ResponseReader(null, MAX_BYTES);
+  reader.read(Buffer.from(`${head}no`), head.length - 1);
+  assert.equal(reader.hasHead, false);
 });
 
 test('whatever arrives, reading it ends with a response, a reason, or waiting for more', () => {

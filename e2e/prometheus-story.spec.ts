@@ -68,7 +68,6 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   const act = async (what: string, done: Promise<unknown>): Promise<void> => {
     actions.push(what);
     await done;
-    await page.waitForTimeout(1500);
   };
   await openPage(page, product.url);
   const address = page.getByRole('textbox', { name: 'Prometheus URL' });

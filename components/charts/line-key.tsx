@@ -9,7 +9,7 @@ export const LineKey = ({
   /** `last` is the last value as text, if it has a unit. */
   lines: readonly (TimeLine & { readonly last?: string })[];
 }) => (
-  <ul className="mt-2 grid gap-x-6 text-12 [grid-template-columns:repeat(auto-fill,minmax(220px,1fr))]">
+  <ul className="mt-2 grid gap-x-6 text-12 [grid-template-columns:repeat(auto-fit,minmax(220px,1fr))]">
     {lines.map((line) => (
       <li key={line.name} className="flex min-w-0 items-center gap-1.5">
         <svg width="14" height="4" aria-hidden="true" className="flex-none">

@@ -3,7 +3,6 @@ import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAx
 import { useLang } from '#components/translations.tsx';
 import type { Unit } from '#lib/model/unit.ts';
 import { tickText } from '#lib/view/format/measure.ts';
-import { axisText } from '#lib/view/format/number.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 
 import type { TimeLine } from './lines-of.ts';
@@ -74,12 +73,10 @@ const TimeLines = ({
           <YAxis
             domain={domain}
             niceTicks="snap125"
-            tickFormatter={(value: number) =>
-              unit === null ? axisText(value, spread) : tickText(value, unit, lang)
-            }
+            tickFormatter={(value: number) => tickText(value, unit, lang, spread)}
             tick={AXIS}
             stroke="none"
-            width={unit === null ? 52 : 72}
+            width={unit === null ? 52 : 76}
           />
           {limits.map((limit) => (
             <ReferenceLine

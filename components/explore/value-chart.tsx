@@ -204,8 +204,8 @@ const Ends = ({
     const value = isOver
       ? t('explore.ended', { endedAt: clock(grid.from + last * grid.stepMs) })
       : measureText(line.values[last] ?? null, line.unit, lang);
-    const room = ENDS - 28 - textWidth(value, 12);
-    const most = Math.max(1, Math.floor(room / 6.6));
+    const room = ENDS - 34 - textWidth(value, 12);
+    const most = Math.max(1, Math.floor(room / 7.4));
     const name = `${line.letter} ${line.name}`.trim();
     return (
       <g key={line.key} fontSize="12">
@@ -250,16 +250,19 @@ export const ValueChart = ({
   const isNarrow = width < NARROW;
   const hasEnds = height === undefined && !isNarrow && lines.length <= MAX_ENDS;
   const bottom = (height ?? (isNarrow ? 266 : 362)) - 26;
-  const scale = timeScale(grid.from, grid.to, LEFT, Math.max(LEFT + 1, width - (hasEnds ? ENDS : 34)));
   const edges = edgesOf(lines, isStacked);
   const values = scaleLinear(rangeOf(edges, isStacked), [bottom, TOP]).nice(5);
+  const units = new Set(lines.map(({ unit }) => unit));
+  const unit = units.size === 1 ? (lines[0]?.unit ?? null) : null;
+  const [least = 0, most = 0] = values.domain();
+  const ticks = values.ticks(5).map((value) => ({ value, text: tickText(value, unit, lang, most - least) }));
+  const left = Math.max(LEFT, ...ticks.map(({ text }) => Math.ceil(textWidth(text, 11)) + 12));
+  const scale = timeScale(grid.from, grid.to, left, Math.max(left + 1, width - (hasEnds ? ENDS : 34)));
   const plot: Plot = {
     scale,
     x: (step) => scale.x(grid.from + step * grid.stepMs),
     y: (value) => values(value),
   };
-  const units = new Set(lines.map(({ unit }) => unit));
-  const unit = units.size === 1 ? (lines[0]?.unit ?? null) : null;
   const at = cursor.at ?? grid.to;
   const stepAt = Math.round((at - grid.from) / grid.stepMs);
   const said = lines
@@ -279,11 +282,11 @@ export const ValueChart = ({
           said={`${clock(at)}: ${said.join('; ')}`}
           data-testid="explore-chart"
         >
-          {values.ticks(5).map((value) => (
+          {ticks.map(({ value, text }) => (
             <g key={value}>
-              <path d={`M${LEFT} ${plot.y(value)}H${scale.right}`} stroke="var(--grid)" />
-              <text x={LEFT - 8} y={plot.y(value) + 4} textAnchor="end" fontSize="11" fill="var(--ink-3)">
-                {tickText(value, unit, lang)}
+              <path d={`M${left} ${plot.y(value)}H${scale.right}`} stroke="var(--grid)" />
+              <text x={left - 8} y={plot.y(value) + 4} textAnchor="end" fontSize="11" fill="var(--ink-3)">
+                {text}
               </text>
             </g>
           ))}

@@ -3,7 +3,7 @@ import { writeSpan } from '#lib/messages/duration.ts';
 import { UNITS } from '#lib/model/unit.ts';
 import type { Unit } from '#lib/model/unit.ts';
 
-import { bytesText, compactText, valueText } from './number.ts';
+import { axisText, bytesText, valueText } from './number.ts';
 
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/g;
 /** Names of metrics: identifiers that aren't called, and aren't labels in braces or lists. */
@@ -81,6 +81,23 @@ export const measureText = (value: number | null, unit: Unit | null, lang: Lang)
   return Math.abs(ms) < 0.1 && ms !== 0 ? `${valueText(ms * 1000)}\u00a0µs` : writeSpan(ms, lang);
 };
 
-/** The same for an axis, whose values are round. */
-export const tickText = (value: number, unit: Unit | null, lang: Lang): string =>
-  unit === null || value === 0 ? compactText(value) : measureText(value, unit, lang);
+/** The multiples in which an axis with many digits is written, largest first. */
+const MULTIPLES: Readonly<Record<Unit, readonly (readonly [size: number, symbol: string])[]>> = {
+  bytes: ['TB', 'GB', 'MB', 'kB', 'B'].map((symbol, i) => [1000 ** (4 - i), `\u00a0${symbol}`]),
+  seconds: ['s', 'ms', 'µs'].map((symbol, i) => [1000 ** -i, `\u00a0${symbol}`]),
+  milliseconds: ['s', 'ms', 'µs'].map((symbol, i) => [1000 ** (1 - i), `\u00a0${symbol}`]),
+  ratio: [[0.01, '%']],
+  percent: [[1, '%']],
+};
+
+/**
+ * The same for an axis, whose values are round.
+ * @param spread the difference between its largest and its smallest value; if that is small, ticks get more digits
+ */
+export const tickText = (value: number, unit: Unit | null, lang: Lang, spread = Infinity): string => {
+  if (unit === null || value === 0) return axisText(value, spread);
+  if (!(spread > 0 && Math.abs(value) > 2 * spread)) return measureText(value, unit, lang);
+  const multiples = MULTIPLES[unit];
+  const [size, symbol] = multiples.find(([each]) => Math.abs(value) >= each) ?? multiples.at(-1) ?? [1, ''];
+  return `${axisText(value / size, spread / size, 'standard')}${symbol}`;
+};

@@ -40,10 +40,10 @@ export const valueText = (value: number | null): string => {
   return value < 0 ? `−${written}` : written;
 };
 
-const compact = (value: number, digits: number): string =>
-  new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: digits })
-    .format(value)
-    .replace('-', '−');
+type Notation = 'compact' | 'standard';
+
+const compact = (value: number, digits: number, notation: Notation = 'compact'): string =>
+  new Intl.NumberFormat('en', { notation, maximumSignificantDigits: digits }).format(value).replace('-', '−');
 
 /** Compact format: `1.2K`, `0.003`. */
 export const compactText = (value: number): string => compact(value, 3);
@@ -54,9 +54,9 @@ const MAX_DIGITS = 9;
  * Compact format for an axis, with as many digits as it takes to tell its ticks apart.
  * @param spread the difference between its largest and its smallest value
  */
-export const axisText = (value: number, spread: number): string => {
+export const axisText = (value: number, spread: number, notation?: Notation): string => {
   const digits = Math.ceil(Math.log10(Math.abs(value) / spread)) + 2;
-  return compact(value, Math.min(MAX_DIGITS, Math.max(3, Number.isFinite(digits) ? digits : 3)));
+  return compact(value, Math.min(MAX_DIGITS, Math.max(3, Number.isFinite(digits) ? digits : 3)), notation);
 };
 
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 2 });

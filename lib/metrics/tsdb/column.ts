@@ -1,3 +1,6 @@
+/** Small, because each target has columns of its own. */
+const FIRST_SIZE = 32;
+
 /** A typed array that grows. */
 export class Column<A extends Float64Array | Int32Array | Uint8Array> {
   length = 0;
@@ -5,7 +8,7 @@ export class Column<A extends Float64Array | Int32Array | Uint8Array> {
   readonly #make: (size: number) => A;
   constructor(make: (size: number) => A) {
     this.#make = make;
-    this.#data = make(256);
+    this.#data = make(FIRST_SIZE);
   }
   push(value: number): void {
     if (this.length === this.#data.length) {

@@ -143,7 +143,8 @@ export const encodePage = (
   const parts = [out.forms.bytes(), out.gaps.bytes(), out.planes.bytes()];
   const lengths = new Writer();
   for (const part of parts) lengths.varint(part.length);
-  const data = zstdCompressSync(Buffer.concat([lengths.bytes(), ...parts]), COMPRESSION);
+  // A copy, because the result is a part of a buffer of 16 KB, all of which would be kept and sent to other threads.
+  const data = new Uint8Array(zstdCompressSync(Buffer.concat([lengths.bytes(), ...parts]), COMPRESSION));
   return { firstRef: series[0]?.ref ?? 0, count: series.length, crc: null, data };
 };
 

@@ -60,3 +60,8 @@ test('blocks have the same samples as the memory that they replace', () => {
     { numRuns: 500 },
   );
 });
+
+test('a page keeps no more memory than it needs', () => {
+  const { data } = encodePage([{ ref: 0, samples: [{ at: 1, value: 1, stale: false }] }]);
+  assert.equal(data.buffer.byteLength, data.length);
+});

@@ -7,6 +7,7 @@ import type { Matcher } from '#lib/model/matcher.ts';
 import type { FoundSeries } from '#lib/query/promql/value.ts';
 import type { SampleReader } from '#lib/storage/samples/reader.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
+import { placeIn } from '#lib/metrics/tsdb/labels-hash.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';
 import { mergeRuns } from '#lib/metrics/tsdb/merge.ts';
@@ -53,12 +54,13 @@ function* byLabels(infos: Iterable<SeriesInfo | null>): Generator<null, (readonl
     mayRepeat ||= info.mayRepeat;
   }
   if (!mayRepeat) return all;
-  const known = new Map<string, SeriesInfo[]>();
+  const known = new Map<number, SeriesInfo[]>();
   for (const [i, [info]] of all.entries()) {
     if (i % SERIES_BETWEEN_YIELDS === 0) yield null;
     if (info === undefined) continue;
-    const same = known.get(info.key);
-    if (same === undefined) known.set(info.key, [info]);
+    const place = placeIn(known, info, (same) => same[0]?.labels ?? {});
+    const same = known.get(place);
+    if (same === undefined) known.set(place, [info]);
     else if (same.every(({ ref }) => ref !== info.ref)) same.push(info);
   }
   return [...known.values()];
@@ -237,12 +239,16 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
         const reader = readerOf();
         if (reader !== null) yield* reader.mark(from, to, held);
       }
-      const found = new Map<string, Labels>();
+      const found = new Map<number, Labels>();
       let visited = 0;
       for (const matchers of selectors.length === 0 ? [[]] : selectors)
         for (const info of infosOf(compileMatchers(matchers), from)) {
           if (info === null || (visited += 1) % SERIES_BETWEEN_YIELDS === 0) yield;
-          if (info !== null && (held === null || held.has(info.ref))) found.set(info.key, info.labels);
+          if (info !== null && (held === null || held.has(info.ref)))
+            found.set(
+              placeIn(found, info, (labels) => labels),
+              info.labels,
+            );
         }
       return [...found.values()];
     },

@@ -40,7 +40,7 @@ export function* withStarts(owners: Infos, starts: Infos, read: (infos: Infos) =
   }
   function* paired(): Infos {
     for (const info of owners) {
-      if (info !== null) yield* byOwner.get(info.key) ?? [];
+      if (info !== null && byOwner.size > 0) yield* byOwner.get(labelsKey(info.labels)) ?? [];
       yield info;
     }
   }
@@ -48,9 +48,10 @@ export function* withStarts(owners: Infos, starts: Infos, read: (infos: Infos) =
   for (const found of read(paired())) {
     if (found === null) yield null;
     else if (isStartName(found.labels.__name__ ?? '')) last = found;
+    else if (last === null) yield found;
     else {
-      const own = byOwner.get(found.infos[0]?.key ?? '')?.[0];
-      yield last !== null && last.infos[0] === own ? { ...found, startOf: lookupIn(last) } : found;
+      const own = byOwner.get(labelsKey(found.labels))?.[0];
+      yield last.infos[0] === own ? { ...found, startOf: lookupIn(last) } : found;
     }
   }
 }

@@ -1,7 +1,6 @@
 import type { Exemplar } from '#lib/model/exemplar.ts';
 import { withSharedLists } from '#lib/model/histogram.ts';
 import type { SampleValue } from '#lib/model/histogram.ts';
-import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesBatch, SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -214,7 +213,7 @@ interface ScrapeStore
     Pick<ServiceStore, 'index' | 'segments' | 'now' | 'starts'>,
     Pick<Required<AppenderOptions>, 'maxSeries' | 'onExemplars'> {
   readonly find: (labels: Labels, clock: number | null) => number | null;
-  readonly seriesOf: (labels: Labels, clock: number | null, report?: boolean, key?: string) => number;
+  readonly seriesOf: (labels: Labels, clock: number | null, report?: boolean) => number;
   readonly scraped: ScrapedSeries;
 }
 
@@ -225,8 +224,6 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
   running.add(clock);
   /** How many series the next scrape adds. */
   let added = 0;
-  /** The keys of its series, which are needed twice. */
-  const admitted = new Map<Labels, string>();
   const ordinalOf = (): number => (segments.open.clocks.get(clock)?.at.length ?? 0) - 1;
   const tick = (at: Ms, down: boolean): number => {
     segments.changed(now());
@@ -270,21 +267,18 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
   });
   return {
     admit: (labels, isStamped) => {
-      const key = labelsKey(labels);
-      admitted.set(labels, key);
-      if (index.find(key, clock) === undefined) added += 1;
-      if (isStamped && index.find(key, null) === undefined) added += 1;
+      if (find(labels, clock) === null) added += 1;
+      if (isStamped && find(labels, null) === null) added += 1;
       if (added === 0) return;
       const most = seriesPerTarget(maxSeries(), index.size, running.size);
       if (index.onClock(clock).size + added > most) throw new TooManySeries(most);
     },
     series: (labels, isReport) => {
       awaited.add(clock);
-      return seriesOf(labels, clock, isReport, admitted.get(labels));
+      return seriesOf(labels, clock, isReport);
     },
     commit: (at, scrape) => {
       added = 0;
-      if (admitted.size > 0) admitted.clear();
       const ordinal = tick(at, scrape === null);
       tracked.end(scrape?.stale ?? null, at);
       if (scrape === null) return;
@@ -334,16 +328,11 @@ export const createAppenders = (
   const starts = new StartWriter(index, segments, now);
 
   const find = (labels: Labels, clock: number | null): number | null =>
-    index.find(labelsKey(labels), clock)?.ref ?? null;
-  const seriesOf = (
-    labels: Labels,
-    clock: number | null,
-    report = false,
-    key = labelsKey(labels),
-  ): number => {
-    const known = index.find(key, clock);
+    index.find(labels, clock)?.ref ?? null;
+  const seriesOf = (labels: Labels, clock: number | null, report = false): number => {
+    const known = index.find(labels, clock);
     if (known !== undefined) return known.ref;
-    const info = index.create({ clock, report, labels, key });
+    const info = index.create({ clock, report, labels });
     segments.announce(info);
     return info.ref;
   };

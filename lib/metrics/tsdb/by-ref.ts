@@ -46,6 +46,44 @@ export class EntriesByRef {
   }
 }
 
+/** An object for each series, by the series' reference. */
+export class ObjectsByRef<T extends object> {
+  readonly #pages: ({ readonly objects: (T | undefined)[]; size: number } | undefined)[] = [];
+  #size = 0;
+
+  get size(): number {
+    return this.#size;
+  }
+
+  get(ref: number): T | undefined {
+    return this.#pages[ref >>> PAGE_BITS]?.objects[ref & IN_PAGE];
+  }
+
+  set(ref: number, object: T): void {
+    const page = (this.#pages[ref >>> PAGE_BITS] ??= { objects: Array.from({ length: PAGE_SIZE }), size: 0 });
+    if (page.objects[ref & IN_PAGE] === undefined) {
+      page.size += 1;
+      this.#size += 1;
+    }
+    page.objects[ref & IN_PAGE] = object;
+  }
+
+  delete(ref: number): void {
+    const page = this.#pages[ref >>> PAGE_BITS];
+    if (page?.objects[ref & IN_PAGE] === undefined) return;
+    page.objects[ref & IN_PAGE] = undefined;
+    page.size -= 1;
+    this.#size -= 1;
+    if (page.size === 0) this.#pages[ref >>> PAGE_BITS] = undefined;
+  }
+
+  /** In ascending order of their series. Objects may be added and deleted in the meantime. */
+  *values(): IteratorObject<T, void> {
+    for (const page of this.#pages)
+      for (const object of page?.objects ?? []) if (object !== undefined) yield object;
+  }
+}
+
 interface ValuePage {
   readonly values: Float64Array;
   /** 1 where there is a value. */

@@ -314,7 +314,7 @@ test('references with equal labels share a key, even after a restart', () => {
   for (const each of [head, back]) {
     const found = [...each.match(compileMatchers([]))];
     assert.equal(found.length, 4);
-    assert.equal(new Set(found.filter((info) => info?.ref !== other).map((info) => info?.key)).size, 1);
+    assert.equal(new Set(found.filter((info) => info?.ref !== other).map((info) => info?.hash)).size, 1);
     each.appender().append(batch);
     assert.equal(each.seriesCount, 4);
   }

@@ -28,7 +28,7 @@ test('a large metric is searched by its labels, also while series are added and 
         Array.from({ length: HOSTS }, (_host, host) =>
           CODES.map((code) => {
             const labels = { __name__: 'm', host: String(host), code, disk };
-            return index.create({ clock: null, report: false, labels, key: JSON.stringify(labels) });
+            return index.create({ clock: null, report: false, labels });
           }),
         ).flat();
       const old = ['a', 'b', 'c', 'd', 'e', 'f'].flatMap(add);

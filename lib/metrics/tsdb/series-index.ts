@@ -1,7 +1,7 @@
-import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import { ValuesByRef } from './by-ref.ts';
+import { ObjectsByRef, ValuesByRef } from './by-ref.ts';
+import { areSameLabels, labelsHash } from './labels-hash.ts';
 import type { SeriesTest } from './matcher.ts';
 import { MetricSeries } from './metric-series.ts';
 
@@ -16,20 +16,20 @@ export interface StoredSeries {
 }
 
 export interface SeriesInfo extends StoredSeries {
-  /** Identifies the label set: keys are equal exactly when the label sets are. */
-  readonly key: string;
+  /** Of its labels. A text that identifies them would take more memory than all the rest of a series. */
+  readonly hash: number;
   /** Whether another series may have the same labels. It is enough that one of the two knows this. */
   mayRepeat: boolean;
 }
 
-/** A series whose key is only computed when it is needed: a start reads very many. */
-class ReadSeries implements SeriesInfo {
+/** A series whose hash is only computed when it is needed: a start reads very many. */
+class Series implements SeriesInfo {
   readonly ref: number;
   readonly clock: number | null;
   readonly report: boolean;
   readonly labels: Labels;
   mayRepeat = true;
-  #key: string | null = null;
+  #hash: number | null = null;
 
   constructor({ ref, clock, report, labels }: StoredSeries) {
     this.ref = ref;
@@ -37,20 +37,20 @@ class ReadSeries implements SeriesInfo {
     this.report = report;
     this.labels = labels;
   }
-  get key(): string {
-    return (this.#key ??= labelsKey(this.labels));
+  get hash(): number {
+    return (this.#hash ??= labelsHash(this.labels));
   }
 }
 
-export const seriesInfo = (series: StoredSeries): SeriesInfo => new ReadSeries(series);
+export const seriesInfo = (series: StoredSeries): SeriesInfo => new Series(series);
 
 const TESTS_BETWEEN_RESTS = 500;
 
 /** The series in memory, indexed by reference, label set, metric name and clock. */
 export class SeriesIndex {
-  readonly #byRef = new Map<number, SeriesInfo>();
+  readonly #byRef = new ObjectsByRef<SeriesInfo>();
   /** A label set may have several series, because a target that is added again gets a new clock. */
-  readonly #byKey = new Map<string, SeriesInfo | readonly SeriesInfo[]>();
+  readonly #byHash = new Map<number, SeriesInfo | readonly SeriesInfo[]>();
   readonly #byName = new Map<string, MetricSeries>();
   readonly #byClock = new Map<number, Set<number>>();
   /** For a series without a clock: the clock that identifies its writer. */
@@ -66,10 +66,10 @@ export class SeriesIndex {
     return this.#next.clock++;
   }
 
-  create({ clock, report, labels, key }: Omit<SeriesInfo, 'ref' | 'mayRepeat'>): SeriesInfo {
-    const info = { ref: this.#next.ref++, clock, report, labels, key, mayRepeat: false };
+  create({ clock, report, labels }: Omit<StoredSeries, 'ref'>): SeriesInfo {
+    const info = seriesInfo({ ref: this.#next.ref++, clock, report, labels });
     this.#add(info);
-    this.#addKey(info);
+    this.#addLabels(info);
     return info;
   }
 
@@ -79,7 +79,7 @@ export class SeriesIndex {
       const info = seriesInfo(series);
       this.#add(info);
       // Targets get new clocks when they start, so they don't look for these series.
-      if (series.clock === null) this.#addKey(info);
+      if (series.clock === null) this.#addLabels(info);
     }
     this.#next = { ...next };
   }
@@ -93,10 +93,10 @@ export class SeriesIndex {
     if (info.clock !== null) this.#join(info.ref, info.clock);
   }
 
-  #addKey(info: SeriesInfo): void {
-    const same = this.sameLabels(info.key);
-    info.mayRepeat = same.length > 0;
-    this.#byKey.set(info.key, same.length === 0 ? info : [...same, info]);
+  #addLabels(info: SeriesInfo): void {
+    const same = this.#withHash(info.hash);
+    info.mayRepeat = same.some(({ labels }) => areSameLabels(labels, info.labels));
+    this.#byHash.set(info.hash, same.length === 0 ? info : [...same, info]);
   }
 
   /** Counts a series without a clock among those of its writer. */
@@ -117,11 +117,13 @@ export class SeriesIndex {
     return this.#byRef.get(ref);
   }
 
-  find(key: string, clock: number | null): SeriesInfo | undefined {
-    return this.sameLabels(key).find((info) => info.clock === clock);
+  find(labels: Labels, clock: number | null): SeriesInfo | undefined {
+    return this.#withHash(labelsHash(labels)).find(
+      (info) => info.clock === clock && areSameLabels(info.labels, labels),
+    );
   }
 
-  all(): MapIterator<SeriesInfo> {
+  all(): Iterable<SeriesInfo> {
     return this.#byRef.values();
   }
 
@@ -132,9 +134,9 @@ export class SeriesIndex {
 
   /** Frees the labels of a series for a new one. The old series can still be read. */
   retire(info: SeriesInfo): void {
-    const others = this.sameLabels(info.key).filter((other) => other !== info);
-    if (others.length === 0) this.#byKey.delete(info.key);
-    else this.#byKey.set(info.key, others);
+    const others = this.#withHash(info.hash).filter((other) => other !== info);
+    if (others.length === 0) this.#byHash.delete(info.hash);
+    else this.#byHash.set(info.hash, others);
     const clock = info.clock ?? this.#writers.get(info.ref);
     if (typeof clock === 'number') this.#leave(info.ref, clock);
     this.#writers.delete(info.ref);
@@ -169,9 +171,13 @@ export class SeriesIndex {
   }
 
   /** The series with a label set, except for scraped ones from before this start. */
-  sameLabels(key: string): readonly SeriesInfo[] {
-    const found = this.#byKey.get(key);
-    return found === undefined ? [] : 'key' in found ? [found] : found;
+  sameLabels({ hash, labels }: SeriesInfo): readonly SeriesInfo[] {
+    return this.#withHash(hash).filter((info) => areSameLabels(info.labels, labels));
+  }
+
+  #withHash(hash: number): readonly SeriesInfo[] {
+    const found = this.#byHash.get(hash);
+    return found === undefined ? [] : 'ref' in found ? [found] : found;
   }
 
   #join(ref: number, clock: number): void {

@@ -146,12 +146,12 @@ export class StartWriter {
   }
 
   /** A zero must be newer than all other samples of its series, or it would look like one more reset. */
-  #needsZero({ key }: SeriesInfo, { at, start }: StartedSample): boolean {
+  #needsZero(series: SeriesInfo, { at, start }: StartedSample): boolean {
     if (!hasFeature('created-timestamp-zero-ingestion')) return false;
     const segments = this.#segments;
     if (start >= at || start <= segments.replayedUntil || !isInBounds(start, this.#now())) return false;
     return this.#index
-      .sameLabels(key)
+      .sameLabels(series)
       .every((info) =>
         info.clock === null
           ? start > Math.max(segments.newestOwnAt(info.ref), this.#newest.get(info) ?? 0)

@@ -226,3 +226,13 @@ test('survives arbitrary bytes, and parses a valid body after them', () => {
     { numRuns: 2000 },
   );
 });
+
+test('the memory of a body may be used for the next one', () => {
+  const { scrape, now } = createTarget();
+  const memory = Buffer.alloc(1000);
+  const long = `a 3\nb{c="${'d'.repeat(500)}"} 4\n`;
+  for (const body of ['a 1\nb 2\n', 'a 2\nb 2\n', 'a 2\nb 200000\n', long, 'a 3\n', 'a 4\n']) {
+    scrape(memory.subarray(0, memory.write(body)));
+    assert.deepEqual(now, naive(body));
+  }
+});

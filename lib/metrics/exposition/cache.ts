@@ -4,6 +4,7 @@ import type { Task } from '#lib/model/task.ts';
 
 import { HistogramJoiner } from './classic-histogram.ts';
 import { Draft } from './draft.ts';
+import { KeptBody } from './kept-body.ts';
 import { LineReader } from './line-reader.ts';
 import type { TextFormat } from './line-reader.ts';
 import { textMetadata } from './metadata.ts';
@@ -112,7 +113,8 @@ export const createExpositionCache = (
 ) => {
   const series = new SeriesTable(sink);
   /** The last accepted body. `held` has its lines if the next one can be compared with it. */
-  let last: { readonly body: Uint8Array; readonly format: ExpositionFormat } | null = null;
+  const last = new KeptBody();
+  let lastFormat: ExpositionFormat | null = null;
   let held: Held | null = null;
 
   /**
@@ -126,8 +128,7 @@ export const createExpositionCache = (
     if (delta === null) return null;
     const { lengths } = delta;
     for (let i = 0; i < lengths.length; i += 2) before.lines.length[lengths[i] ?? 0] = lengths[i + 1] ?? 0;
-    held = { ...before, body };
-    last = { body, format };
+    last.replace(body);
     const { samples, kept } = before;
     return {
       ok: true,
@@ -140,6 +141,8 @@ export const createExpositionCache = (
       added: 0,
     };
   };
+
+  const heldKeys = (): ReadonlyMap<string, number> => (held === null ? new Map() : keysIn(held));
 
   function* read(body: Uint8Array, format: ExpositionFormat): Task<AcceptedScrape> {
     const draft = new Draft(series, sink, limits, histograms);
@@ -155,17 +158,18 @@ export const createExpositionCache = (
     held =
       format === 'protobuf' || histograms.convertsClassic
         ? null
-        : { body, format, lines, samples: draft.samples.length, kept };
-    last = { body, format };
-    if (held !== null) series.forgetKeys(() => (held === null ? new Map() : keysIn(held)));
+        : { body: last, format, lines, samples: draft.samples.length, kept };
+    last.replace(body);
+    lastFormat = format;
+    if (held !== null) series.forgetKeys(heldKeys);
     return accepted;
   }
 
   return {
-    /** The last accepted body. Its memory must not change until another one is accepted. */
-    body: (): Uint8Array | null => last?.body ?? null,
+    /** A copy of the last accepted body. */
+    body: (): Uint8Array | null => (lastFormat === null ? null : Buffer.from(last.bytes)),
     /** The metadata in the last accepted body. */
-    metadata: (): MetricMetadata[] => (last === null ? [] : metadataIn(last.body, last.format)),
+    metadata: (): MetricMetadata[] => (lastFormat === null ? [] : metadataIn(last.bytes, lastFormat)),
     update,
     /**
      * Run the task to its end before scraping the next body. A rejected body changes nothing: the next valid one is

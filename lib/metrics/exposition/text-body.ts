@@ -1,6 +1,7 @@
 import type { Task } from '#lib/model/task.ts';
 
 import type { Draft } from './draft.ts';
+import type { KeptBody } from './kept-body.ts';
 import { keyOf, LineReader } from './line-reader.ts';
 import type { TextFormat } from './line-reader.ts';
 
@@ -43,7 +44,7 @@ export class Lines {
 
 /** The last accepted body. */
 export interface Held {
-  readonly body: Uint8Array;
+  readonly body: KeptBody;
   readonly format: TextFormat;
   readonly lines: Lines;
   readonly samples: number;
@@ -53,12 +54,13 @@ export interface Held {
 
 /** The local ids of the series in a body, by key. */
 export const keysIn = ({ body, lines }: Held): Map<string, number> => {
+  const { bytes } = body;
   const keys = new Map<string, number>();
   let start = 0;
   for (let line = 0; line < lines.count; line += 1) {
     const from = start + (lines.keyAt[line] ?? 0);
     const local = lines.local[line] ?? -1;
-    if (local >= 0) keys.set(keyOf(body, from, lines.keyLength[line] ?? 0), local);
+    if (local >= 0) keys.set(keyOf(bytes, from, lines.keyLength[line] ?? 0), local);
     start += lines.length[line] ?? 0;
   }
   return keys;
@@ -75,7 +77,7 @@ const sameKey = (
   const length = Math.abs(keyLength);
   if (keyLength !== before.lines.keyLength[line] || (before.lines.local[line] ?? -1) < 0) return false;
   const from = start + (before.lines.keyAt[line] ?? 0);
-  for (let i = length - 1; i >= 0; i -= 1) if (before.body[from + i] !== body[keyAt + i]) return false;
+  for (let i = length - 1; i >= 0; i -= 1) if (before.body.memory[from + i] !== body[keyAt + i]) return false;
   return true;
 };
 

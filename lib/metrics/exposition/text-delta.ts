@@ -76,7 +76,7 @@ let columns = columnsFor(0);
  * @returns null if anything but values changed
  */
 export const deltaOf = (before: Held, body: Uint8Array, values: readonly SampleValue[]): Delta | null => {
-  const old = viewOf(before.body);
+  const old = viewOf(before.body.memory);
   const fresh = viewOf(body);
   const { format } = before;
   const { count, length: lineLengths, valueAt: valueStarts, local: lineLocals } = before.lines;

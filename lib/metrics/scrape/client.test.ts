@@ -193,22 +193,25 @@ for (const [kind, createClient] of Object.entries(CLIENTS)) {
     nobody.close();
   });
 
-  test(`${kind}: a body that is in use stays as it was`, async (t) => {
-    let n = 0;
-    const { client, host } = await setUp(createClient, t, (socket) => {
-      socket.write(`${HEAD}Content-Length: 4\r\n\r\na ${(n += 1)}\n`);
-    });
-    let inUse: Uint8Array | null = null;
-    for (const text of ['a 1\n', 'a 2\n', 'a 3\n', 'a 4\n']) {
-      const before: Uint8Array | null = inUse;
-      const copy: Buffer = Buffer.from(before ?? []);
-      const result = await new Promise<HttpResult>((resolve) => {
-        client.get({ url: new URL(`http://${host}/`), headers: {}, maxBytes: 1000, inUse: before }, resolve);
-      });
-      assert.ok(result.ok);
-      assert.equal(Buffer.from(result.body).toString(), text);
-      assert.deepEqual(Buffer.from(before ?? []), copy);
-      inUse = result.body;
+  test(`${kind}: bodies that arrive at the same time stay apart`, async (t) => {
+    const targets = await Promise.all(
+      ['a', 'b', 'c'].map(async (name) => ({
+        text: `${name} 1\n`.repeat(50_000), // more than is read at once
+        ...(await setUp(createClient, t, (socket) => {
+          socket.write(`${HEAD}Content-Length: 200000\r\n\r\n${`${name} 1\n`.repeat(50_000)}`);
+        })),
+      })),
+    );
+    for (let round = 0; round < 3; round += 1) {
+      const areRight = targets.map(
+        ({ client, host, text }) =>
+          new Promise<boolean>((resolve) => {
+            client.get({ url: new URL(`http://${host}/`), headers: {}, maxBytes: 200_000 }, (result) =>
+              resolve(result.ok && Buffer.from(result.body).toString() === text),
+            );
+          }),
+      );
+      assert.deepEqual(await Promise.all(areRight), [true, true, true]);
     }
   });
 }

@@ -23,8 +23,6 @@ export interface HttpRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** Counted after decompression. Reading stops at this limit. */
   readonly maxBytes: number;
-  /** An earlier body that is still needed. The memory of all others may be reused. Absent: none. */
-  readonly inUse?: Uint8Array | null;
 }
 
 /** A request in flight. `expire` ends it with an error that names the phase. */
@@ -34,6 +32,7 @@ export interface PendingRequest {
 
 /** A GET-only client for one target with a keep-alive connection. The caller enforces the deadline. */
 export interface HttpClient {
+  /** @param done gets a body whose memory is used for another one as soon as it returns */
   get(request: HttpRequest, done: (result: HttpResult) => void): PendingRequest;
   close(): void;
 }

@@ -46,10 +46,10 @@ const listen = async (t: TestContext, respond: Respond) => {
   return { sockets, host: `127.0.0.1:${(server.address() as AddressInfo).port}` }; // it listens on a port
 };
 
-const start = (client: HttpClient, url: string, maxBytes = 1_000_000, inUse: Uint8Array | null = null) => {
+const start = (client: HttpClient, url: string, maxBytes = 1_000_000) => {
   const results: HttpResult[] = [];
   const { promise, resolve } = Promise.withResolvers<HttpResult>();
-  const pending = client.get({ url: new URL(url), headers: {}, maxBytes, inUse }, (result) => {
+  const pending = client.get({ url: new URL(url), headers: {}, maxBytes }, (result) => {
     results.push(result);
     resolve(result);
   });
@@ -300,7 +300,7 @@ for (const [kind, createClient] of Object.entries(CLIENTS)) {
     assert.ok(lines.includes('X-Odd: aĊx-evil: 1'));
   });
 
-  test(`${kind}: bodies that grow and shrink arrive unchanged, and don’t change the one before`, async (t) => {
+  test(`${kind}: bodies that grow and shrink arrive unchanged`, async (t) => {
     let answer: readonly Buffer[] = [];
     const { client, host, sockets } = await setUp(t, createClient, (socket) => {
       for (const piece of answer) socket.write(piece);
@@ -334,17 +334,12 @@ for (const [kind, createClient] of Object.entries(CLIENTS)) {
     };
     await fc.assert(
       fc.asyncProperty(fc.array(scrape, { minLength: 2, maxLength: 8 }), async (scrapes) => {
-        const received: { readonly body: Uint8Array; readonly copy: Buffer }[] = [];
         for (const { length, letter, way, pieceLength } of scrapes) {
-          const before = received.at(-1);
           const body = Buffer.alloc(length, `${letter} ${length}\n`);
           answer = encode(body, way, pieceLength);
-          const result = await start(client, `http://${host}/`, 150_000, before?.body).result;
+          const result = await start(client, `http://${host}/`, 150_000).result;
           assert.ok(result.ok, textOf(result));
           assert.ok(body.equals(result.body), `${length} bytes by ${way}`);
-          if (before !== undefined)
-            assert.ok(before.copy.equals(before.body), 'the body before is still in use');
-          received.push({ body: result.body, copy: body });
         }
       }),
       { numRuns: 25 },

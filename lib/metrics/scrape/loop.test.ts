@@ -13,8 +13,11 @@ import type { Task } from '#lib/model/task.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createScrapeLoop } from './loop.ts';
+import { createResponses } from './responses.ts';
 import { offsetOf, stampOf, tickAfter } from './schedule.ts';
 import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
+import { createHead } from '#lib/metrics/tsdb/head.ts';
+import { createTargetIngest } from './target.ts';
 import type { ScrapeTarget } from './target.ts';
 
 const clock = { wall: () => Date.now(), mono: () => performance.now() };
@@ -379,4 +382,19 @@ test('reports an internal error on the affected target, and scrapes the others',
       fine: '',
     },
   );
+});
+
+test('a body that takes several turns to read may be overwritten after the first one', async () => {
+  const head = createHead();
+  const target = targetOf('http://a/');
+  const ingest = createTargetIngest(target, head.scrapeAppender());
+  const responses = createResponses({ clock, cpuMs: clock.mono, goOn, onHealth: () => undefined });
+  const status = { health: 'unknown', lastError: '', lastScrapeAt: null, lastScrapeDurationMs: 0 } as const;
+  const body = Buffer.from(Array.from({ length: 2000 }, (_, i) => `a{n="${i}"} 1\n`).join(''));
+  const result = { ok: true, status: 200, contentType: TEXT['content-type'], body } as const;
+  responses.take({ target, ingest, restsUntil: 0, tookMs: 0, status }, result, 1, 1, () => true);
+  assert.ok(responses.isTaking(ingest));
+  body.fill(0);
+  while (responses.isTaking(ingest)) await nextTurn();
+  assert.equal(responses.counters.samples, 2000);
 });

@@ -87,11 +87,10 @@ function* previewOf(
   const changes: (SeriesChange | null)[] = [];
   for (const target of next) {
     const entry = known.get(`${target.job}\u0000${target.url}`);
-    const response = entry?.ingest.response() ?? null;
     // Labels of the target are the same for all its series, so they aren't compared here.
     const before = entry === undefined ? target : { ...entry.target, labels: target.labels };
-    const isSame = response === null || readingOf(before) === readingOf(target);
-    changes.push(isSame ? null : yield* seriesChange(before, target, response));
+    const response = readingOf(before) === readingOf(target) ? null : (entry?.ingest.response() ?? null);
+    changes.push(response === null ? null : yield* seriesChange(before, target, response));
   }
   return changes;
 }
@@ -100,7 +99,6 @@ const requestOf = ({ url, ingest, target }: Running): HttpRequest => ({
   url,
   headers: ingest.headers,
   maxBytes: target.limits.bodyBytes,
-  inUse: ingest.response()?.body ?? null,
 });
 
 const refusing = (error: string): HttpClient => ({

@@ -12,6 +12,8 @@ import { LargeResponse, ResponseReader } from '#lib/runtime/network/response-rea
 /** Every socket reads into it, one at a time, so that arriving data needs no new memory. */
 const SHARED = Buffer.allocUnsafeSlow(65_536);
 const NONE = Buffer.alloc(0);
+/** Limit for the memory that waits for the next bodies. */
+const MAX_SPARE_BYTES = 32 * 1024 * 1024;
 const CONTROL = /[\0\r\n]/;
 
 interface Exchange {
@@ -48,17 +50,24 @@ const createTexts = (): typeof requestText => {
   };
 };
 
-/** The memory for bodies: that of the last one, and that for the next one. */
 const createBuffers = () => {
-  let buffers: readonly Buffer[] = [];
+  const spare: Buffer[] = [];
+  let bytes = 0;
   return {
-    unused: (inUse: HttpRequest['inUse']): Buffer =>
-      buffers.find(({ buffer }) => buffer !== inUse?.buffer) ?? NONE,
-    keep: (last: Buffer): void => {
-      if (buffers[0] !== last) buffers = [last, ...buffers.filter((each) => each !== last)].slice(0, 2);
+    take: (): Buffer => {
+      const buffer = spare.pop() ?? NONE;
+      bytes -= buffer.length;
+      return buffer;
+    },
+    giveBack: (buffer: Buffer): void => {
+      if (buffer === NONE || bytes + buffer.length > MAX_SPARE_BYTES) return;
+      spare.push(buffer);
+      bytes += buffer.length;
     },
   };
 };
+/** The memory for bodies. All targets share it, because few of them are scraped at the same time. */
+const buffers = createBuffers();
 
 const expired = ({ request, phase, reader, startedAt }: Exchange, now: Ms): HttpResult => {
   const length = reader.headers.get('content-length') ?? null;
@@ -70,7 +79,7 @@ const isRedirect = ({ status, headers }: ResponseReader): boolean =>
 
 /**
  * An HTTP/1.1 client for one target without TLS or a proxy. Scraping thousands of targets is mostly reading their
- * responses, so it keeps two buffers for them: the body of the last scrape, and that of the next one.
+ * responses, so their memory is used again.
  */
 export const createPlainClient = (
   origin: string,
@@ -81,7 +90,6 @@ export const createPlainClient = (
   const { hostname, port } = new URL(origin);
   let socket: Socket | null = null;
   let current: Exchange | null = null;
-  const buffers = createBuffers();
   /** Follows redirects. Created when there is one. */
   let redirected: HttpClient | null = null;
 
@@ -95,6 +103,7 @@ export const createPlainClient = (
     if (current !== exchange) return;
     current = null;
     exchange.done(result);
+    buffers.giveBack(exchange.reader.buffer);
   };
   const fail = (exchange: Exchange, cause: unknown): void => {
     drop();
@@ -116,11 +125,9 @@ export const createPlainClient = (
       expiring().addEventListener('abort', () => pending.expire(), { once: true });
       return;
     }
-    const { buffer, body } = reader;
-    buffers.keep(buffer);
     const headerOf = (name: string): string | null => reader.headers.get(name) ?? null;
     if (headerOf('content-encoding') === 'gzip') exchange.phase = 'decompressing';
-    const result = bodyResult(request, reader.status, headerOf, body, expiring);
+    const result = bodyResult(request, reader.status, headerOf, reader.body, expiring);
     if (result instanceof Promise) void result.then((inflated) => settle(exchange, inflated));
     else settle(exchange, result);
   };
@@ -175,11 +182,10 @@ export const createPlainClient = (
 
   return {
     get: (request, done) => {
-      const buffer = buffers.unused(request.inUse);
       const begin = (own: Readonly<Record<string, string>>): Exchange => ({
         request,
         text: textOf(request, own),
-        reader: new ResponseReader(buffer, request.maxBytes),
+        reader: new ResponseReader(buffers.take(), request.maxBytes),
         startedAt: now(),
         expiring: null,
         done,

@@ -133,7 +133,9 @@ export const createResponses = ({ clock, cpuMs, goOn, onHealth }: ResponsesOptio
         conclude({ value: updated, tookMs: cpuMs() - from });
         return;
       }
-      const work = timed(accept(entry, result, stamp, durationMs), cpuMs);
+      // The client uses the memory of the body again, perhaps before this work is done.
+      const copy = result.ok ? { ...result, body: Buffer.from(result.body) } : result;
+      const work = timed(accept(entry, copy, stamp, durationMs), cpuMs);
       const first = work.next();
       if (first.done === true) {
         conclude(first.value);

@@ -40,6 +40,8 @@ const REPORT = [
 /** With `extra_scrape_metrics`. */
 const LIMITS = ['scrape_timeout_seconds', 'scrape_sample_limit', 'scrape_body_size_bytes'] as const;
 
+const WITHOUT_TYPES = (labels: Labels): Labels => labels;
+
 const LEGACY_NAME = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
 const LEGACY_LABEL = /^[a-zA-Z_][a-zA-Z0-9_]*$/;
 
@@ -102,7 +104,7 @@ export interface TargetIngest {
   stale(at: Ms): void;
   /** The metadata from the last good scrape. */
   metadata(): MetricMetadata[];
-  /** The last good response, whose body the next one is compared with. */
+  /** A copy of the last good response. */
   response(): Response | null;
 }
 
@@ -117,7 +119,7 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
   let contentType: string | null = null;
   let format: ExpositionFormat | null = null;
   /** For the page that is being read. */
-  let withTypes = typeLabels(() => []);
+  let withTypes = WITHOUT_TYPES;
   const cache = createExpositionCache(
     {
       relabel: (found) => {
@@ -152,6 +154,8 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
     } catch (cause) {
       if (cause instanceof TooManySeries || cause instanceof InvalidName) return cause;
       throw cause;
+    } finally {
+      withTypes = WITHOUT_TYPES; // lets go of the body
     }
   }
   function* parse(result: HttpResult, at: Ms): Task<Parsed> {

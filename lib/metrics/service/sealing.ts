@@ -3,7 +3,6 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import type { Page } from '#lib/metrics/tsdb/page.ts';
-import { RefSet } from '#lib/metrics/tsdb/ref-set.ts';
 import type { ClosedSegment } from '#lib/metrics/tsdb/segments.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { SealedBlock } from '#lib/storage/samples/writer.ts';
@@ -70,10 +69,8 @@ export const createSealing = (head: Head, commit: (disk: Disk) => Promise<void>,
   };
 
   /** Removes ended series from memory. Queries still find them on disk. */
-  const forgetEnded = async (disk: Disk, { lastAt, refs }: ClosedSegment): Promise<void> => {
-    newestSealed = Math.max(newestSealed, lastAt);
-    const sealed = new RefSet();
-    for (const ref of refs()) sealed.add(ref);
+  const forgetEnded = async (disk: Disk, sealed: ClosedSegment): Promise<void> => {
+    newestSealed = Math.max(newestSealed, sealed.lastAt);
     for (const ended of head.retire(now(), sealed)) {
       if (ended.length === 0) await nextTurn();
       else {

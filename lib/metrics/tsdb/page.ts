@@ -36,6 +36,18 @@ const COMPRESSION = {
   params: { [constants.ZSTD_c_compressionLevel]: 1, [constants.ZSTD_c_checksumFlag]: 1 },
 };
 
+/** Room for the lengths of a page's parts. */
+const MAX_LENGTHS_BYTES = 32;
+
+/**
+ * Node keeps the first chunk of each result until the whole heap is collected, and a block has thousands of pages. So a
+ * small page gets a small chunk, and is copied out of it.
+ */
+const compressed = (bytes: Uint8Array): Uint8Array => {
+  const chunkSize = Math.min(bytes.length + constants.Z_MIN_CHUNK, constants.Z_DEFAULT_CHUNK);
+  return new Uint8Array(zstdCompressSync(bytes, { ...COMPRESSION, chunkSize }));
+};
+
 const isSameColumn = (a: readonly number[], b: readonly number[]): boolean => {
   if (a.length !== b.length) return false;
   for (let i = a.length - 1; i >= 0; i -= 1) if (a[i] !== b[i]) return false;
@@ -141,10 +153,10 @@ export const encodePage = (
     }
   }
   const parts = [out.forms.bytes(), out.gaps.bytes(), out.planes.bytes()];
-  const lengths = new Writer();
-  for (const part of parts) lengths.varint(part.length);
-  // A copy, because the result is a part of a buffer of 16 KB, all of which would be kept and sent to other threads.
-  const data = new Uint8Array(zstdCompressSync(Buffer.concat([lengths.bytes(), ...parts]), COMPRESSION));
+  const all = new Writer(parts.reduce((sum, part) => sum + part.length, MAX_LENGTHS_BYTES));
+  for (const part of parts) all.varint(part.length);
+  for (const part of parts) all.room(part.length).set(part);
+  const data = compressed(all.bytes());
   return { firstRef: series[0]?.ref ?? 0, count: series.length, crc: null, data };
 };
 

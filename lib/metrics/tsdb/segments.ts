@@ -35,6 +35,8 @@ export interface ClosedSegment {
   readonly lastAt: Ms;
   /** All series with samples in the segment, in ascending order. */
   refs(): readonly number[];
+  /** Whether a series is one of them, also after `drop`. */
+  has(ref: number): boolean;
   /** The last journal record that the block replaces. */
   readonly lastRecord: number | null;
   readonly entries: number;
@@ -233,6 +235,7 @@ export class Segments {
         firstAt: segment.firstAt ?? 0,
         lastAt: segment.lastAt,
         refs: () => segment.refs(),
+        has: (ref) => segment.has(ref),
         lastRecord: segment.lastRecord,
         entries: segment.entries,
         samples: (ref) => {

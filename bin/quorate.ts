@@ -73,6 +73,8 @@ const COLLECTION = [
   // Otherwise, every 64 MB of buffers start a collection of the whole heap. Later versions may not know this flag.
   ...(process.versions.node.startsWith('24.') ? ['--external-memory-accounted-in-global-limit'] : []),
 ];
+/** Node would warn about `measureMemory` (`lib/runtime/large-heap.ts`), which users can do nothing about. */
+const WARNINGS = '--disable-warning=ExperimentalWarning';
 /** Node keeps compiled code here, which halves the time of the next start. Without write access, it does without. */
 const COMPILED = path.join(root, '.next/cache/compiled');
 
@@ -122,6 +124,7 @@ const serve = (options: {
       NEW_OBJECTS,
       HEAP_GROWTH,
       ...COLLECTION,
+      WARNINGS,
       `--require=${path.join(root, 'bin/starting.cjs')}`,
       next,
       'start',

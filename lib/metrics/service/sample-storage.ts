@@ -3,6 +3,7 @@ import { statfs } from 'node:fs/promises';
 import type { Config } from '#lib/config/config.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
+import { collectLargeHeap } from '#lib/runtime/large-heap.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { StorePeer } from '#lib/storage/store.ts';
 
@@ -34,7 +35,7 @@ export interface SampleStorage {
   /** Measures the disk until the signal aborts. */
   measure(signal: AbortSignal): Promise<void>;
   /**
-   * Writes samples and blocks, and deletes what is too old, until the signal aborts.
+   * Writes samples and blocks, frees the memory that this leaves, and deletes what is too old, until the signal aborts.
    * @param commitFirst runs before each write of samples
    */
   keepUp(commitFirst: () => Promise<void>, signal: AbortSignal): Promise<void>;
@@ -92,7 +93,7 @@ export const createSampleStorage = (
         await commitSamples().catch(() => undefined); // samples are kept
         await retain();
       };
-      await Promise.all([sealBlocks(signal), repeat(COMMIT_MS, signal, commit)]);
+      await Promise.all([sealBlocks(signal), repeat(COMMIT_MS, signal, commit), collectLargeHeap(signal)]);
     },
   };
 };

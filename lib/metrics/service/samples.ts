@@ -52,6 +52,8 @@ export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'add
 }
 
 const MAX_EXEMPLARS = 100_000;
+/** Journal records share this memory while they are replayed. Larger ones are rare enough to get their own. */
+const REPLAY_BYTES = 4 * 1024 * 1024;
 
 /**
  * @param maxSeries limit for all writers together, in memory
@@ -83,10 +85,11 @@ export const createSamples = (
       journal.continueAfter(recovered.lastSeq);
       head.load(recovered.series, recovered.next);
       for (const exemplar of recovered.exemplars) exemplars.restore(exemplar);
+      const spare = new ArrayBuffer(REPLAY_BYTES);
       let damaged = 0;
       let isWhole = true;
       for (const { seq, data } of recovered.records) {
-        const changes = data === null ? null : decodeChanges(data);
+        const changes = data === null ? null : decodeChanges(data, spare);
         if (changes === null) damaged += 1;
         // The records after a damaged one continue its scrape count, so skip them until a new segment starts.
         isWhole = changes !== null && (isWhole || changes.fresh);

@@ -1,5 +1,5 @@
 /** A typed array that grows. */
-export class Column<A extends Float64Array | Int32Array | Uint8Array> {
+export class Column<A extends Float64Array | Uint8Array> {
   length = 0;
   #data: A;
   readonly #make: (size: number) => A;
@@ -15,10 +15,6 @@ export class Column<A extends Float64Array | Int32Array | Uint8Array> {
     }
     this.#data[this.length++] = value;
   }
-  /** The values, and then unused space. Only valid until the next `push`. */
-  get all(): Readonly<A> {
-    return this.#data;
-  }
   at(index: number): number {
     return this.#data[index] ?? 0;
   }
@@ -28,5 +24,4 @@ export class Column<A extends Float64Array | Int32Array | Uint8Array> {
 }
 
 export const floats = (): Column<Float64Array> => new Column((size) => new Float64Array(size));
-export const ints = (): Column<Int32Array> => new Column((size) => new Int32Array(size));
 export const bytes = (): Column<Uint8Array> => new Column((size) => new Uint8Array(size));

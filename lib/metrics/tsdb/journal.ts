@@ -1,6 +1,6 @@
 import { Reader, Writer } from './byte-stream.ts';
 import { decodeHistograms, encodeHistograms } from './journal-histograms.ts';
-import { readPlanes, writePlanes } from './planes.ts';
+import { readDoubles, writeDoubles } from './planes.ts';
 import { decodeRowChanges } from './row-journal.ts';
 import type { Changes } from './segment.ts';
 
@@ -19,20 +19,28 @@ const writeInts = (out: Writer, ints: Int32Array): void => {
     before = int;
   }
 };
-const readInts = (reader: Reader, count: number): Int32Array => {
-  reader.expect(count);
-  const ints = new Int32Array(count);
+const readInts = (reader: Reader, ints: Int32Array): Int32Array => {
   let before = 0;
-  for (let i = 0; i < count; i += 1) {
+  for (let i = 0; i < ints.length; i += 1) {
     before += reader.signed();
     ints[i] = before;
   }
   return ints;
 };
-const writeDoubles = (out: Writer, values: Float64Array): void =>
-  writePlanes(out, new Uint32Array(values.buffer, values.byteOffset, 2 * values.length), 8);
-const readDoubles = (reader: Reader, count: number): Float64Array =>
-  new Float64Array(readPlanes(reader, count, 8).buffer);
+
+/** Reads columns into one buffer, one after the other: creating a buffer for each takes longer than filling it. */
+const columnsOf = (reader: Reader, memory: ArrayBuffer) => {
+  let used = 0;
+  const reserve = (bytes: number): number => {
+    const from = used;
+    used += 8 * Math.ceil(bytes / 8);
+    return from;
+  };
+  return {
+    ints: (count: number) => readInts(reader, new Int32Array(memory, reserve(4 * count), count)),
+    doubles: (count: number) => readDoubles(reader, new Float64Array(memory, reserve(8 * count), count)),
+  };
+};
 
 /** Encodes a journal record column by column, so that it compresses well. */
 export const encodeChanges = ({ fresh, anchors, clocks, log, own }: Changes): Uint8Array => {
@@ -62,10 +70,15 @@ export const encodeChanges = ({ fresh, anchors, clocks, log, own }: Changes): Ui
   return out.bytes().slice(); // without the unused end, which would be sent to another thread, too
 };
 
-/** @throws RangeError if the record isn't as long as it says */
-export const decodeChanges = (bytes: Uint8Array): Changes => {
+/**
+ * @param spare holds the columns if it is large enough, so they are only valid until it is used again
+ * @throws RangeError if the record isn't as long as it says
+ */
+export const decodeChanges = (bytes: Uint8Array, spare = new ArrayBuffer(0)): Changes => {
   if (COLUMNS.some((byte, i) => bytes[i] !== byte)) return decodeRowChanges(bytes);
   const reader = new Reader(bytes, COLUMNS.length);
+  const most = 2 * bytes.length; // no change takes twice as much in memory
+  const { ints, doubles } = columnsOf(reader, spare.byteLength >= most ? spare : new ArrayBuffer(most));
   const fresh = reader.byte() === 1;
   const [clockCount, logCount, ownCount, anchorCount] = [
     reader.varint(),
@@ -73,24 +86,24 @@ export const decodeChanges = (bytes: Uint8Array): Changes => {
     reader.varint(),
     reader.varint(),
   ];
-  const [clockIds, instants] = [readInts(reader, clockCount), readDoubles(reader, clockCount)];
+  const [clockIds, instants] = [ints(clockCount), doubles(clockCount)];
   const clocks = Array.from(clockIds, (clock, i) => ({
     clock,
     at: instants[i] ?? 0,
     down: reader.byte() === 1,
   }));
   const log = {
-    ref: readInts(reader, logCount),
-    ordinal: readInts(reader, logCount),
-    value: readDoubles(reader, logCount),
+    ref: ints(logCount),
+    ordinal: ints(logCount),
+    value: doubles(logCount),
   };
   const own = {
-    ref: readInts(reader, ownCount),
-    at: readDoubles(reader, ownCount),
-    value: readDoubles(reader, ownCount),
+    ref: ints(ownCount),
+    at: doubles(ownCount),
+    value: doubles(ownCount),
     stale: reader.take(ownCount).slice(),
   };
-  const anchors = { ref: readInts(reader, anchorCount), value: readDoubles(reader, anchorCount) };
+  const anchors = { ref: ints(anchorCount), value: doubles(anchorCount) };
   const changes = {
     fresh,
     clocks,

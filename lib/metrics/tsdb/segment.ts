@@ -2,10 +2,11 @@ import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
 import type { SampleBuffer } from '#lib/model/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { EntriesByRef, refsOfAny, ValuesByRef } from './by-ref.ts';
+import { refsOfAny, ValuesByRef } from './by-ref.ts';
 import { ChangeLog } from './change-log.ts';
-import { bytes, floats, ints } from './column.ts';
+import { bytes, floats } from './column.ts';
 import type { Column } from './column.ts';
+import { OwnLog } from './own-log.ts';
 import type { SteadySamples } from './page.ts';
 
 /**
@@ -101,15 +102,9 @@ export class Segment {
   /** The changes of series on a clock. */
   readonly log: ChangeLog;
   readonly histograms = new Map<number, Histogram>();
-  readonly ownRef = ints();
-  readonly ownAt = floats();
-  readonly ownValue = floats();
-  readonly ownStale = bytes();
-  readonly ownPrevious = ints();
+  /** The samples with their own timestamps. */
+  readonly own = new OwnLog();
   readonly ownHistograms = new Map<number, Histogram>();
-  readonly ownTail = new EntriesByRef();
-  /** The newest entry of each series with a sample that isn't later than the ones before. */
-  readonly ownUnordered = new Map<number, number>();
   /** The current values when the segment started. */
   readonly anchors: ValuesByRef;
   firstAt: Ms | null = null;
@@ -132,7 +127,7 @@ export class Segment {
   }
 
   get entries(): number {
-    return this.log.length + this.ownRef.length + this.#histogramWeight;
+    return this.log.length + this.own.length + this.#histogramWeight;
   }
 
   tick(tick: Tick): void {
@@ -156,31 +151,26 @@ export class Segment {
   }
 
   point(ref: number, at: Ms, value: SampleValue, stale: boolean): void {
-    if (typeof value === 'object') this.#keep(this.ownHistograms, this.ownRef.length, value);
-    const before = this.ownTail.replace(ref, this.ownRef.length);
-    const unordered = this.ownUnordered.size === 0 ? undefined : this.ownUnordered.get(ref);
-    const newest = unordered ?? before;
-    if (newest >= 0 && at <= this.ownAt.at(newest)) this.ownUnordered.set(ref, newest);
-    else if (unordered !== undefined) this.ownUnordered.set(ref, this.ownRef.length);
-    this.ownPrevious.push(before);
-    this.ownRef.push(ref);
-    this.ownAt.push(at);
-    this.ownValue.push(numberOf(value));
-    this.ownStale.push(stale ? 1 : 0);
+    if (typeof value === 'object') this.#keep(this.ownHistograms, this.own.length, value);
+    this.own.push(ref, at, numberOf(value), stale);
     this.#saw(at);
   }
 
-  /** The entry of a series' newest sample with its own timestamp; −1: none. */
-  newestOwn(ref: number): number {
-    return (this.ownUnordered.size === 0 ? undefined : this.ownUnordered.get(ref)) ?? this.ownTail.get(ref);
+  /** Adds the samples of a journal record that have their own timestamps. */
+  points({ ref, at, value, stale, histograms }: Changes['own']): void {
+    const { own } = this;
+    for (const [i, histogram] of histograms) this.#keep(this.ownHistograms, own.length + i, histogram);
+    for (let i = 0; i < ref.length; i += 1) {
+      const instant = at[i] ?? 0;
+      own.push(ref[i] ?? 0, instant, value[i] ?? 0, stale[i] === 1);
+      this.#saw(instant);
+    }
   }
 
   /** Whether everything is in the journal. */
   get isTaken(): boolean {
     return (
-      this.#ticks.length === 0 &&
-      this.#taken.log === this.log.length &&
-      this.#taken.own === this.ownRef.length
+      this.#ticks.length === 0 && this.#taken.log === this.log.length && this.#taken.own === this.own.length
     );
   }
 
@@ -191,12 +181,12 @@ export class Segment {
 
   /** Whether a series has a sample in this segment, or had a value when it started. */
   has(ref: number): boolean {
-    return this.log.tail.has(ref) || this.ownTail.has(ref) || this.anchors.has(ref);
+    return this.log.tail.has(ref) || this.own.tail.has(ref) || this.anchors.has(ref);
   }
 
   /** All series of the segment, in ascending order. */
   refs(): number[] {
-    return refsOfAny([this.anchors, this.log.tail, this.ownTail]);
+    return refsOfAny([this.anchors, this.log.tail, this.own.tail]);
   }
 
   /**
@@ -215,9 +205,9 @@ export class Segment {
       tickEnd = cut > 0 ? cut : Math.min(1, ticks.length);
       logEnd = ticks[tickEnd]?.logLength ?? logEnd;
     }
-    const ownEnd = Math.min(this.ownRef.length, own + maxEntries);
+    const ownEnd = Math.min(this.own.length, own + maxEntries);
     const changed = this.log.slice(log, logEnd);
-    const ownValue = this.ownValue.slice(own, ownEnd);
+    const added = this.own.slice(own, ownEnd);
     this.#ticks = ticks.slice(tickEnd);
     this.#taken = { isFresh: false, log: logEnd, own: ownEnd };
     return {
@@ -225,13 +215,7 @@ export class Segment {
       anchors: isFresh ? this.anchors.columns() : NO_CHANGES.anchors,
       clocks: ticks.slice(0, tickEnd).map(({ tick }) => tick),
       log: { ...changed, histograms: histogramsIn(changed.value, this.histograms, log) },
-      own: {
-        ref: this.ownRef.slice(own, ownEnd),
-        at: this.ownAt.slice(own, ownEnd),
-        value: ownValue,
-        stale: this.ownStale.slice(own, ownEnd),
-        histograms: histogramsIn(ownValue, this.ownHistograms, own),
-      },
+      own: { ...added, histograms: histogramsIn(added.value, this.ownHistograms, own) },
     };
   }
 
@@ -252,7 +236,7 @@ export class Segment {
   /** Marks everything added so far as recorded, because it was replayed from the journal. */
   markTaken(): void {
     this.#ticks = [];
-    this.#taken = { isFresh: false, log: this.log.length, own: this.ownRef.length };
+    this.#taken = { isFresh: false, log: this.log.length, own: this.own.length };
   }
 
   #keep(histograms: Map<number, Histogram>, entry: number, histogram: Histogram): void {
@@ -262,7 +246,7 @@ export class Segment {
 
   #saw(at: Ms): void {
     if (this.firstAt === null || at < this.firstAt) this.firstAt = at;
-    this.lastAt = Math.max(this.lastAt, at);
+    if (at > this.lastAt) this.lastAt = at;
   }
 }
 
@@ -368,16 +352,11 @@ export const expandOwn = (
   samples: SampleBuffer,
   isLastOnly = false,
 ): void => {
-  const isOrdered = !segment.ownUnordered.has(ref);
-  const [previous, instants, values, stale] = [
-    segment.ownPrevious.all,
-    segment.ownAt.all,
-    segment.ownValue.all,
-    segment.ownStale.all,
-  ];
+  const { own } = segment;
+  const isOrdered = own.isOrdered(ref);
   let count = 0;
-  for (let entry = segment.ownTail.get(ref); entry >= 0; entry = previous[entry] ?? -1) {
-    const at = instants[entry] ?? 0;
+  for (let entry = own.tail.get(ref); entry >= 0; entry = own.before(entry)) {
+    const at = own.at(entry);
     if (at >= from && at <= to) newestFirst[count++] = entry;
     else if (isOrdered && at < from) break;
     if (isOrdered && isLastOnly && count > 0) break;
@@ -386,12 +365,12 @@ export const expandOwn = (
     ? newestFirst
     : newestFirst
         .slice(0, count)
-        .sort((a, b) => (instants[a] ?? 0) - (instants[b] ?? 0))
+        .sort((a, b) => own.at(a) - own.at(b))
         .reverse();
   const histograms = segment.ownHistograms.size === 0 ? null : segment.ownHistograms;
   for (let i = count - 1; i >= 0; i -= 1) {
     const entry = entries[i] ?? 0;
-    samples.push(instants[entry] ?? 0, histograms?.get(entry) ?? values[entry] ?? 0, stale[entry] === 1);
+    samples.push(own.at(entry), histograms?.get(entry) ?? own.value(entry), own.isStale(entry));
   }
 };
 

@@ -117,13 +117,13 @@ export class Segments {
   newestOwn(ref: number): Sample | null {
     let newest: Sample | null = null;
     for (const segment of [this.open, ...this.#closed]) {
-      const i = segment.newestOwn(ref);
-      const at = i === -1 ? Number.NEGATIVE_INFINITY : segment.ownAt.at(i);
+      const i = segment.own.newest(ref);
+      const at = i === -1 ? Number.NEGATIVE_INFINITY : segment.own.at(i);
       if (i !== -1 && (newest === null || at > newest.at))
         newest = {
           at,
-          value: segment.ownValue.at(i),
-          stale: segment.ownStale.at(i) === 1,
+          value: segment.own.value(i),
+          stale: segment.own.isStale(i),
           histogram: segment.ownHistograms.get(i),
         };
     }
@@ -134,8 +134,8 @@ export class Segments {
   newestOwnAt(ref: number): Ms {
     let newest = Number.NEGATIVE_INFINITY;
     for (let segment: Segment | undefined = this.open, next = 0; segment !== undefined; next += 1) {
-      const i = segment.newestOwn(ref);
-      if (i >= 0) newest = Math.max(newest, segment.ownAt.at(i));
+      const i = segment.own.newest(ref);
+      if (i >= 0) newest = Math.max(newest, segment.own.at(i));
       segment = this.#closed[next];
     }
     return newest;
@@ -157,8 +157,8 @@ export class Segments {
     return () => {
       const added: Added[] = [];
       for (;;) {
-        for (; next < segment.ownRef.length; next += 1)
-          added.push({ ref: segment.ownRef.at(next), at: segment.ownAt.at(next) });
+        for (; next < segment.own.length; next += 1)
+          added.push({ ref: segment.own.ref(next), at: segment.own.at(next) });
         if (segment.following === null) return added;
         [segment, next] = [segment.following, 0];
       }
@@ -168,7 +168,7 @@ export class Segments {
   mark(from: Ms, to: Ms, held: RefSet): void {
     for (const segment of [...this.#closed, this.open])
       if (segment.firstAt !== null && segment.firstAt <= to && segment.lastAt >= from)
-        for (const refs of [segment.anchors, segment.log.tail, segment.ownTail])
+        for (const refs of [segment.anchors, segment.log.tail, segment.own.tail])
           for (const ref of refs.keys()) held.add(ref);
   }
 
@@ -212,8 +212,7 @@ export class Segments {
       const value = valueIn(log, i);
       open.change(log.ref[i] ?? 0, isStale ? -1 - ordinal : ordinal, value, isStale);
     }
-    for (let i = 0; i < own.ref.length; i += 1)
-      open.point(own.ref[i] ?? 0, own.at[i] ?? 0, valueIn(own, i), own.stale[i] === 1);
+    open.points(own);
     open.markTaken();
     open.recordedAs(seq);
     open.lastRecord = seq;

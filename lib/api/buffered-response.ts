@@ -1,24 +1,15 @@
-import type { ServerResponse } from 'node:http';
-
 /**
  * A response whose whole body is in memory, in parts that aren't copied. Creating and reading the stream of an ordinary
  * one takes longer than a small query, so this one gets a stream only if somebody asks for it.
  */
 export class BufferedResponse extends Response {
-  readonly #parts: readonly Uint8Array[];
+  readonly parts: readonly Uint8Array[];
   #streamed: Response | null = null;
 
   constructor(parts: readonly Uint8Array[], headers: Readonly<Record<string, string>>) {
     const length = parts.reduce((sum, part) => sum + part.length, 0);
     super(null, { headers: { ...headers, 'content-length': String(length) } });
-    this.#parts = parts;
-  }
-
-  /** Sends it as it is. */
-  writeTo(outgoing: ServerResponse): void {
-    outgoing.writeHead(this.status, Object.fromEntries(this.headers));
-    for (const part of this.#parts) outgoing.write(part);
-    outgoing.end();
+    this.parts = parts;
   }
 
   override get body(): Response['body'] {
@@ -38,7 +29,7 @@ export class BufferedResponse extends Response {
   }
 
   #stream(): Response {
-    const parts = this.#parts;
+    const { parts } = this;
     return (this.#streamed ??= new Response(
       new ReadableStream({
         start: (controller) => {

@@ -35,7 +35,7 @@ const instead = async (request: Request, pathname: string): Promise<Response | n
   const engine = engineOrNull();
   const rejection = guard(
     request,
-    engine?.config().externalUrl ?? null,
+    engine?.externalUrl() ?? null,
     engine?.accounts.settings() ?? null,
     corsHeaders(request) !== null,
   );
@@ -45,17 +45,30 @@ const instead = async (request: Request, pathname: string): Promise<Response | n
   return text === null ? null : new Response(text, { status: 503, headers });
 };
 
-/** Responds to a request of the API, unless it may not be made or comes too early. */
-const respond = async (request: Request): Promise<Response> => {
-  const { pathname } = new URL(request.url);
-  const response = (await instead(request, pathname)) ?? (await handle(request, pathname));
-  const framing = framingHeaders(pathname, null); // only pages can be framed
-  for (const [name, value] of Object.entries(framing)) response.headers.set(name, value);
-  for (const [name, value] of Object.entries(corsHeaders(request) ?? {})) response.headers.set(name, value);
-  response.headers.set('x-content-type-options', 'nosniff');
-  response.headers.set('referrer-policy', 'same-origin');
+/** What every response has. Only pages can be framed. */
+const COMMON_HEADERS = {
+  ...framingHeaders('/api', null),
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'same-origin',
+};
+
+const headersFor = (request: Request): Readonly<Record<string, string>> => {
+  const cors = corsHeaders(request);
+  return cors === null ? COMMON_HEADERS : { ...COMMON_HEADERS, ...cors };
+};
+
+const withHeaders = (request: Request, response: Response): Response => {
+  for (const [name, value] of Object.entries(headersFor(request))) response.headers.set(name, value);
   return response;
 };
+
+/** The response to a request of the API, unless it may not be made or comes too early. It lacks `headersFor`. */
+const answer = async (request: Request): Promise<Response> => {
+  const { pathname } = new URL(request.url);
+  return (await instead(request, pathname)) ?? (await handle(request, pathname));
+};
+
+const respond = async (request: Request): Promise<Response> => withHeaders(request, await answer(request));
 
 /** Accepts the WebSocket of a request for which `isTail` holds. */
 export const respondToTail = acceptTail(respond);
@@ -71,9 +84,14 @@ const failed = (cause: unknown): Response => {
 /** Clients that send many small requests mostly don't ask for compression, which would make a stream of each response. */
 const send = async (request: Request, { outgoing }: { readonly outgoing: unknown }): Promise<Response> => {
   const isPlain = request.method !== 'HEAD' && !COMPRESSED.test(request.headers.get('accept-encoding') ?? '');
-  const response = await (isPlain ? respond(request).catch(failed) : compressing.fetch(request));
-  if (!(response instanceof BufferedResponse && outgoing instanceof ServerResponse)) return response;
-  response.writeTo(outgoing);
+  const response = await (isPlain ? answer(request).catch(failed) : compressing.fetch(request));
+  const parts = response instanceof BufferedResponse ? response.parts : response.status === 204 ? [] : null;
+  // What is in memory is written directly, which costs less. An object can't have a header twice, as cookies need.
+  if (parts === null || response.headers.has('set-cookie') || !(outgoing instanceof ServerResponse))
+    return isPlain ? withHeaders(request, response) : response;
+  outgoing.writeHead(response.status, { ...Object.fromEntries(response.headers), ...headersFor(request) });
+  for (const part of parts) outgoing.write(part);
+  outgoing.end();
   return RESPONSE_ALREADY_SENT;
 };
 const listen = getRequestListener(send, {

@@ -21,6 +21,8 @@ export interface Engine extends RemoteServices {
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];
   readonly config: () => ConfigStatus;
+  /** As in `config`, which is too much work for each request. */
+  readonly externalUrl: () => string | null;
   /** The settings of the configuration file as YAML, without secrets. */
   readonly configText: () => string;
   readonly reload: () => Promise<void>;

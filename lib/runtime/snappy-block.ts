@@ -15,6 +15,9 @@ const lengthOf = (compressed: Uint8Array): number => {
 /** Below this size, it takes less time than handing the work to another thread. */
 const SMALL_BYTES = 512 * 1024;
 
+/** A copy of a small block costs less than a buffer that the library has to free after a garbage collection. */
+const COPIED = { copyOutputData: true };
+
 const failure = (code: 'too-large' | 'bad-request', text: string): Error =>
   Object.assign(new Error(text), { code });
 
@@ -26,7 +29,7 @@ export const decompressBlock = async (compressed: Uint8Array, maxBytes: number):
   const length = lengthOf(compressed);
   if (length > maxBytes) throw failure('too-large', `the body is larger than ${maxBytes} bytes`);
   try {
-    const body = length <= SMALL_BYTES ? uncompressSync(compressed) : await uncompress(compressed);
+    const body = length <= SMALL_BYTES ? uncompressSync(compressed, COPIED) : await uncompress(compressed);
     return typeof body === 'string' ? Buffer.from(body) : body;
   } catch (cause) {
     throw failure('bad-request', `the body isn’t compressed with snappy: ${messageOf(cause)}`);

@@ -300,6 +300,7 @@ export const engine: Engine = {
     listen: '127.0.0.1:9320',
     dataFolder: 'data',
   }),
+  externalUrl: () => null,
   configText: () => 'scrape_configs: [{ job_name: x }]\n',
   reload: async () => undefined,
   backups: {

@@ -83,11 +83,7 @@ class Table {
     const view = this.#view;
     let at = from;
     for (; at + 8 <= to; at += 8, own += 8)
-      if (
-        view.getInt32(own, true) !== body.getInt32(at, true) ||
-        view.getInt32(own + 4, true) !== body.getInt32(at + 4, true)
-      )
-        return false;
+      if (view.getBigInt64(own, true) !== body.getBigInt64(at, true)) return false;
     for (; at < to; at += 1, own += 1) if (view.getUint8(own) !== body.getUint8(at)) return false;
     return true;
   }

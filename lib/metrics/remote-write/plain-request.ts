@@ -78,9 +78,10 @@ class PlainReader implements WrittenNumbers {
       at = this.#varint(end);
     }
     if (this.#at !== end || at < 0) return false;
-    this.series.push(series);
-    this.instants.push(at);
-    this.values.push(value);
+    const i = this.values.length; // V8 doesn't inline `push` where an array changes from integers to other values
+    this.series[i] = series;
+    this.instants[i] = at;
+    this.values[i] = value;
     return true;
   }
 
@@ -101,6 +102,14 @@ class PlainReader implements WrittenNumbers {
   /** Enters a field. @returns its end; −1 if it has another tag, or ends after `end` */
   #enter(tag: number, end: number): number {
     if (this.#body[this.#at] !== tag) return -1;
+    const low = this.#body[this.#at + 1] ?? 0x80;
+    const high = low < 0x80 ? 0 : (this.#body[this.#at + 2] ?? 0x80);
+    if (high < 0x80) {
+      // Nearly all lengths have one or two bytes, and need no doubles.
+      this.#at += low < 0x80 ? 2 : 3;
+      const fieldEnd = this.#at + ((low & 0x7f) | (high << 7));
+      return fieldEnd <= end ? fieldEnd : -1;
+    }
     this.#at += 1;
     const length = this.#varint(end);
     return length >= 0 && this.#at + length <= end ? (this.#at + length) | 0 : -1;

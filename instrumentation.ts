@@ -1,6 +1,6 @@
-/** Next calls this once per server instance, before the first request. */
-export const register = async (): Promise<void> => {
+const start = async (): Promise<void> => {
   if (process.env.NEXT_RUNTIME !== 'nodejs') return;
+  (await import('#lib/engine/workers.ts')).prepareWorkers();
   const { boot } = await import('#lib/engine/boot.ts');
   const booting = boot();
   const { acceptWebSockets, respondFirst } = await import('#lib/runtime/http-server.ts');
@@ -10,3 +10,8 @@ export const register = async (): Promise<void> => {
   acceptWebSockets(isTail, respondToTail);
   await booting;
 };
+
+let started: Promise<void> | null = null;
+
+/** Starts the engine and the API. Next calls this before its first request; in production, `bin/server.cjs` already has. */
+export const register = (): Promise<void> => (started ??= start());

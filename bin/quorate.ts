@@ -59,21 +59,9 @@ const GLIBC_MEMORY = {
  * threads set their own limits.
  */
 const NEW_OBJECTS = '--max-semi-space-size=16';
-/**
- * By default, V8 lets a large heap grow to four times its live size before it collects it, so that memory stays high
- * after many requests. Twice its live size costs a few percent more CPU time in the threads with large heaps.
- */
-const HEAP_GROWTH = '--heap-growing-percent=100';
-/** Settings of the garbage collector that halve the CPU time of many queries. */
-const COLLECTION = [
-  // After one large query, V8 would allocate the objects of all later ones as if they lived long.
-  '--no-allocation-site-pretenuring',
-  // Waking other threads takes longer than most of these collections.
-  '--no-parallel-scavenge',
-  // Otherwise, every 64 MB of buffers start a collection of the whole heap. Later versions may not know this flag.
-  ...(process.versions.node.startsWith('24.') ? ['--external-memory-accounted-in-global-limit'] : []),
-];
-/** Node keeps compiled code here, which halves the time of the next start. Without write access, it does without. */
+/** Waking other threads takes longer than most collections of new objects. */
+const COLLECTION = '--no-parallel-scavenge';
+/** Node keeps the compiled code of packages such as Next.js here, so that they load faster. Without write access, it does without. */
 const COMPILED = path.join(root, '.next/cache/compiled');
 
 const serve = (options: {
@@ -100,7 +88,6 @@ const serve = (options: {
     NODE_COMPILE_CACHE: COMPILED,
     ...process.env,
     NODE_ENV: 'production' as const,
-    NEXT_MANUAL_SIG_HANDLE: 'true',
     NEXT_TELEMETRY_DISABLED: '1',
     QUORATE_LISTEN: options.listen,
     QUORATE_INSECURE: options.insecure ? '1' : '0',
@@ -112,7 +99,6 @@ const serve = (options: {
     QUORATE_ADMIN_API: options.adminApi ? '1' : '0',
     QUORATE_LIFECYCLE: options.lifecycle ? '1' : '0',
   };
-  const next = path.join(root, 'node_modules/next/dist/bin/next');
   process.chdir(root);
   // Replaces this process, so that signals reach the server directly and no wrapper process is left behind.
   process.execve?.(
@@ -120,14 +106,10 @@ const serve = (options: {
     [
       process.execPath,
       NEW_OBJECTS,
-      HEAP_GROWTH,
-      ...COLLECTION,
-      `--require=${path.join(root, 'bin/starting.cjs')}`,
-      next,
-      'start',
-      '--hostname',
+      COLLECTION,
+      `--require=${path.join(root, 'bin/compiled-code.cjs')}`,
+      path.join(root, 'bin/server.cjs'),
       host,
-      '--port',
       port,
     ],
     env,

@@ -16,7 +16,6 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { keepCompiledCode } from '#lib/runtime/compiled-code.ts';
 import { applyFlags } from '#lib/runtime/flags.ts';
 import type { Config } from '#lib/config/config.ts';
 import { problemText } from '#lib/config/config.ts';
@@ -28,6 +27,7 @@ import { openDashboards } from '#lib/dashboards/service/dashboards.ts';
 import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { lockFolder } from '#lib/runtime/folder-lock.ts';
+import { tuneGarbageCollection } from '#lib/runtime/garbage-collection.ts';
 import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
@@ -73,7 +73,7 @@ const restartProcess = (): void => {
 
 /**
  * Starts the engine: reads the configuration, locks the data folder, starts the threads and publishes the engine to
- * all handlers. Next's instrumentation hook calls this once per process.
+ * all handlers. `instrumentation.ts` calls this once per process.
  */
 export const boot = async (): Promise<void> => {
   if (engineOrNull() !== null) return;
@@ -81,7 +81,6 @@ export const boot = async (): Promise<void> => {
   // again.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   superviseHttpServer();
-  keepCompiledCode();
   applyFlags();
   process.umask(UMASK);
   const file = process.env.QUORATE_CONFIG ?? null;
@@ -110,6 +109,7 @@ export const boot = async (): Promise<void> => {
     (cause: unknown) => fail(`it could not start: ${messageOf(cause)}`), // a half-started server would fail every request
   );
   lowerPriority(PAGES_NICE);
+  void running.started.then(tuneGarbageCollection);
 
   let isStopping = false;
   let end = (): void => process.exit(0);
@@ -128,6 +128,8 @@ export const boot = async (): Promise<void> => {
 };
 
 interface RunningEngine {
+  /** Resolves when the last thread has started. */
+  readonly started: Promise<void>;
   /** Reads the configuration again. @throws Error with every problem if it is rejected */
   reload(): Promise<void>;
   /** Resolves when a backup is staged, which replaces the data at the next start. */
@@ -236,7 +238,7 @@ export const startEngine = async (
   const storage = threads.startStorage();
   if (process.env.QUORATE_DEMO === '1') await storage.then(startDemo);
   await Promise.all([storage, threads.startWatch()]);
-  void threads.startTelemetry(); // nothing waits for it
+  const started = threads.startTelemetry(); // no request waits for it
   configure();
   configManager.follow();
   void followPrometheus({
@@ -254,6 +256,7 @@ export const startEngine = async (
     ruleSandbox,
     threads: threads.status,
     config: () => configStatusOf(configManager, current(), { listen: LISTEN, dataFolder: folder }),
+    externalUrl: () => configManager.current().self.externalUrl,
     configText: configManager.text,
     reload: configManager.reload,
     checkConfig: (text) => checkConfig(text, configManager, services.scraping),
@@ -283,6 +286,7 @@ export const startEngine = async (
   announce(first.config.self.externalUrl);
 
   return {
+    started,
     reload: configManager.reload,
     mustRestart: restart.promise,
     stop: async () => {

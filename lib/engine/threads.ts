@@ -7,9 +7,9 @@ import type { WatchOptions } from '#lib/detection/service/watch.ts';
 import type { Discovered } from '#lib/config/config-manager.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createHost } from '#lib/runtime/host.ts';
-import type { HostedThread, HostOptions, ThreadStatus } from '#lib/runtime/host.ts';
+import type { HostedThread, HostOptions, ThreadSpec, ThreadStatus } from '#lib/runtime/host.ts';
 import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/loop-heartbeat.ts';
-import type { ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
+import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
 import { startMemoryReturn } from '#lib/runtime/memory-return.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
@@ -19,7 +19,7 @@ import type { DataOptions } from './data.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
 import type { TelemetryOptions } from './telemetry.ts';
-import { startWorker } from './workers.ts';
+import { takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {
   readonly folder: string;
@@ -55,13 +55,15 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   startMemoryReturn(signal);
   const bootId = randomUUID().slice(0, 8);
   const host = createHost({ loopCounters, onRestart: options.onRestart, onLatency: options.onLatency });
+  const start = <Options>(spec: ThreadSpec<Options>, peers: readonly ThreadName[]): Promise<HostedThread> =>
+    host.start(spec, () => takeWorker(spec.name), peers);
   /** The threads that have started, in that order. */
   const threads = new Map<string, HostedThread>();
   const linkTo = (name: string) => () => threads.get(name)?.remote() ?? {};
 
   // A restarted thread creates new events, whose keys must differ from those of its previous run.
   const life = (): string => `${bootId}-${randomUUID().slice(0, 4)}`;
-  const storeOptions: StoreOptions = { folder };
+  const storeOptions = (): StoreOptions => ({ folder });
   const dataOptions = (): DataOptions => ({
     folder,
     monitor,
@@ -93,19 +95,9 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     // They start at the same time: each waits for the others where it needs them.
     startStorage: async () => {
       const started = await Promise.all([
-        host.start({ name: 'store', options: storeOptions }, (data) => startWorker('store', data), [
-          'data',
-          'history',
-        ]),
-        host.start({ name: 'history', options: storeOptions }, (data) => startWorker('history', data), [
-          'store',
-          'data',
-        ]),
-        host.start(
-          { name: 'data', options: dataOptions() },
-          (given) => startWorker('data', { ...given, options: dataOptions() }),
-          ['store', 'watch', 'history'],
-        ),
+        start({ name: 'store', options: storeOptions }, ['data', 'history']),
+        start({ name: 'history', options: storeOptions }, ['store', 'data']),
+        start({ name: 'data', options: dataOptions }, ['store', 'watch', 'history']),
       ]);
       for (const [i, name] of (['store', 'history', 'data'] as const).entries()) {
         const thread = started[i];
@@ -113,19 +105,13 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       }
     },
     startWatch: async () => {
-      const watch = await host.start(
-        { name: 'watch', options: watchOptions() },
-        (data) => startWorker('watch', { ...data, options: watchOptions() }),
-        ['data'],
-      );
-      threads.set('watch', watch);
+      threads.set('watch', await start({ name: 'watch', options: watchOptions }, ['data']));
     },
     startTelemetry: async () => {
-      telemetry = host.start(
-        { name: 'telemetry', options: telemetryOptions(), isOptional: true },
-        (data) => startWorker('telemetry', { ...data, options: telemetryOptions() }),
-        ['data', 'watch'],
-      );
+      telemetry = start({ name: 'telemetry', options: telemetryOptions, isOptional: true }, [
+        'data',
+        'watch',
+      ]);
       threads.set('telemetry', await telemetry);
     },
     status: () => [

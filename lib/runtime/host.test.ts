@@ -19,11 +19,7 @@ const start = async () => {
     onRestart: (_name, error) => restarted.push(error),
     onLatency: () => undefined,
   });
-  const thread = await host.start(
-    { name: 'data', options: {} },
-    (workerData) => new Worker(file, { workerData }),
-    [],
-  );
+  const thread = await host.start({ name: 'data', options: () => ({}) }, () => new Worker(file), []);
   return { thread, remote: serviceOf<Remote<Echo>>('test', thread.remote), restarted };
 };
 const until = async (holds: () => boolean): Promise<void> => {
@@ -65,11 +61,9 @@ test('an optional thread that can’t start at first is available later', async 
   });
   let starts = 0;
   const thread = await host.start(
-    { name: 'telemetry', options: {}, isOptional: true },
-    (workerData) =>
-      (starts += 1) === 1
-        ? new Worker('throw new Error("no memory")', { eval: true })
-        : new Worker(file, { workerData }),
+    { name: 'telemetry', options: () => ({}), isOptional: true },
+    () =>
+      (starts += 1) === 1 ? new Worker('throw new Error("no memory")', { eval: true }) : new Worker(file),
     [],
   );
   assert.match(String(mock.calls[0]?.arguments[0]), /no memory/);

@@ -34,7 +34,8 @@ export interface HostedThread {
 
 export interface ThreadSpec<Options> {
   readonly name: Exclude<ThreadName, 'main'>;
-  readonly options: Options;
+  /** Called for each start of the thread. */
+  readonly options: () => Options;
   /** Quorate runs without it, so if it can't start, it is only reported and tried again. */
   readonly isOptional?: boolean;
 }
@@ -73,7 +74,7 @@ export const createHost = (host: HostOptions) => {
 
   const start = async <Options>(
     spec: ThreadSpec<Options>,
-    makeWorker: (data: ThreadData<Options>) => Worker,
+    makeWorker: () => Worker,
     peers: readonly ThreadName[],
   ): Promise<HostedThread> => {
     let worker: Worker;
@@ -86,7 +87,13 @@ export const createHost = (host: HostOptions) => {
       new Promise((resolve, reject) => {
         const startedAt = performance.now();
         let failure: Error | null = null;
-        worker = makeWorker({ name: spec.name, loopCounters: host.loopCounters, options: spec.options });
+        const data: ThreadData<Options> = {
+          name: spec.name,
+          loopCounters: host.loopCounters,
+          options: spec.options(),
+        };
+        worker = makeWorker();
+        worker.postMessage(data);
         const mine = worker;
         joined = link<Controls>(
           mine,

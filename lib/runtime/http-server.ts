@@ -22,17 +22,14 @@ const MAX_CONNECTIONS = 12_000;
  */
 const FORBIDDEN_METHODS = new Set(['CONNECT', 'TRACE', 'TRACK']);
 
-/** The listeners of `acceptWebSockets`. */
-const ownUpgrades = new WeakSet<object>();
-
 const KEY = Symbol.for('quorate.http-response');
 type Slot = { [KEY]?: AsyncLocalStorage<ServerResponse> };
 const slot = globalThis as typeof globalThis & Slot; // one per process, even if the bundler copies this module
 const responses = (slot[KEY] ??= new AsyncLocalStorage());
 
 /**
- * Limits the resources that slow and idle clients can hold, and provides each request's `ServerResponse`. Next.js
- * creates the server and doesn't expose it, but Node publishes it on the diagnostics channel
+ * Limits the resources that slow and idle clients can hold, and provides each request's `ServerResponse`. In
+ * development, Next.js creates the server and doesn't expose it, but Node publishes it on the diagnostics channel
  * `http.server.request.start`.
  * @param stalledMs limit for connections without progress; a handler may set its own with `setTimeout`
  */
@@ -43,11 +40,6 @@ export const superviseHttpServer = (stalledMs = STALLED_MS): void =>
       message.server.headersTimeout = HEADERS_TIMEOUT_MS;
       message.server.requestTimeout = REQUEST_TIMEOUT_MS;
       message.server.maxConnections = MAX_CONNECTIONS;
-      // Next.js keeps the socket of every upgrade open, but needs upgrades only in development. Without its listener,
-      // they are ordinary requests.
-      if (process.env.NODE_ENV === 'production')
-        for (const listener of message.server.listeners('upgrade'))
-          if (!ownUpgrades.has(listener)) message.server.off('upgrade', listener as () => void); // it was added so
     }
     if (
       'request' in message &&
@@ -82,7 +74,6 @@ export const acceptWebSockets = (
       response.assignSocket(request.socket);
       responses.run(response, () => accept(request, socket, head));
     };
-    ownUpgrades.add(upgrade);
     server.on('upgrade', upgrade);
     Object.assign(server, {
       shouldUpgradeCallback: (request: IncomingMessage) =>

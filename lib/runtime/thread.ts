@@ -1,13 +1,12 @@
-import { parentPort, workerData } from 'node:worker_threads';
+import { parentPort } from 'node:worker_threads';
 import type { MessagePort } from 'node:worker_threads';
 
-import { keepCompiledCode } from './compiled-code.ts';
 import { startLoopHeartbeat } from './loop-heartbeat.ts';
 import type { ThreadName } from './loop-heartbeat.ts';
 import { link } from './rpc.ts';
 import { serve } from './services.ts';
 
-/** What `boot` passes to every thread at its start. */
+/** The first message to every thread, which starts its content. */
 export interface ThreadData<Options> {
   readonly name: ThreadName;
   readonly loopCounters: SharedArrayBuffer;
@@ -32,14 +31,9 @@ interface PeerMessage {
 const isPeerMessage = (message: unknown): message is PeerMessage =>
   typeof message === 'object' && message !== null && 't' in message && message.t === 'peer';
 
-/** Runs a thread's content until the main thread calls `stop`. If it fails, the thread ends with that error. */
-export const runThread = <Options>(
-  create: (options: Options, signal: AbortSignal) => ThreadContent,
-): void => {
-  const port = parentPort;
-  if (port === null) throw new Error('this file is the entry of a worker thread');
-  const data = workerData as ThreadData<Options>; // created by boot.ts for this entry
-  keepCompiledCode();
+type CreateContent<Options> = (options: Options, signal: AbortSignal) => ThreadContent;
+
+const run = <Options>(port: MessagePort, data: ThreadData<Options>, create: CreateContent<Options>): void => {
   const stopping = new AbortController();
   const vitals = startLoopHeartbeat(data.loopCounters, data.name, stopping.signal);
   const content = create(data.options, stopping.signal);
@@ -65,6 +59,16 @@ export const runThread = <Options>(
       });
     },
   );
+};
+
+/**
+ * Runs a thread's content from its first message until the main thread calls `stop`. If it fails, the thread ends with
+ * that error.
+ */
+export const runThread = <Options>(create: CreateContent<Options>): void => {
+  const port = parentPort;
+  if (port === null) throw new Error('this file is the entry of a worker thread');
+  port.once('message', (data: ThreadData<Options>) => run(port, data, create));
 };
 
 /** Blocks this thread's event loop. Only available to tests, with QUORATE_TEST_COMMANDS=1. */

@@ -238,7 +238,6 @@ export const startEngine = async (
   const storage = threads.startStorage();
   if (process.env.QUORATE_DEMO === '1') await storage.then(startDemo);
   await Promise.all([storage, threads.startWatch()]);
-  const started = threads.startTelemetry(); // no request waits for it
   configure();
   configManager.follow();
   void followPrometheus({
@@ -286,7 +285,7 @@ export const startEngine = async (
   announce(first.config.self.externalUrl);
 
   return {
-    started,
+    started: threads.startTelemetry(), // no request waits for it
     reload: configManager.reload,
     mustRestart: restart.promise,
     stop: async () => {

@@ -10,5 +10,8 @@ import type { TelemetryOptions } from './telemetry.ts';
 const NICE = 5;
 
 lowerPriority(NICE);
-limitBacktracking();
-runThread<TelemetryOptions>((options) => createTelemetry(options, systemClock));
+// After `bin/compiled-code.cjs` has kept this thread's code, which V8 wouldn't accept at the next start with other flags.
+setImmediate(() => {
+  limitBacktracking();
+  runThread<TelemetryOptions>((options) => createTelemetry(options, systemClock));
+});

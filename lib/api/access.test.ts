@@ -4,15 +4,19 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { request as post } from 'undici';
+
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Scope } from '#lib/model/role.ts';
 
 import { handle, routes } from './api.ts';
+import { respondToApi } from './listener.ts';
 import { mayOpenPage } from './login-page.ts';
 import { accessOf } from './route.ts';
 import type { Access, Route } from './route.ts';
 import { engine } from './testdata/engine.ts';
+import { serve } from './testdata/servers.ts';
 
 /**
  * Every route with every kind of sender. Reads need `read` and changes `write`, so a new route is protected before anybody
@@ -245,4 +249,27 @@ test('pages open for those who may read all clusters', () => {
     'a token to write',
     'a token to administer',
   ]);
+});
+
+test('remote write, which has a shorter way on the web server, rejects the same senders there', async (t) => {
+  const server = await serve((request, response) => void respondToApi(request, response));
+  t.after(server.stop);
+  const write = async (headers: Readonly<Record<string, string>>): Promise<number> => {
+    const { statusCode, body } = await post(`http://${server.address}/api/v1/write`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/x-protobuf', ...headers },
+      body: 'x',
+    });
+    await body.dump();
+    return statusCode;
+  };
+  const allowed = HEADERS['a token to ingest'];
+  assert.equal(await write(allowed), 204); // from now on, the store is known to be ready
+  for (const [i, sender] of SENDERS.entries()) {
+    settings.isAnonymousReader = sender === 'a reader without an account';
+    assert.equal(await write(HEADERS[sender]), ANSWERS.ingest[i] || 204, sender);
+  }
+  assert.equal(await write({ ...allowed, origin: 'https://other.example' }), 403);
+  settings.isAnonymousReader = true;
+  assert.equal(await write({ ...allowed, host: 'other.example' }), 403);
 });

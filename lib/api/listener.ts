@@ -19,6 +19,7 @@ import { guard } from './guard.ts';
 import { acceptTail } from './loki/web-socket.ts';
 import { malformedPath } from './malformed-path.ts';
 import { retryHeaders } from './problem.ts';
+import { writeDirectly } from './prometheus/direct-write.ts';
 import { withoutPrefix } from './prometheus/prefix.ts';
 import { unready } from './prometheus/unready.ts';
 
@@ -109,6 +110,7 @@ const listen = getRequestListener(send, {
  */
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
   incoming.url = withoutPrefix(incoming.url ?? '');
+  if (writeDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
   if (!isApiPath(incoming.url.split('?', 1)[0] ?? '')) return false;
   void listen(incoming, outgoing);
   return true;

@@ -22,7 +22,12 @@ const NEEDED: Readonly<Record<Permission, string>> = {
 };
 
 /** Whether a request is only about one cluster. Routes without such a parameter consider `principal().cluster`. */
-const isAbout = (cluster: string, route: Description, params: Params, request: Request): boolean => {
+const isAbout = (
+  cluster: string,
+  route: Description,
+  params: Params,
+  request: Pick<Request, 'url'>,
+): boolean => {
   if (route.isByCluster !== true) return false;
   if (route.path.includes('{cluster}')) return params.cluster === cluster;
   return route.query?.cluster === undefined || queryOf(request).get('cluster') === cluster;
@@ -33,7 +38,7 @@ export const refusalOf = (
   principal: Principal | null,
   route: Description,
   params: Params,
-  request: Request,
+  request: Pick<Request, 'url'>,
 ): Problem | null => {
   const access = accessOf(route);
   // These routes check the sender themselves.

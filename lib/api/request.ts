@@ -25,7 +25,7 @@ export const langOf = (request: Request): Lang =>
   langIn(new URL(request.url).searchParams.get('lang') ?? request.headers.get('accept-language') ?? '') ??
   'en';
 
-export const queryOf = (request: Request): URLSearchParams => new URL(request.url).searchParams;
+export const queryOf = (request: Pick<Request, 'url'>): URLSearchParams => new URL(request.url).searchParams;
 
 /** Reads a body. Throws a problem if it is longer than allowed. */
 export const bytesOf = async (request: Request, maxBytes: number): Promise<Uint8Array> => {

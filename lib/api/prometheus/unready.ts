@@ -1,6 +1,9 @@
 /** Once the store has been ready, it isn't checked again: routes report later errors in their own envelope. */
 let wasReady = false;
 
+/** Whether `unready` has found the store ready. */
+export const hasBeenReady = (): boolean => wasReady;
+
 /** Tells how far the start is, so it must answer before its end. */
 const PROGRESS = '/api/v1/status/walreplay';
 

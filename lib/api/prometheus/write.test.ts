@@ -7,6 +7,7 @@ import { after, test } from 'node:test';
 import { compress } from 'snappy';
 
 import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
+import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { respondToApi } from '../listener.ts';
@@ -125,4 +126,41 @@ test('a body in another format says what to send', async () => {
   assert.match(await post(await compress('no protobuf')), /^400 the body is malformed/);
   assert.match(await post(Buffer.from([0xff, 0xff, 0xff, 0xff, 0x0f])), /^413 /);
   assert.match(await post(good, { 'content-type': 'application/x-protobuf;proto=other' }), /^415 /);
+});
+
+test('requests that arrive together are answered each for itself', async () => {
+  const at = Date.now();
+  const bodyOf = (name: string, atMs: number): Promise<Buffer> =>
+    compress(
+      encodeWriteRequest(
+        [{ labels: { __name__: name }, samples: [{ at: atMs, value: 1, stale: false }] }],
+        [],
+        1,
+      ),
+    );
+  const bodies = [
+    await bodyOf('first', at),
+    Buffer.from('not snappy'),
+    await bodyOf('future', at + 86_400_000),
+    await bodyOf('last', at),
+  ];
+  const answers = await Promise.all(
+    bodies.map(async (body) => {
+      const headers = { 'content-type': 'application/x-protobuf' };
+      const response = await fetch(`${base}/api/v1/write`, {
+        method: 'POST',
+        headers,
+        body: new Uint8Array(body),
+      });
+      return `${response.status} ${(await response.text()).split(':')[0]}`;
+    }),
+  );
+  assert.deepEqual(answers, [
+    '204 ',
+    '400 the body isn’t compressed with snappy',
+    '400 not all samples were stored',
+    '204 ',
+  ]);
+  const { body } = await answer('GET /api/v1/query?query=first%2Bon()last');
+  assert.deepEqual(valuesOf(body as Result), ['{} 2']); // Prometheus's documented shape
 });

@@ -1,11 +1,13 @@
 import 'server-only';
 
+import { createWriteGroups } from '#lib/metrics/service/write-groups.ts';
+
 import { live } from '../live.ts';
 import { problemOf, retryHeaders } from '../problem.ts';
 import { bytesOf } from '../request.ts';
 import { route } from '../route.ts';
 
-const MAX_BYTES = 32 * 1024 * 1024;
+export const MAX_WRITE_BYTES = 32 * 1024 * 1024;
 const PROTOBUF = /^application\/x-protobuf\s*(?:;|$)/i;
 /** The name of the message in `Content-Type`; without it, version 1.0 is meant. */
 const VERSION_2 = /;\s*proto\s*=\s*io\.prometheus\.write\.v2\.Request\b/i;
@@ -18,8 +20,13 @@ interface Answer {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-const receive = async (request: Request): Promise<Answer> => {
-  const { headers } = request;
+const store = createWriteGroups((requests) => live().remoteWrite.receive(requests));
+
+/** Stores the samples of a request. Never rejects: errors are answers. */
+export const receiveWrite = async (
+  headers: Pick<Headers, 'get'>,
+  readBody: () => Promise<Uint8Array>,
+): Promise<Answer> => {
   const type = headers.get('content-type') ?? '';
   const isSecond = VERSION_2.test(type);
   if (!PROTOBUF.test(type) || (!isSecond && OTHER_PROTO.test(type)))
@@ -27,10 +34,10 @@ const receive = async (request: Request): Promise<Answer> => {
   if ((headers.get('content-encoding') ?? 'snappy') !== 'snappy')
     return { status: 415, text: 'compress the body with snappy' };
   try {
-    const { samples, histograms, exemplars, rejected } = await live().remoteWrite.receive(
-      await bytesOf(request, MAX_BYTES),
-      isSecond ? 2 : 1,
-    );
+    const { samples, histograms, exemplars, rejected } = await store({
+      body: await readBody(),
+      version: isSecond ? 2 : 1,
+    });
     const written: Readonly<Record<string, string>> = isSecond
       ? {
           'x-prometheus-remote-write-samples-written': String(samples),
@@ -55,7 +62,7 @@ export const writeRoute = route('post /api/v1/write', {
   answer: 'text/plain',
   status: 204,
   handle: async ({ request }) => {
-    const { text, ...init } = await receive(request);
+    const { text, ...init } = await receiveWrite(request.headers, () => bytesOf(request, MAX_WRITE_BYTES));
     return new Response(text, init);
   },
 });

@@ -361,7 +361,7 @@ export const engine: Engine = {
     listeners: async () => [],
   },
   remoteWrite: {
-    receive: async () => ({ samples: 0, histograms: 0, exemplars: 0, rejected: [] }),
+    receive: async (requests) => requests.map(() => ({ samples: 0, histograms: 0, exemplars: 0, rejected: [] })),
     receiveOtlp: async () => ({ rejected: [] }),
     destinations: async () => [],
   },

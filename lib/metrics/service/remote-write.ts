@@ -21,6 +21,19 @@ import { decompressBlock } from '#lib/runtime/snappy-block.ts';
 import type { RemoteWriteStatus } from './remote-writing.ts';
 import type { Samples } from './samples.ts';
 
+export interface WriteRequest {
+  /** Compressed as one snappy block. */
+  readonly body: Uint8Array;
+  readonly version: WriteVersion;
+}
+
+/** Why a request wasn't stored. */
+interface WriteRefusal {
+  readonly refusal: string;
+  /** `bad-request` or `too-large`, unless the fault is ours. */
+  readonly code: string | null;
+}
+
 export interface WriteReceipt {
   /** How many numbers are stored. Repeated ones aren't counted. */
   readonly samples: number;
@@ -37,11 +50,10 @@ export interface OtlpReceipt {
 /** Samples that other Prometheus servers and agents send to us, and where ours are sent. */
 export interface RemoteWriteService {
   /**
-   * Stores the samples of a request. Resolves when they are on disk.
-   * @param body compressed as one snappy block
-   * @throws Error with code `bad-request` if the body is malformed, or `too-large`; then nothing is stored
+   * Stores the samples of some requests, in their order. Resolves when they are on disk.
+   * @returns the outcome of each; nothing is stored of one that is malformed or too large
    */
-  receive(body: Uint8Array, version: WriteVersion): Promise<WriteReceipt>;
+  receive(requests: readonly WriteRequest[]): Promise<(WriteReceipt | WriteRefusal)[]>;
   /**
    * Stores metrics of OpenTelemetry. Resolves when they are on disk.
    * @param body uncompressed
@@ -53,7 +65,7 @@ export interface RemoteWriteService {
 }
 
 const SERIES_PER_STEP = 1000;
-/** How long a request waits for others to share its write to disk, which costs more than a request of usual size. */
+/** How long a request of OpenTelemetry waits for others to share its write to disk. */
 const GROUP_MS = 5;
 const MAX_BYTES = 32 * 1024 * 1024;
 
@@ -133,11 +145,18 @@ export const createRemoteWrite = ({
     return { rejected: [...converted.rejected, ...rejected] };
   }
   return {
-    receive: async (compressed, version) => {
-      const body = await decompressBlock(compressed, MAX_BYTES);
-      const receipt = await scheduler.run('scrape', store(body, version));
-      await commitTogether();
-      return receipt;
+    receive: async (requests) => {
+      const outcomes: (WriteReceipt | WriteRefusal)[] = [];
+      for (const { body, version } of requests)
+        try {
+          outcomes.push(
+            await scheduler.run('scrape', store(await decompressBlock(body, MAX_BYTES), version)),
+          );
+        } catch (cause) {
+          outcomes.push(refusalOf(cause));
+        }
+      if (outcomes.some((outcome) => 'samples' in outcome)) await commit();
+      return outcomes;
     },
     receiveOtlp: async (body, format) => {
       const receipt = await scheduler.run('scrape', storeOtlp(body, format));
@@ -146,6 +165,11 @@ export const createRemoteWrite = ({
     },
   };
 };
+
+const refusalOf = (cause: unknown): WriteRefusal => ({
+  refusal: messageOf(cause),
+  code: cause instanceof Error && 'code' in cause ? String(cause.code) : null,
+});
 
 const malformed = (cause: unknown): Error =>
   Object.assign(new Error(`the body is malformed: ${messageOf(cause)}`), { code: 'bad-request' });

@@ -75,14 +75,11 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
   };
 
-  let tickedAt = 0;
   let evaluatedAt = 0;
   let fullyEvaluatedAt = 0;
 
   const tick = ({ loopCounters, wasIdle, isBehind }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
-    const slept = health.tick(loopCounters, at, wasIdle);
-    if (isBehind === true) health.deaf(tickedAt, at.mono);
-    tickedAt = at.mono;
+    const slept = health.tick(loopCounters, at, wasIdle, isBehind);
     if (planning.config() === null || slept) return; // read pending responses from the sockets first
     follow(at);
     const isFull = at.mono - fullyEvaluatedAt >= FULL_EVALUATION_MS;

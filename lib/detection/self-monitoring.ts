@@ -41,6 +41,7 @@ export const createSelfMonitoring = (output: Output) => {
   const wayOf = ({ liveness }: Pick<NodePlan, 'liveness'>) => (liveness === null ? pushed : probed);
   const otherStalls = createStallWatch(MIN_REPORTED_STALL_MS);
   let degraded = false;
+  let tickedAt: Ms | null = null;
   let idleAt = Number.NEGATIVE_INFINITY;
   let restUntil = Number.NEGATIVE_INFINITY;
   let settlingSince: Ms | null = null;
@@ -66,13 +67,17 @@ export const createSelfMonitoring = (output: Output) => {
      * Runs one self-check.
      * @param loopCounters event-loop heartbeats of each of the other threads
      * @param wasIdle whether this tick and those heartbeats were due after `IDLE_MS`
+     * @param isBehind whether first probes are postponed, so that the time since the last tick isn't silence
      * @returns true after a long stall: pending responses must be read from the sockets before any node is evaluated
      */
     tick: (
       loopCounters: Readonly<Record<string, number>>,
       { mono, wall }: Instant,
       wasIdle = false,
+      isBehind = false,
     ): boolean => {
+      if (isBehind) for (const { stalls } of [probed, pushed]) stalls.add(tickedAt ?? mono, mono);
+      tickedAt = mono;
       let othersAdvanced = 0;
       for (const [thread, count] of Object.entries(loopCounters))
         othersAdvanced = Math.max(othersAdvanced, count - (before[thread] ?? 0));

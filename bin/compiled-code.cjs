@@ -1,6 +1,6 @@
 // Runs first in each thread, and keeps the compiled code of the build's chunks for the next start. Node's own cache is
 // filled before a file runs, so it lacks the modules in a chunk, which are functions that V8 compiles when they are called.
-const { mkdirSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
+const { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
 const { cachedDataVersionTag } = require('node:v8');
@@ -8,11 +8,14 @@ const { Script } = require('node:vm');
 const { threadId } = require('node:worker_threads');
 
 const CHUNKS = path.join(__dirname, '../.next/server/chunks');
-/** Each build deletes this folder. It must: V8 only checks the length of the source. */
+/** Each build deletes this folder. */
 const KEPT = path.join(__dirname, '../.next/compiled');
 
-/** Code only fits the version and the flags of V8 that it was compiled with. */
-const placeOf = (file) => path.join(KEPT, `${cachedDataVersionTag()}-${path.basename(file)}.bin`);
+const BUILD_ID = path.join(__dirname, '../.next/BUILD_ID');
+const build = existsSync(BUILD_ID) ? readFileSync(BUILD_ID, 'utf8').trim() : '';
+
+/** Code only fits its build, of which V8 checks nothing but the length, and the version and the flags of V8. */
+const placeOf = (file) => path.join(KEPT, `${build}-${cachedDataVersionTag()}-${path.basename(file)}.bin`);
 
 const read = (file) => {
   try {

@@ -77,6 +77,9 @@ export const respondToTail = acceptTail(respond);
 const compressing = new Hono().use(compress()).all('*', ({ req }) => respond(req.raw));
 const COMPRESSED = /gzip|deflate|\*/i;
 
+/** Copying such parts into one takes less time than writing each. */
+const SMALL_PART_BYTES = 16_384;
+
 const failed = (cause: unknown): Response => {
   console.error(cause);
   return new Response('Internal Server Error', { status: 500 });
@@ -91,8 +94,11 @@ const send = async (request: Request, { outgoing }: { readonly outgoing: unknown
   if (parts === null || response.headers.has('set-cookie') || !(outgoing instanceof ServerResponse))
     return isPlain ? withHeaders(request, response) : response;
   outgoing.writeHead(response.status, { ...Object.fromEntries(response.headers), ...headersFor(request) });
-  for (const part of parts) outgoing.write(part);
-  outgoing.end();
+  if (parts.every(({ length }) => length <= SMALL_PART_BYTES)) outgoing.end(Buffer.concat(parts));
+  else {
+    for (const part of parts) outgoing.write(part);
+    outgoing.end();
+  }
   return RESPONSE_ALREADY_SENT;
 };
 const listen = getRequestListener(send, {

@@ -49,9 +49,11 @@ export const bytesOf = async (request: Request, maxBytes: number): Promise<Uint8
   return Buffer.concat(chunks);
 };
 
+const UTF_8 = new TextDecoder('utf-8', { fatal: false });
+
 /** Reads a body as text, up to 4 MiB. */
 export const textOf = async (request: Request): Promise<string> =>
-  new TextDecoder('utf-8', { fatal: false }).decode(await bytesOf(request, BODY_LIMIT_BYTES));
+  UTF_8.decode(await bytesOf(request, BODY_LIMIT_BYTES));
 
 /**
  * Validates data from a request. Throws a problem that names the invalid field.

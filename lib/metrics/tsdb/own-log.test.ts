@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { SampleColumns } from '#lib/model/points.ts';
+
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { OwnLog } from './own-log.ts';
 import { Segment } from './segment.ts';
@@ -16,13 +18,18 @@ const addSamples = (add: OwnLog['push']): void => {
 test('the samples of a series are found across chunks', () => {
   const log = new OwnLog();
   addSamples(log.push.bind(log));
-  let expected = COUNT - 1;
-  for (let entry = log.newest(expected % SERIES); entry >= 0; entry = log.before(entry), expected -= SERIES)
-    assert.deepEqual(
-      [log.at(entry), log.value(entry), log.isStale(entry)],
-      [1000 + expected, expected / 3, expected % 5 === 0],
-    );
-  assert.ok(expected < 0);
+  const entries: number[] = [];
+  const samples = new SampleColumns();
+  log.copy(entries, log.find(3, 1010, 1000 + COUNT - 10, false, entries), null, samples);
+  const numbers = Array.from({ length: COUNT }, (_, i) => i).filter(
+    (i) => i % SERIES === 3 && i >= 10 && i <= COUNT - 10,
+  );
+  assert.deepEqual(
+    [...samples].map(({ at, value, stale }) => [at, stale || value]),
+    numbers.map((i) => [1000 + i, i % 5 === 0 || i / 3]),
+  );
+  assert.equal(log.find(3, 0, 20_000, true, entries), 1);
+  assert.equal(log.at(entries[0] ?? 0), 1000 + (numbers.findLast((i) => i <= 19_000) ?? 0));
 });
 
 test('the newest sample of a series stays when older ones follow it', () => {

@@ -1,3 +1,5 @@
+import type { Histogram } from '#lib/model/histogram.ts';
+import type { SampleBuffer } from '#lib/model/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { EntriesByRef } from './by-ref.ts';
@@ -64,11 +66,6 @@ export class OwnLog {
     return (this.#unordered.size === 0 ? undefined : this.#unordered.get(ref)) ?? this.tail.get(ref);
   }
 
-  /** The entry of the same series before this one; −1: none. */
-  before(entry: number): number {
-    return this.#chunkOf(entry).previous[entry & IN_CHUNK] ?? -1;
-  }
-
   ref(entry: number): number {
     return this.#chunkOf(entry).ref[entry & IN_CHUNK] ?? 0;
   }
@@ -83,6 +80,45 @@ export class OwnLog {
 
   isStale(entry: number): boolean {
     return this.#chunkOf(entry).stale[entry & IN_CHUNK] === 1;
+  }
+
+  /**
+   * Finds the entries of a series in `[from, to]`, the one that was added last first.
+   * @param found is overwritten with them
+   * @returns how many there are; one at most if `isLastOnly` and the series is ordered
+   */
+  find(ref: number, from: Ms, to: Ms, isLastOnly: boolean, found: number[]): number {
+    const isOrdered = this.isOrdered(ref);
+    let count = 0;
+    for (let entry = this.tail.get(ref); entry >= 0;) {
+      const number = entry >> CHUNK_BITS;
+      const { at: instants, previous } = this.#chunkOf(entry);
+      for (; entry >> CHUNK_BITS === number; entry = previous[entry & IN_CHUNK] ?? -1) {
+        const at = instants[entry & IN_CHUNK] ?? 0;
+        if (at >= from && at <= to) found[count++] = entry;
+        if (isOrdered && (at < from || (isLastOnly && count > 0))) return count;
+      }
+    }
+    return count;
+  }
+
+  /** Adds the first `count` entries to a buffer, from the last of them to the first. */
+  copy(
+    entries: readonly number[],
+    count: number,
+    histograms: ReadonlyMap<number, Histogram> | null,
+    samples: SampleBuffer,
+  ): void {
+    for (let i = count - 1; i >= 0;) {
+      let entry = entries[i] ?? 0;
+      const number = entry >> CHUNK_BITS;
+      const { at, value, stale } = this.#chunkOf(entry);
+      for (; entry >> CHUNK_BITS === number; entry = i === -1 ? -1 : (entries[i] ?? 0)) {
+        const place = entry & IN_CHUNK;
+        samples.push(at[place] ?? 0, histograms?.get(entry) ?? value[place] ?? 0, stale[place] === 1);
+        i -= 1;
+      }
+    }
   }
 
   /** A copy of the entries from `from` on, before `to`. */

@@ -353,25 +353,14 @@ export const expandOwn = (
   isLastOnly = false,
 ): void => {
   const { own } = segment;
-  const isOrdered = own.isOrdered(ref);
-  let count = 0;
-  for (let entry = own.tail.get(ref); entry >= 0; entry = own.before(entry)) {
-    const at = own.at(entry);
-    if (at >= from && at <= to) newestFirst[count++] = entry;
-    else if (isOrdered && at < from) break;
-    if (isOrdered && isLastOnly && count > 0) break;
-  }
-  const entries = isOrdered
+  const count = own.find(ref, from, to, isLastOnly, newestFirst);
+  const entries = own.isOrdered(ref)
     ? newestFirst
     : newestFirst
         .slice(0, count)
         .sort((a, b) => own.at(a) - own.at(b))
         .reverse();
-  const histograms = segment.ownHistograms.size === 0 ? null : segment.ownHistograms;
-  for (let i = count - 1; i >= 0; i -= 1) {
-    const entry = entries[i] ?? 0;
-    samples.push(own.at(entry), histograms?.get(entry) ?? own.value(entry), own.isStale(entry));
-  }
+  own.copy(entries, count, segment.ownHistograms.size === 0 ? null : segment.ownHistograms, samples);
 };
 
 /**

@@ -13,11 +13,8 @@ import { cpuOf, median, startPrometheus, startQuorate } from './peers.ts';
 import type { Peer } from './peers.ts';
 
 const ROUNDS = 3;
-/**
- * Each round repeats a query until Prometheus has spent this much on it. Shorter rounds mostly miss its garbage
- * collections, and mostly measure how Node compiles the code of the query.
- */
-const ROUND_CPU_MS = 2000;
+/** Each round repeats a query until Prometheus has spent this much on it, as CPU is counted in steps of 10 ms. */
+const ROUND_CPU_MS = 500;
 /** How often a query runs to estimate its cost. */
 const ESTIMATE = 3;
 const GOAL = { sum: 0.5, worst: 1 };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { SampleColumns } from '#lib/model/points.ts';
+import { SampleBuffer } from '#lib/model/points.ts';
 
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { OwnLog } from './own-log.ts';
@@ -19,13 +19,13 @@ test('the samples of a series are found across chunks', () => {
   const log = new OwnLog();
   addSamples(log.push.bind(log));
   const entries: number[] = [];
-  const samples = new SampleColumns();
+  const samples = new SampleBuffer();
   log.copy(entries, log.find(3, 1010, 1000 + COUNT - 10, false, entries), null, samples);
   const numbers = Array.from({ length: COUNT }, (_, i) => i).filter(
     (i) => i % SERIES === 3 && i >= 10 && i <= COUNT - 10,
   );
   assert.deepEqual(
-    [...samples].map(({ at, value, stale }) => [at, stale || value]),
+    [...samples.take()].map(({ at, value, stale }) => [at, stale || value]),
     numbers.map((i) => [1000 + i, i % 5 === 0 || i / 3]),
   );
   assert.equal(log.find(3, 0, 20_000, true, entries), 1);

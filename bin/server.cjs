@@ -31,7 +31,11 @@ const respond = async (request, response) => {
     return;
   }
   try {
-    const respondWithPage = await (pages ??= loadPages());
+    pages ??= loadPages().catch((cause) => {
+      pages = null; // the next request tries again: perhaps there were too many open files
+      throw cause;
+    });
+    const respondWithPage = await pages;
     await respondWithPage(request, response);
   } catch (cause) {
     console.error(cause);

@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 
 import { timeGrid, valuesOn } from '#lib/model/time-grid.ts';
@@ -24,6 +25,18 @@ const areHistograms = (series: Extract<ChartAnswer, { ok: true }>['series']): bo
 
 const MatrixSchema = z.object({ result: z.array(MatrixSeriesSchema) });
 
+/** Panels poll every few seconds, but reading the metadata parses the last response of every target. */
+const declaredUnits = new LRUCache<'all', readonly (readonly [metric: string, unit: string])[]>({
+  max: 1,
+  ttl: 5 * 60_000,
+  fetchMethod: async () =>
+    (await live().queries.metadata('')).flatMap(({ metric, unit }) => (unit === '' ? [] : [[metric, unit]])),
+});
+
+/** The units of the metric families that an expression names. */
+const unitsIn = async (query: string): Promise<Record<string, string>> =>
+  Object.fromEntries((await declaredUnits.fetch('all'))?.filter(([metric]) => query.includes(metric)) ?? []);
+
 /** Evaluates a PromQL expression over the panel's range. Returns at most 12 series, sorted by their labels. */
 export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>> => {
   const { query, lang } = options;
@@ -40,9 +53,7 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
     : null;
   const histograms =
     buckets?.ok === true ? MatrixSchema.parse(JSON.parse(Buffer.concat(buckets.json).toString())).result : [];
-  const declared = (await queries.metadata('')).filter(
-    ({ metric, unit }) => unit !== '' && query.includes(metric),
-  );
+  const units = answer.total === 0 ? {} : await unitsIn(query);
   const steps = Math.round((grid.to - grid.from) / grid.stepMs) + 1;
   return {
     panel: 'chart',
@@ -58,7 +69,7 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
             values: valuesOn(grid, points),
           })),
     histograms,
-    units: Object.fromEntries(declared.map(({ metric, unit }) => [metric, unit])),
+    units,
     total: answer.total,
     warnings: [...answer.warnings],
   };

@@ -164,3 +164,10 @@ test('of thousands of new endpoints, some wait for their first probe, and the ot
   }
   assert.deepEqual([probes.counters.skipped, probes.counters.late], [0, 0]);
 });
+
+test('endpoints that can’t be probed at all don’t wait for their first probe forever', () => {
+  const { run, probes } = start(Array.from({ length: 250 }, (_, i) => specOf(`no host ${i}`)));
+  run(4000);
+  assert.equal(probes.counters.failed, probes.counters.probes);
+  assert.equal(probes.isBehind(), false);
+});

@@ -62,7 +62,9 @@ interface Running {
   readonly spec: ProbeSpec;
   index: number;
   isRemoved: boolean;
-  /** Null: not probed yet. */
+  /** Whether its first probe is still to come. */
+  isNew: boolean;
+  /** Null: not probed yet, or it couldn't be created. */
   prober: Prober | null;
   nextAt: Ms;
   flight: { readonly flight: Flight; readonly deadline: Ms; drained: boolean } | null;
@@ -106,6 +108,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     }
     const { spec } = entry;
     counters.probes += 1;
+    entry.isNew = false;
     let landed = false;
     const land = (answer: ProbeAnswer): void => {
       landed = true;
@@ -139,7 +142,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const tick = (entry: Running): void => {
     if (entry.isRemoved) return; // while others of the same turn were probed
     const now = clock.mono();
-    if (entry.prober === null && (opened += 1) > MAX_OPENED) {
+    if (entry.isNew && (opened += 1) > MAX_OPENED) {
       entry.nextAt += Math.min(entry.spec.intervalMs, SPREAD_MS);
       postponedUntil = Math.max(postponedUntil, entry.nextAt);
       wheel.schedule(entry.nextAt, entry.onTick);
@@ -150,7 +153,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     entry.freshNext = false;
     // The next probe stays on the interval grid; probes missed during a stall are skipped.
     const missed = Math.max(0, Math.floor((now - entry.nextAt) / entry.spec.intervalMs));
-    if (entry.prober !== null) counters.skipped += missed;
+    if (!entry.isNew) counters.skipped += missed;
     entry.nextAt += (missed + 1) * entry.spec.intervalMs;
     wheel.schedule(entry.nextAt, entry.onTick);
     start(entry, fresh, now);
@@ -204,6 +207,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
           isRemoved: false,
           spec,
           index: 0,
+          isNew: true,
           prober: null,
           nextAt,
           flight: null,

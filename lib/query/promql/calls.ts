@@ -2,6 +2,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { ALL_STEPS_FUNCTIONS } from './all-steps.ts';
 import { unwrapParens, type Call, type Expr } from './ast.ts';
 import type { CallInput, HistogramFunction, RangeFunction } from './call.ts';
 import { typeOf } from './check.ts';
@@ -139,6 +140,7 @@ function* overRanges(
   const keepsName = KEEPS_NAME.has(call.name);
   const writer = new RowWriter(times.length);
   const unique = new Uniqueness(computedLabels);
+  const ofAll = ALL_STEPS_FUNCTIONS[call.name];
   let noted: string | null = null;
   yield* evaluation.windows(
     argument,
@@ -158,6 +160,7 @@ function* overRanges(
       if (!keepsName) unique.add(labels, row.has, name);
       emit(row);
     },
+    ofAll === undefined ? undefined : (points, windows) => ofAll(points, windows, writer),
   );
   yield* unique.check(evaluation.work);
 }

@@ -1,8 +1,10 @@
 import type { Labels } from '#lib/model/labels.ts';
+import type { PointColumns } from '#lib/model/points.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { aggregation } from './aggregate.ts';
+import { AllWindows } from './all-steps.ts';
 import type { Annotations } from './annotations.ts';
 import { unwrapParens, type Expr, type Subquery, type VectorSelector } from './ast.ts';
 import { mapped, scalarCall, vectorCall } from './calls.ts';
@@ -21,6 +23,8 @@ import { samplesOfHistogram, type Work } from './work.ts';
 const MAX_STEPS = 10_000;
 /** So many numbers of a window take about as long as other work takes for one sample. */
 const NUMBERS_PER_SAMPLE = 8;
+/** So many numbers in the windows of a series take less than a millisecond. */
+const MAX_NUMBERS_AT_ONCE = 200_000;
 
 const samplesOfAll = (points: readonly HistogramPoint[]): number =>
   points.reduce((sum, { histogram }) => sum + samplesOfHistogram(histogram), 0);
@@ -190,6 +194,7 @@ export class Evaluator implements Evaluation {
     times: readonly Ms[],
     visit: (window: Window, step: number) => void,
     onEnd: (labels: Labels) => void,
+    visitAll?: (points: PointColumns, windows: AllWindows) => boolean,
   ): Task<void> {
     const { work } = this;
     const selection = this.#selection;
@@ -230,13 +235,25 @@ export class Evaluator implements Evaluation {
       }
       return Number.POSITIVE_INFINITY;
     };
+    const all = visitAll === undefined || extended !== null || closedWindows ? null : new AllWindows(spans);
+    /** @returns whether it has visited all steps of a series */
+    const atOnce = ({ points, starts }: HeldSeries): boolean => {
+      if (all === null || starts !== undefined || points.histograms.size > 0) return false;
+      const samples = all.locate(points.instants);
+      if (samples > MAX_NUMBERS_AT_ONCE || visitAll?.(points, all) !== true) return false;
+      all.count(read, entered);
+      work.spend(spans.length + Math.floor(samples / NUMBERS_PER_SAMPLE));
+      return true;
+    };
     for (const one of series) {
       if (one === null) {
         yield;
         continue;
       }
-      const window = new Window(one, extended);
-      for (let step = slide(window, 0); step <= spans.length; step = slide(window, step)) yield;
+      if (!atOnce(one)) {
+        const window = new Window(one, extended);
+        for (let step = slide(window, 0); step <= spans.length; step = slide(window, step)) yield;
+      }
       onEnd(one.labels);
       if (work.touch()) yield;
     }

@@ -1,7 +1,9 @@
 import type { Labels } from '#lib/model/labels.ts';
+import type { PointColumns } from '#lib/model/points.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { AllWindows } from './all-steps.ts';
 import type { Annotations } from './annotations.ts';
 import { unwrapParens, type Expr, type VectorSelector } from './ast.ts';
 import { HeldRows, RowTable, type Row } from './row.ts';
@@ -31,12 +33,14 @@ export interface Evaluation {
    * Moves a window over each series of a range vector.
    * @param visit called for each step at which the window has samples
    * @param onEnd called after the last step of each series
+   * @param visitAll is offered some series instead of `visit`, and returns whether it took one
    */
   windows(
     expr: Expr,
     times: readonly Ms[],
     visit: (window: Window, step: number) => void,
     onEnd: (labels: Labels) => void,
+    visitAll?: (points: PointColumns, windows: AllWindows) => boolean,
   ): Task<void>;
 }
 

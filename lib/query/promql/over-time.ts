@@ -3,7 +3,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { anchoredValues } from './extended-range.ts';
 import { addTo, meanOf, sumOf } from './kahan.ts';
 import { quantileOf } from './quantile.ts';
-import { extrapolatedChange, isReset, lastChange } from './rate.ts';
+import { DELTA, extrapolatedChange, INCREASE, isReset, lastChange, RATE } from './rate.ts';
 import { fitLine } from './regression.ts';
 import type { Comparison, Window } from './window.ts';
 
@@ -32,7 +32,8 @@ const medianDeviation = (values: readonly number[]): number => {
   );
 };
 
-const changed: Comparison = (before, after) =>
+/** Whether two values differ. NaN equals itself here. */
+export const isChange: Comparison = (before, after) =>
   before !== after && !(Number.isNaN(before) && Number.isNaN(after));
 
 /** The index of the extreme value. Any number wins over NaN. */
@@ -75,10 +76,6 @@ const ofPairs =
     return values.filter((value, i) => i > 0 && differs(values[i - 1] ?? Number.NaN, value)).length;
   };
 
-const RATE = { counter: true, perSecond: true };
-const INCREASE = { counter: true, perSecond: false };
-const DELTA = { counter: false, perSecond: false };
-
 /** Functions whose only argument is a range vector (Prometheus documentation, "Functions"). */
 export const WINDOW_FUNCTIONS: Readonly<Record<string, WindowFunction>> = {
   rate: (window) => extrapolatedChange(window, RATE),
@@ -87,7 +84,7 @@ export const WINDOW_FUNCTIONS: Readonly<Record<string, WindowFunction>> = {
   irate: (window) => lastChange(window, RATE),
   idelta: (window) => lastChange(window, DELTA),
   deriv: (window) => (window.count < 2 ? null : fitLine(window, window.instants[0] ?? 0).slope),
-  changes: ofPairs(changed),
+  changes: ofPairs(isChange),
   resets: ofPairs(isReset),
   avg_over_time: ofValues(meanOf),
   sum_over_time: ofValues(sumOf),

@@ -11,6 +11,10 @@ export interface RateKind {
   readonly perSecond: boolean;
 }
 
+export const RATE: RateKind = { counter: true, perSecond: true };
+export const INCREASE: RateKind = { counter: true, perSecond: false };
+export const DELTA: RateKind = { counter: false, perSecond: false };
+
 /** Whether a counter was reset between two samples. */
 export const isReset: Comparison = (before, after) => after < before;
 

@@ -6,9 +6,9 @@ export class BufferedResponse extends Response {
   readonly parts: readonly Uint8Array[];
   #streamed: Response | null = null;
 
-  constructor(parts: readonly Uint8Array[], headers: Readonly<Record<string, string>>) {
+  constructor(parts: readonly Uint8Array[], headers: Readonly<Record<string, string>>, status = 200) {
     const length = parts.reduce((sum, part) => sum + part.length, 0);
-    super(null, { headers: { ...headers, 'content-length': String(length) } });
+    super(null, { status, headers: { ...headers, 'content-length': String(length) } });
     this.parts = parts;
   }
 

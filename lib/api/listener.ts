@@ -19,7 +19,7 @@ import { guard } from './guard.ts';
 import { acceptTail } from './loki/web-socket.ts';
 import { malformedPath } from './malformed-path.ts';
 import { retryHeaders } from './problem.ts';
-import { writeDirectly } from './prometheus/direct-write.ts';
+import { respondDirectly } from './prometheus/direct.ts';
 import { withoutPrefix } from './prometheus/prefix.ts';
 import { unready } from './prometheus/unready.ts';
 
@@ -77,9 +77,6 @@ export const respondToTail = acceptTail(respond);
 const compressing = new Hono().use(compress()).all('*', ({ req }) => respond(req.raw));
 const COMPRESSED = /gzip|deflate|\*/i;
 
-/** Copying such parts into one takes less time than writing each. */
-const SMALL_PART_BYTES = 16_384;
-
 const failed = (cause: unknown): Response => {
   console.error(cause);
   return new Response('Internal Server Error', { status: 500 });
@@ -94,11 +91,8 @@ const send = async (request: Request, { outgoing }: { readonly outgoing: unknown
   if (parts === null || response.headers.has('set-cookie') || !(outgoing instanceof ServerResponse))
     return isPlain ? withHeaders(request, response) : response;
   outgoing.writeHead(response.status, { ...Object.fromEntries(response.headers), ...headersFor(request) });
-  if (parts.every(({ length }) => length <= SMALL_PART_BYTES)) outgoing.end(Buffer.concat(parts));
-  else {
-    for (const part of parts) outgoing.write(part);
-    outgoing.end();
-  }
+  for (const part of parts) outgoing.write(part);
+  outgoing.end();
   return RESPONSE_ALREADY_SENT;
 };
 const listen = getRequestListener(send, {
@@ -116,7 +110,7 @@ const listen = getRequestListener(send, {
  */
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
   incoming.url = withoutPrefix(incoming.url ?? '');
-  if (writeDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
+  if (respondDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
   if (!isApiPath(incoming.url.split('?', 1)[0] ?? '')) return false;
   void listen(incoming, outgoing);
   return true;

@@ -29,15 +29,17 @@ export const parseQuery = <Schemas extends Parameters>(
   schemas: Schemas,
   query: URLSearchParams,
   refuse: (name: string, message: string) => Error = badParameter,
-): Parsed<Schemas> =>
-  Object.fromEntries(
-    Object.entries(schemas).map(([name, schema]) => {
-      const value = name.endsWith('[]') ? query.getAll(name) : (query.get(name) ?? undefined);
-      const result = schema.safeParse(value);
-      if (result.success) return [name, result.data];
-      throw refuse(name, result.error.issues[0]?.message ?? 'invalid');
-    }),
-  ) as Parsed<Schemas>; // `fromEntries` loses the names
+): Parsed<Schemas> => {
+  const parsed: Record<string, unknown> = {};
+  for (const [name, schema] of Object.entries(schemas)) {
+    const result = schema.safeParse(
+      name.endsWith('[]') ? query.getAll(name) : (query.get(name) ?? undefined),
+    );
+    if (!result.success) throw refuse(name, result.error.issues[0]?.message ?? 'invalid');
+    parsed[name] = result.data;
+  }
+  return parsed as Parsed<Schemas>; // each was parsed by the schema of its name
+};
 
 /** Rejects a parameter with a message. */
 export type Reject = (message: string) => never;

@@ -5,7 +5,8 @@ import type { Lang } from '#lib/messages/lang.ts';
 
 import { Problem } from './problem.ts';
 
-const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
+/** For bodies of text. */
+export const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
 
 /** The preferred language among the supported ones in a list of language tags, which may have weights (`en;q=0.5`). */
 export const langIn = (tags: string): Lang | null => {

@@ -66,6 +66,34 @@ const list = (name: string, texts: readonly string[] | undefined): string =>
 
 const START = Buffer.from('{"status":"success","data":');
 
+/** A response whose body is in memory. */
+interface Reply {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly parts: readonly Uint8Array[];
+}
+
+const success = ({ data, warnings, infos }: Answer): Reply => {
+  if (data === null) return { status: 204, headers: {}, parts: [] };
+  const end = Buffer.from(`${list('warnings', warnings)}${list('infos', infos)}}`);
+  const parts = typeof data === 'string' ? [Buffer.from(data)] : data;
+  return { status: 200, headers: HEADERS, parts: [START, ...parts, end] };
+};
+
+const failure = (cause: unknown): Reply => {
+  const { type, message, status } = errorOf(cause);
+  const text = JSON.stringify({ status: 'error', errorType: type, error: message });
+  // A query that timed out would take just as long again.
+  const retry = type === 'timeout' ? {} : retryHeaders(status);
+  return { status, headers: { ...HEADERS, ...retry }, parts: [Buffer.from(text)] };
+};
+
+/** The result of some work, or its error, in Prometheus's envelope. */
+export const replyOf = (work: () => Promise<Answer>): Promise<Reply> => work().then(success, failure);
+
+const responseOf = ({ status, headers, parts }: Reply): Response =>
+  status === 204 ? new Response(null, { status }) : new BufferedResponse(parts, headers, status);
+
 /**
  * Runs a route and responds in Prometheus's envelope.
  * @param work may also make a response without the envelope
@@ -73,17 +101,8 @@ const START = Buffer.from('{"status":"success","data":');
 export const respondPrometheus = async (work: () => Promise<Answer | Response>): Promise<Response> => {
   try {
     const answer = await work();
-    if (answer instanceof Response) return answer;
-    const { data, warnings, infos } = answer;
-    const end = `${list('warnings', warnings)}${list('infos', infos)}}`;
-    if (data === null) return new Response(null, { status: 204 });
-    const parts = typeof data === 'string' ? [Buffer.from(data)] : data;
-    return new BufferedResponse([START, ...parts, Buffer.from(end)], HEADERS);
+    return answer instanceof Response ? answer : responseOf(success(answer));
   } catch (cause) {
-    const { type, message, status } = errorOf(cause);
-    const text = JSON.stringify({ status: 'error', errorType: type, error: message });
-    // A query that timed out would take just as long again.
-    const retry = type === 'timeout' ? {} : retryHeaders(status);
-    return new Response(text, { status, headers: { ...HEADERS, ...retry } });
+    return responseOf(failure(cause));
   }
 };

@@ -15,14 +15,21 @@ const EDGES: ReadonlyMap<string, Ms> = new Map([
   ['292277025-08-18T07:12:54.999999999Z', Number.MAX_SAFE_INTEGER],
 ]);
 
-/** The request's parameters. Those in a form body come before those in the URL, as in Go's `ParseForm`. */
-export const parametersOf = async (request: Request): Promise<URLSearchParams> => {
-  const inAddress = new URL(request.url).searchParams;
-  const type = request.headers.get('content-type') ?? '';
-  if (request.method !== 'POST' || !/^application\/x-www-form-urlencoded\b/i.test(type)) return inAddress;
-  const all = new URLSearchParams(await textOf(request));
+/** Whether a `Content-Type` is that of a form. */
+export const isForm = (type: string): boolean => /^application\/x-www-form-urlencoded\b/i.test(type);
+
+/** The parameters in a form body come before those in the URL, as in Go's `ParseForm`. */
+export const withFormFirst = (form: string, inAddress: URLSearchParams): URLSearchParams => {
+  const all = new URLSearchParams(form);
   for (const [name, value] of inAddress) all.append(name, value);
   return all;
+};
+
+/** The request's parameters. */
+export const parametersOf = async (request: Request): Promise<URLSearchParams> => {
+  const inAddress = new URL(request.url).searchParams;
+  const hasForm = request.method === 'POST' && isForm(request.headers.get('content-type') ?? '');
+  return hasForm ? withFormFirst(await textOf(request), inAddress) : inAddress;
 };
 
 /** A required parameter. An absent one is parsed like an empty one. */

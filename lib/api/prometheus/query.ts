@@ -9,7 +9,8 @@ import { labelsJson } from '#lib/query/promql/json.ts';
 import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '#lib/query/promql/promql.ts';
 
 import { live } from '../live.ts';
-import type { Parsed } from '../query.ts';
+import { parseQuery } from '../query.ts';
+import type { Parameters, Parsed } from '../query.ts';
 import { MatrixSeriesSchema } from '../schema.ts';
 
 import type { Answer } from './envelope.ts';
@@ -83,7 +84,7 @@ type Instants = { readonly at: Ms } | { readonly from: Ms; readonly to: Ms; read
 
 /** Runs an instant or range query. It is canceled when the client disconnects. */
 const answerOf = async (
-  { signal }: Request,
+  signal: AbortSignal,
   query: Parsed<typeof EXPRESSION & typeof EVALUATION & typeof LIMIT>,
   instants: Instants,
 ): Promise<Answer> => {
@@ -148,48 +149,66 @@ const exemplarsRoute = prometheusRoute('/api/v1/query_exemplars', {
   },
 });
 
+/** A route that evaluates an expression, and its answer for those who have no `Request`. */
+const evaluation = <Query extends Parameters>(
+  path: string,
+  summary: string,
+  query: Query,
+  evaluate: (query: Parsed<Query>, signal: AbortSignal) => Promise<Answer>,
+) => ({
+  route: prometheusRoute(path, {
+    summary,
+    isByCluster: true,
+    query,
+    data: ResultSchema,
+    handle: (context) => evaluate(context.query, context.request.signal),
+  }),
+  answer: (parameters: URLSearchParams, signal: AbortSignal): Promise<Answer> =>
+    evaluate(parseQuery(query, parameters, invalidParameter), signal),
+});
+
+const instantQuery = evaluation(
+  '/api/v1/query',
+  'A PromQL expression at one instant',
+  { ...EXPRESSION, ...LIMIT, time: optionalTime('time', 'the instant (absent: now)'), ...EVALUATION },
+  (query, signal) => answerOf(signal, query, { at: query.time ?? Date.now() }),
+);
+
+const rangeQuery = evaluation(
+  '/api/v1/query_range',
+  'A PromQL expression over a range',
+  {
+    ...EXPRESSION,
+    ...LIMIT,
+    start: time('the first instant'),
+    end: time('the last instant'),
+    step: required('between two instants: 15s, or seconds as a float', (value, reject) => {
+      const step = parseSpan(value, reject);
+      return step <= 0
+        ? reject('zero or negative query resolution step widths are not accepted. Try a positive integer')
+        : step;
+    }),
+    ...EVALUATION,
+  },
+  async (query, signal) => {
+    const { start: from, end: to, step } = query;
+    if (to < from) throw invalidParameter('end', 'end timestamp must not be before start time');
+    if (Math.trunc((to - from) / step) > MAX_POINTS)
+      throw new ApiError(
+        'bad_data',
+        'exceeded maximum resolution of 11,000 points per timeseries. Try decreasing the query resolution (?step=XX)',
+      );
+    return answerOf(signal, query, { from, to, stepMs: Math.max(1, Math.trunc(step)) });
+  },
+);
+
+/** Instant and range queries, by their path. */
+export const EVALUATIONS = new Map([instantQuery, rangeQuery].map((each) => [each.route.path, each]));
+
 export const queryRoutes = [
   exemplarsRoute,
-  prometheusRoute('/api/v1/query', {
-    summary: 'A PromQL expression at one instant',
-    isByCluster: true,
-    query: {
-      ...EXPRESSION,
-      ...LIMIT,
-      time: optionalTime('time', 'the instant (absent: now)'),
-      ...EVALUATION,
-    },
-    data: ResultSchema,
-    handle: ({ request, query }) => answerOf(request, query, { at: query.time ?? Date.now() }),
-  }),
-  prometheusRoute('/api/v1/query_range', {
-    summary: 'A PromQL expression over a range',
-    isByCluster: true,
-    query: {
-      ...EXPRESSION,
-      ...LIMIT,
-      start: time('the first instant'),
-      end: time('the last instant'),
-      step: required('between two instants: 15s, or seconds as a float', (value, reject) => {
-        const step = parseSpan(value, reject);
-        return step <= 0
-          ? reject('zero or negative query resolution step widths are not accepted. Try a positive integer')
-          : step;
-      }),
-      ...EVALUATION,
-    },
-    data: ResultSchema,
-    handle: async ({ request, query }) => {
-      const { start: from, end: to, step } = query;
-      if (to < from) throw invalidParameter('end', 'end timestamp must not be before start time');
-      if (Math.trunc((to - from) / step) > MAX_POINTS)
-        throw new ApiError(
-          'bad_data',
-          'exceeded maximum resolution of 11,000 points per timeseries. Try decreasing the query resolution (?step=XX)',
-        );
-      return answerOf(request, query, { from, to, stepMs: Math.max(1, Math.trunc(step)) });
-    },
-  }),
+  instantQuery.route,
+  rangeQuery.route,
   prometheusRoute('/api/v1/format_query', {
     summary: 'Format a PromQL expression',
     query: EXPRESSION,

@@ -1,0 +1,97 @@
+import 'server-only';
+
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+
+import { engineOrNull } from '#lib/engine/handle.ts';
+
+import { authenticate } from '../authenticate.ts';
+import { guard } from '../guard.ts';
+import { refusalOf } from '../principal.ts';
+import { BODY_LIMIT_BYTES } from '../request.ts';
+import type { Description } from '../route.ts';
+import { sendParts } from '../send-parts.ts';
+import { replyOf } from './envelope.ts';
+import { isForm, withFormFirst } from './params.ts';
+import { EVALUATIONS } from './query.ts';
+import { hasBeenReady } from './unready.ts';
+import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from './write.ts';
+
+type Common = Readonly<Record<string, string>>;
+
+/** What the checks read of a request. */
+const outlineOf = ({ method = '', url, headers }: IncomingMessage) => {
+  const get = (name: string): string | null => headers[name]?.toString() ?? null;
+  return { method, url: `http://localhost${url}`, headers: { get, has: (name: string) => name in headers } };
+};
+
+/** Whether a request may use all of a route. Requests of pages, which may need CORS headers, never count. */
+const isAllowed = (request: ReturnType<typeof outlineOf>, route: Description): boolean => {
+  const engine = engineOrNull();
+  if (engine === null || !hasBeenReady() || request.headers.has('origin')) return false;
+  if (guard(request, engine.externalUrl(), engine.accounts.settings()) !== null) return false;
+  const sender = authenticate(request);
+  return sender?.cluster === null && refusalOf(sender, route, {}, request) === null;
+};
+
+const isPostUpTo = ({ method, headers }: IncomingMessage, maxBytes: number): boolean =>
+  method === 'POST' && Number(headers['content-length']) <= maxBytes;
+
+const bodyOf = (incoming: IncomingMessage): Promise<Buffer> =>
+  new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    incoming
+      .on('data', (chunk: Buffer) => chunks.push(chunk))
+      .on('end', () => resolve(Buffer.concat(chunks)))
+      .on('error', reject);
+  });
+
+const write = (incoming: IncomingMessage, outgoing: ServerResponse, common: Common): boolean => {
+  const request = outlineOf(incoming);
+  if (!isPostUpTo(incoming, MAX_WRITE_BYTES) || !isAllowed(request, writeRoute)) return false;
+  void receiveWrite(request.headers, () => bodyOf(incoming)).then(({ status, text, headers }) => {
+    const type = text === null ? {} : { 'content-type': 'text/plain; charset=utf-8' };
+    outgoing.writeHead(status, { ...common, ...type, ...headers }).end(text);
+  });
+  return true;
+};
+
+const closings = new WeakMap<Socket, AbortSignal>();
+
+/** Aborts when a connection closes. All its requests share it. */
+const closingOf = (socket: Socket): AbortSignal => {
+  const known = closings.get(socket);
+  if (known !== undefined) return known;
+  const closing = new AbortController();
+  closings.set(socket, closing.signal);
+  socket.once('close', () => closing.abort());
+  return closing.signal;
+};
+
+const query = (incoming: IncomingMessage, outgoing: ServerResponse, common: Common): boolean => {
+  const { url = '', method, headers, socket } = incoming;
+  const path = url.split('?', 1)[0] ?? '';
+  const evaluation = EVALUATIONS.get(path);
+  if (evaluation === undefined) return false;
+  const hasForm = isPostUpTo(incoming, BODY_LIMIT_BYTES) && isForm(headers['content-type'] ?? '');
+  if (!(hasForm || method === 'GET') || !isAllowed(outlineOf(incoming), evaluation.route)) return false;
+  const signal = closingOf(socket);
+  void replyOf(async () => {
+    const inAddress = new URLSearchParams(url.slice(path.length));
+    const parameters = hasForm ? withFormFirst((await bodyOf(incoming)).toString(), inAddress) : inAddress;
+    return evaluation.answer(parameters, signal);
+  }).then(({ status, headers: own, parts }) => sendParts(outgoing, status, { ...common, ...own }, parts));
+  return true;
+};
+
+/**
+ * Responds to remote writes and queries that pass all checks of their route, without a `Request` and a `Response`.
+ * These would take a tenth of the CPU time of a write, and a fifth of that of a small query.
+ * @param common the headers of every response
+ * @returns false for all other requests, which take the usual way, also to be refused
+ */
+export const respondDirectly = (
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+  common: Common,
+): boolean => (incoming.url === writeRoute.path ? write : query)(incoming, outgoing, common);

@@ -1,0 +1,45 @@
+import type { ServerResponse } from 'node:http';
+import { pipeline } from 'node:stream';
+import { createGzip } from 'node:zlib';
+
+/** Shorter bodies aren't compressed. */
+const MIN_COMPRESSED_BYTES = 1024;
+/** Copying such parts into one takes less time than writing each. */
+const SMALL_PART_BYTES = 16_384;
+/** `gzip` in `Accept-Encoding`, unless its weight is 0 (RFC 9110, section 12.5.3). */
+const GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/i;
+
+/** Frees large parts. Otherwise, every few responses would start a garbage collection of the whole heap. */
+const release = (parts: readonly Uint8Array[]): void => {
+  for (const { buffer, byteOffset, length } of parts)
+    if (length > SMALL_PART_BYTES && byteOffset === 0 && buffer instanceof ArrayBuffer) buffer.transfer(0);
+};
+
+/**
+ * Sends a response whose body is in memory, compressed if the client accepts gzip.
+ * @param parts of the body. The memory of large ones is freed afterwards, so nobody else may use it
+ */
+export const sendParts = (
+  outgoing: ServerResponse,
+  status: number,
+  headers: Readonly<Record<string, string>>,
+  parts: readonly Uint8Array[],
+): void => {
+  const length = parts.reduce((sum, part) => sum + part.length, 0);
+  const isCompressible = length >= MIN_COMPRESSED_BYTES;
+  if (isCompressible) outgoing.setHeader('vary', 'Accept-Encoding').once('finish', () => release(parts));
+  if (isCompressible && GZIP.test(outgoing.req.headers['accept-encoding'] ?? '')) {
+    const gzip = createGzip();
+    outgoing.writeHead(status, { ...headers, 'content-encoding': 'gzip' });
+    pipeline(gzip, outgoing, () => undefined); // it only fails if the client has left
+    for (const part of parts) gzip.write(part);
+    gzip.end();
+    return;
+  }
+  outgoing.writeHead(status, { ...headers, 'content-length': length });
+  if (length <= SMALL_PART_BYTES) outgoing.end(Buffer.concat(parts));
+  else {
+    for (const part of parts) outgoing.write(part);
+    outgoing.end();
+  }
+};

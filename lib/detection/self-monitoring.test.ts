@@ -5,7 +5,7 @@ import { renderText } from '#lib/messages/render.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createOutput } from './output.ts';
-import { createSelfMonitoring, TICK_MS } from './self-monitoring.ts';
+import { IDLE_MS, createSelfMonitoring, TICK_MS } from './self-monitoring.ts';
 
 const PUSHES = { liveness: null, etaMs: 1000 };
 const PROBED = { liveness: 'kv/a/liveness', etaMs: 1000 };
@@ -104,10 +104,12 @@ test('slow ticks while there is nothing to monitor aren’t pauses, but a pause 
     return output.end().events.map(({ kind }) => kind);
   };
   // The heartbeat of the other thread may come just before one tick and just after the next.
-  const idle = [0, 1, 1, 3, 4].flatMap((main, second) => kinds(1000 * second, main, true));
-  const busyAgain = Array.from({ length: 30 }, (_, i) => kinds(4050 + 50 * i, i < 20 ? 4 : i, false));
+  const idle = [0, 1, 1, 3, 4].flatMap((main, tick) => kinds(IDLE_MS * tick, main, true));
+  const busyAt = 4 * IDLE_MS;
+  const busyAgain = Array.from({ length: 70 }, (_, i) => kinds(busyAt + 50 + 50 * i, i < 60 ? 4 : i, false));
+  const endAt = busyAt + 3500;
   assert.deepEqual([...idle, ...busyAgain.flat()], []);
-  assert.deepEqual([health.stallSeconds(), health.silence(0, 5500, PUSHES)], [0, 5500]);
-  assert.deepEqual(kinds(9500, 40, true), ['monitor.stall']);
+  assert.deepEqual([health.stallSeconds(), health.silence(0, endAt, PUSHES)], [0, endAt]);
+  assert.deepEqual(kinds(endAt + IDLE_MS + 3000, 80, true), ['monitor.stall']);
   assert.equal(health.stallSeconds(), 3);
 });

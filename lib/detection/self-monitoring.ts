@@ -13,7 +13,7 @@ export const TICK_MS = 50;
 /** How often the other threads advance their event-loop heartbeat. */
 export const LOOP_HEARTBEAT_MS = 250;
 /** Both intervals while there is nothing to monitor. */
-export const IDLE_MS = 1000;
+export const IDLE_MS = 3000;
 /** The thread that evaluates nodes, and the thread that receives pushed heartbeats. */
 const OWN = 'watch';
 const PUSHED_THROUGH = 'main';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { togetherMs } from './clock.ts';
+import { pause, togetherMs } from './clock.ts';
 
 test('loops that began at different times continue together, and none runs twice in its interval', () => {
   assert.deepEqual(
@@ -10,4 +10,16 @@ test('loops that began at different times continue together, and none runs twice
   );
   assert.equal(4700 + togetherMs(10_000, 4700), 15_000);
   assert.equal(togetherMs(250, 4700), 250, 'a short pause stays exact');
+});
+
+test('pauses that share a timer all end with their signal, and not with another', async () => {
+  const [one, other] = [new AbortController(), new AbortController()];
+  const ended: string[] = [];
+  const both = Promise.all([pause(60_000, one.signal), pause(60_000, one.signal)]);
+  const last = pause(60_000, other.signal).then(() => ended.push('other'));
+  one.abort();
+  await both;
+  assert.deepEqual(ended, []);
+  other.abort();
+  await last;
 });

@@ -11,9 +11,22 @@ const SECOND_MS = 1000;
 export const togetherMs = (ms: Ms, wall: Ms): Ms =>
   ms < SECOND_MS ? ms : Math.round((wall + ms) / SECOND_MS) * SECOND_MS - wall;
 
+/** The latest pause of each signal that ends at a whole second. Loops that continue at the same time share its timer. */
+const latest = new WeakMap<AbortSignal, { readonly until: Ms; readonly ended: Promise<void> }>();
+
 /** Resolves after about this time, or as soon as the signal aborts. */
-export const pause = (ms: Ms, signal: AbortSignal): Promise<void> =>
-  sleep(togetherMs(ms, Date.now()), undefined, { signal }).catch(() => undefined);
+export const pause = (ms: Ms, signal: AbortSignal): Promise<void> => {
+  const wall = Date.now();
+  const until = wall + togetherMs(ms, wall);
+  const known = latest.get(signal);
+  if (ms >= SECOND_MS && known?.until === until) return known.ended;
+  const ended: Promise<void> = sleep(until - wall, undefined, { signal })
+    .catch(() => undefined)
+    // The clock may be set back to this second.
+    .finally(() => latest.get(signal)?.ended === ended && latest.delete(signal));
+  if (ms >= SECOND_MS) latest.set(signal, { until, ended });
+  return ended;
+};
 
 /** Does some work again and again until the signal aborts, with a pause after each time. */
 export const repeat = async (

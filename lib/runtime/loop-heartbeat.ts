@@ -4,6 +4,8 @@ import { getHeapStatistics } from 'node:v8';
 import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/detection/self-monitoring.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { togetherMs } from './clock.ts';
+
 /** The threads whose event loops are monitored, in the order of their counters in shared memory. */
 export const THREADS = ['main', 'watch', 'data', 'store', 'history', 'telemetry'] as const;
 export type ThreadName = (typeof THREADS)[number];
@@ -52,7 +54,8 @@ export const startLoopHeartbeat = (
   let timer: NodeJS.Timeout | undefined;
   const wait = (): void => {
     const usualMs = Atomics.load(counters, IS_IDLE) === 1 ? IDLE_MS : LOOP_HEARTBEAT_MS;
-    const intervalMs = isCompared(thread) ? usualMs : BACKGROUND_HEARTBEAT_MS;
+    const aboutMs = isCompared(thread) ? usualMs : BACKGROUND_HEARTBEAT_MS;
+    const intervalMs = togetherMs(aboutMs, Date.now());
     const dueAt = performance.now() + intervalMs;
     timer = setTimeout(() => {
       Atomics.add(counters, index, 1);

@@ -1,7 +1,8 @@
 import type { Ms } from '#lib/model/time.ts';
 
 export const SLOT_MS = 10;
-const SECOND_SLOTS = 1000 / SLOT_MS;
+const SECOND_MS = 1000;
+const SECOND_SLOTS = SECOND_MS / SLOT_MS;
 
 /** The timers that are due at the same time. Those that were canceled or moved leave a gap. */
 interface Slot {
@@ -94,7 +95,10 @@ export const createWheelTimer = (
       turn();
       wake();
     };
-    timer = setTimeout(next, Math.max(0, nextAt(now) - now));
+    const restMs = Math.max(0, nextAt(now) - now);
+    // With nothing due for a second, the thread wakes together with its other loops.
+    const isResting = restMs > SECOND_MS - SLOT_MS;
+    timer = setTimeout(next, isResting ? SECOND_MS - (Date.now() % SECOND_MS) : restMs);
   };
   return {
     wake,

@@ -11,13 +11,23 @@ const ROUND_MS = 20_000;
 const WARM_UP_MS = 60_000;
 const GOAL = 0.25;
 
+/** The share of a core that Node.js takes for the same requests without anything else, which depends on the machine. */
+const bareShare = async (ports: readonly number[]): Promise<number> => {
+  const bare = await serve('bare-probes.ts', NODES / 2, ...ports);
+  try {
+    await pause(5000);
+    return await shareOfCore(bare, ROUND_MS);
+  } finally {
+    bare.stop();
+  }
+};
+
 /** Measures the CPU for probing many nodes once a second. Prints a table. @returns whether the goals are met */
 export const measureHeartbeats = async (): Promise<boolean> => {
   // Each node takes two of the files that a process may have open.
-  const halves = [
-    await serve('nodes.ts', NODES / 2, await freePort()),
-    await serve('nodes.ts', NODES / 2, await freePort()),
-  ];
+  const ports = [await freePort(), await freePort()];
+  const halves = await Promise.all(ports.map((port) => serve('nodes.ts', NODES / 2, port)));
+  const bare = await bareShare(ports);
   const groups = halves.map(({ line }) => `{ targets: ${line} }`).join(', ');
   const quorate = await startQuorate(
     `heartbeats: [{ name: fleet, interval: 1s, pull: { path: /health }, static_configs: [${groups}] }]\n`,
@@ -39,10 +49,10 @@ export const measureHeartbeats = async (): Promise<boolean> => {
     const late = (await counterOf(quorate, 'quorate_probes_late')) - lateAtStart;
     const stillUp = await up();
     console.log(
-      '| Load | Share of a core | Median | Goal | Skipped; while starting | Over 100 ms late | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: |',
+      '| Load | Share of a core | Median | Goal | Bare sockets | Skipped; while starting | Over 100 ms late | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |',
     );
     console.log(
-      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(2)} | ${GOAL} | ${skipped}; ${skippedAtStart} | ${late} | ${stillUp} |`,
+      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(2)} | ${GOAL} | ${bare.toFixed(2)} | ${skipped}; ${skippedAtStart} | ${late} | ${stillUp} |`,
     );
     return median(shares) <= GOAL && skipped + skippedAtStart === 0 && stillUp === NODES;
   } finally {

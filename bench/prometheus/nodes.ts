@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
+import { loopbackHosts } from './hosts.ts';
+
 /**
  * Answers heartbeats for many nodes, each on its own loopback address: `node bench/prometheus/nodes.ts COUNT PORT`.
  * Prints their addresses. It doesn't parse the requests, so that it leaves the CPU to the monitor.
@@ -15,7 +17,7 @@ const responseNow = (): Buffer =>
 let response = responseNow();
 setInterval(() => (response = responseNow()), 1000);
 
-const hosts = Array.from({ length: COUNT }, (_, i) => `127.1.${Math.floor(i / 250)}.${1 + (i % 250)}`);
+const hosts = loopbackHosts(COUNT);
 for (const host of hosts) {
   const server = createServer((socket) =>
     socket.on('data', () => socket.write(response)).on('error', () => undefined),

@@ -25,14 +25,14 @@ export const median = (values: readonly number[]): number =>
 const TICKS_PER_SECOND = 100;
 
 /** User and system time that a process has used so far, in seconds (proc(5)). */
-export const cpuOf = ({ pid }: Peer): number => {
+export const cpuOf = ({ pid }: Pick<Peer, 'pid'>): number => {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
 };
 
 /** The share of one core that a process uses in the next milliseconds. */
-export const shareOfCore = async (peer: Peer, ms: number): Promise<number> => {
+export const shareOfCore = async (peer: Pick<Peer, 'pid'>, ms: number): Promise<number> => {
   const [before, began] = [cpuOf(peer), performance.now()];
   await pause(ms);
   return ((cpuOf(peer) - before) * 1000) / (performance.now() - began);
@@ -47,12 +47,15 @@ export const shown = (values: readonly number[]): string =>
   values.map((value) => value.toFixed(2)).join(', ');
 
 /** Starts a script of this folder that serves something to monitor. @returns the first line that it prints */
-export const serve = async (script: string, ...args: number[]): Promise<{ line: string; stop(): void }> => {
+export const serve = async (
+  script: string,
+  ...args: number[]
+): Promise<{ line: string; pid: number; stop(): void }> => {
   const child = spawn(process.execPath, [path.join(import.meta.dirname, script), ...args.map(String)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const [line]: unknown[] = await once(createInterface(child.stdout), 'line');
-  return { line: String(line), stop: () => void child.kill() };
+  return { line: String(line), pid: child.pid ?? 0, stop: () => void child.kill() };
 };
 
 /** Serves scrape targets. @returns their address, and a job for them as `scrape_configs` */

@@ -13,8 +13,11 @@ import { cpuOf, median, startPrometheus, startQuorate } from './peers.ts';
 import type { Peer } from './peers.ts';
 
 const ROUNDS = 3;
-/** Each round repeats a query until Prometheus has spent this much on it, as CPU is counted in steps of 10 ms. */
-const ROUND_CPU_MS = 500;
+/**
+ * Each round repeats a query until Prometheus has spent this much on it. Both servers collect garbage every second or
+ * two, so the median of shorter rounds would leave that out.
+ */
+const ROUND_CPU_MS = 2000;
 /** How often a query runs to estimate its cost. */
 const ESTIMATE = 3;
 const GOAL = { sum: 0.5, worst: 1 };
@@ -175,7 +178,7 @@ export const compareQueries = async (): Promise<boolean> => {
     const to = Math.floor(Date.now() / STEP_MS) * STEP_MS;
     await load(peers, to);
     console.log(
-      '| Query | CPU ms, Quorate | Prometheus | Ratio | Results |\n| --- | ---: | ---: | ---: | --- |',
+      '| Query | CPU ms, Quorate | Prometheus | Ratio | In the warm-up round | Results |\n| --- | ---: | ---: | ---: | ---: | --- |',
     );
     const sums = [0, 0];
     let worst = 0;
@@ -189,7 +192,7 @@ export const compareQueries = async (): Promise<boolean> => {
       areEqual &&= verdict.kind === 'equal' || verdict.kind === 'close';
       const estimate = Math.max(1, await costOf(theirs, query, to, ESTIMATE));
       const repeats = Math.ceil(ROUND_CPU_MS / estimate);
-      for (const peer of peers) await costOf(peer, query, to, repeats); // a round that doesn't count
+      const warmUp = (await costOf(ours, query, to, repeats)) / (await costOf(theirs, query, to, repeats));
       const costs: [number[], number[]] = [[], []];
       for (let round = 0; round < ROUNDS; round += 1)
         for (const [i, peer] of peers.entries()) costs[i]?.push(await costOf(peer, query, to, repeats));
@@ -199,12 +202,12 @@ export const compareQueries = async (): Promise<boolean> => {
       sums[1] = (sums[1] ?? 0) + other;
       worst = Math.max(worst, own / other);
       console.log(
-        `| \`${query.text}\`${query.isRange === true ? ', 1 h every 15 s' : ''} | ${own.toFixed(1)} | ${other.toFixed(1)} | ${(own / other).toFixed(2)} | ${verdict.kind === 'different' ? verdict.what : verdict.kind} |`,
+        `| \`${query.text}\`${query.isRange === true ? ', 1 h every 15 s' : ''} | ${own.toFixed(1)} | ${other.toFixed(1)} | ${(own / other).toFixed(2)} | ${warmUp.toFixed(2)} | ${verdict.kind === 'different' ? verdict.what : verdict.kind} |`,
       );
     }
     const [own = 0, other = 0] = sums;
     console.log(
-      `| Sum | ${own.toFixed(0)} | ${other.toFixed(0)} | ${(own / other).toFixed(2)}, goal ${GOAL.sum}; worst ${worst.toFixed(2)}, goal ${GOAL.worst} | |`,
+      `| Sum | ${own.toFixed(0)} | ${other.toFixed(0)} | ${(own / other).toFixed(2)}, goal ${GOAL.sum}; worst ${worst.toFixed(2)}, goal ${GOAL.worst} | | |`,
     );
     return areEqual && own / other <= GOAL.sum && worst <= GOAL.worst;
   } finally {

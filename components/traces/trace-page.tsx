@@ -182,35 +182,39 @@ export const TracePage = ({
   const view = options.get('view') === 'comparison' ? 'comparison' : 'spans';
   const hasFailures = data.outcome === 'failed' || data.outcome === 'recovered';
   const blamed = hasFailures ? (data.hops[0]?.callee.node ?? null) : null;
+  // An open span takes the place of the node's log lines, so that the waterfall stays where it is.
+  const isBeside = blamed !== null && view === 'spans' && !options.has('span');
   return (
     <>
       <Unread servers={data.unread} />
       <div
         className={
-          blamed === null
-            ? ''
-            : 'mb-5 grid items-start gap-x-8 gap-y-5 xl:grid-cols-[minmax(0,1fr)_minmax(0,440px)]'
+          isBeside ? 'xl:grid xl:grid-cols-[minmax(0,1fr)_364px] xl:grid-rows-[auto_1fr] xl:gap-x-6' : ''
         }
       >
         <TraceVerdict trace={data} />
         {blamed !== null && (
-          <NodeMoment
-            node={blamed}
-            at={new Date(Date.parse(data.startedAt) + data.durationMs).toISOString()}
-          />
+          <div className={`mb-5 min-w-0 ${isBeside ? 'xl:row-span-2' : 'xl:hidden'}`}>
+            <NodeMoment
+              node={blamed}
+              at={new Date(Date.parse(data.startedAt) + data.durationMs).toISOString()}
+            />
+          </div>
         )}
+        <div className="min-w-0">
+          <div className="mb-4">
+            <Segments
+              label={t('traces.view')}
+              values={['spans', 'comparison'] as const}
+              chosen={view}
+              choose={(each) => setOptions({ view: each === 'spans' ? null : each })}
+              textOf={(each) => t(`traces.view.${each}`)}
+              className="max-sm:py-2"
+            />
+          </div>
+          {view === 'spans' ? <Spans trace={data} onChanged={changed} /> : <TraceComparison id={id} />}
+        </div>
       </div>
-      <div className="mb-4">
-        <Segments
-          label={t('traces.view')}
-          values={['spans', 'comparison'] as const}
-          chosen={view}
-          choose={(each) => setOptions({ view: each === 'spans' ? null : each })}
-          textOf={(each) => t(`traces.view.${each}`)}
-          className="max-sm:py-2"
-        />
-      </div>
-      {view === 'spans' ? <Spans trace={data} onChanged={changed} /> : <TraceComparison id={id} />}
       <div className="mt-8 grid gap-8 xl:grid-cols-2">
         <Waits trace={data} />
         <Clocks trace={data} />

@@ -33,7 +33,7 @@ test('by keyboard, a failed request is found; the headline names the service and
   const sent = await fetch(`${sample.url}/v1/traces`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: otlpJson(order, TRACE, Date.now() - 2000),
+    body: otlpJson(order, TRACE, Date.now() - 100),
   });
   expect(sent.status).toBe(200);
 

@@ -72,7 +72,10 @@ export interface Config extends MonitorConfig {
   /** Where applications can push traces and logs, besides the address of the pages. */
   readonly listenPush: PushSources;
   /** Servers that also get the spans and log lines that are received. */
-  readonly forward: Readonly<Record<'traces' | 'logs', readonly RemoteServer[]>>;
+  readonly forward: {
+    readonly traces: readonly (RemoteServer & { readonly type: 'otlp' | 'clickhouse' })[];
+    readonly logs: readonly (RemoteServer & Pick<LogStore, 'type'>)[];
+  };
   /** Servers whose traces and logs pages also show. */
   readonly readFrom: { readonly traces: readonly TraceStore[]; readonly logs: readonly LogStore[] };
   readonly embed: { readonly allowedOrigins: readonly string[] };
@@ -97,11 +100,12 @@ interface RemoteServer {
 
 /** An entry of `read_from.traces`. */
 export interface TraceStore extends RemoteServer {
-  readonly type: 'tempo' | 'jaeger';
+  readonly type: 'tempo' | 'jaeger' | 'clickhouse';
 }
 
-/** An entry of `read_from.logs`, with Loki's API. */
+/** An entry of `read_from.logs`. */
 export interface LogStore extends RemoteServer {
+  readonly type: 'loki' | 'victorialogs' | 'clickhouse';
   /** Also for the time of which there are lines here. */
   readonly readsRecent: boolean;
 }

@@ -73,25 +73,34 @@ export const remoteReadKeys = z.array(
   }),
 );
 
-const forwardList = z
-  .array(z.strictObject({ ...remoteKeys, remote_timeout: positive.default(30_000) }))
-  .default([]);
+const logsType = z.enum(['loki', 'victorialogs', 'clickhouse']).default('loki');
+const destinationKeys = { ...remoteKeys, remote_timeout: positive.default(30_000) };
 
 /** Servers that also get the received spans and log lines. */
-export const forwardKeys = z.strictObject({ traces: forwardList, logs: forwardList });
+export const forwardKeys = z.strictObject({
+  traces: z
+    .array(z.strictObject({ ...destinationKeys, type: z.enum(['otlp', 'clickhouse']).default('otlp') }))
+    .default([]),
+  logs: z.array(z.strictObject({ ...destinationKeys, type: logsType })).default([]),
+});
+type Forward = z.infer<typeof forwardKeys>;
 
 const storeKeys = { ...remoteKeys, remote_timeout: positive.default(10_000) };
 
 /** Servers whose traces and logs pages also show. */
 export const readFromKeys = z.strictObject({
-  traces: z.array(z.strictObject({ ...storeKeys, type: z.enum(['tempo', 'jaeger']) })).default([]),
-  logs: z.array(z.strictObject({ ...storeKeys, read_recent: flag.default(false) })).default([]),
+  traces: z
+    .array(z.strictObject({ ...storeKeys, type: z.enum(['tempo', 'jaeger', 'clickhouse']) }))
+    .default([]),
+  logs: z
+    .array(z.strictObject({ ...storeKeys, type: logsType, read_recent: flag.default(false) }))
+    .default([]),
 });
 type ReadFrom = z.infer<typeof readFromKeys>;
 
 type Remote =
-  | z.infer<typeof remoteWriteKeys | typeof remoteReadKeys | typeof forwardList>[number]
-  | ReadFrom['traces' | 'logs'][number];
+  | z.infer<typeof remoteWriteKeys | typeof remoteReadKeys>[number]
+  | (Forward | ReadFrom)['traces' | 'logs'][number];
 
 const serverOf = (
   entry: Remote,
@@ -168,15 +177,16 @@ export const remoteReads = (
   }));
 };
 
-export const forwards = (from: z.infer<typeof forwardKeys>, reading: Reading): Config['forward'] => {
-  const listOf = (kind: 'traces' | 'logs') => {
-    const names = namesOf(from[kind], ['forward', kind], reading);
-    return from[kind].map((entry, i) => ({
+export const forwards = ({ traces, logs }: Forward, reading: Reading): Config['forward'] => {
+  const listOf = <Type>(kind: 'traces' | 'logs', entries: readonly (Remote & { readonly type: Type })[]) => {
+    const names = namesOf(entries, ['forward', kind], reading);
+    return entries.map((entry, i) => ({
       name: names[i] ?? '',
+      type: entry.type,
       ...serverOf(entry, ['forward', kind, i], reading),
     }));
   };
-  return { traces: listOf('traces'), logs: listOf('logs') };
+  return { traces: listOf('traces', traces), logs: listOf('logs', logs) };
 };
 
 export const readFrom = ({ traces, logs }: ReadFrom, reading: Reading): Config['readFrom'] => {
@@ -190,6 +200,7 @@ export const readFrom = ({ traces, logs }: ReadFrom, reading: Reading): Config['
     })),
     logs: logs.map((entry, i) => ({
       name: logNames[i] ?? '',
+      type: entry.type,
       readsRecent: entry.read_recent,
       ...serverOf(entry, ['read_from', 'logs', i], reading),
     })),

@@ -5,6 +5,9 @@ import type { Labels } from '#lib/model/labels.ts';
 export const LEVELS = ['critical', 'error', 'warn', 'info', 'debug', 'trace', 'unknown'] as const;
 export type Level = (typeof LEVELS)[number];
 
+/** The label by which expressions refer to the level. */
+export const LEVEL_LABEL = 'detected_level';
+
 const WORDS: Readonly<Record<string, Level>> = {
   fatal: 'critical',
   critical: 'critical',
@@ -41,12 +44,18 @@ export const levelOfWord = (word: string): Level | null => {
   return Object.hasOwn(WORDS, known) ? (WORDS[known] ?? null) : null;
 };
 
+/** A regular expression in RE2 for the words that mean one of these levels. */
+export const levelPattern = (levels: readonly Level[]): string => {
+  const words = Object.entries(WORDS).flatMap(([word, level]) => (levels.includes(level) ? [word] : []));
+  return `(?i)^(?:${words.join('|')})[0-9]*$`;
+};
+
 /** Where senders put the level: Loki's own names, and those of OpenTelemetry. */
-const LABELS = ['detected_level', 'level', 'severity_text', 'severity', 'lvl', 'loglevel'];
+export const LEVEL_LABELS = [LEVEL_LABEL, 'level', 'severity_text', 'severity', 'lvl', 'loglevel'];
 
 /** The level that labels name; null if none does. */
 export const levelOfLabels = (labels: Labels): Level | null => {
-  for (const name of LABELS) {
+  for (const name of LEVEL_LABELS) {
     const level = levelOfWord(labelOf(labels, name));
     if (level !== null) return level;
   }
@@ -77,3 +86,10 @@ export const levelOfLine = (line: string): Level => {
   const symbol = word === undefined ? REDIS.exec(start)?.[1] : undefined;
   return levelOfWord(word ?? '') ?? REDIS_LEVELS[symbol ?? ''] ?? 'unknown';
 };
+
+/** The level of a line: the one that its sender named, or else the one in its text. */
+export const levelOfEntry = (entry: {
+  readonly line: string;
+  readonly labels: Labels;
+  readonly metadata: Labels;
+}): Level => levelOfLabels(entry.metadata) ?? levelOfLabels(entry.labels) ?? levelOfLine(entry.line);

@@ -3,7 +3,8 @@ const TERM = /(-?)(?:([A-Za-z_][\w.]*):(?:"((?:[^"\\]|\\.)*)"|(\S+))|"((?:[^"\\]
 
 const quoted = (text: string): string => JSON.stringify(text);
 const unescaped = (text: string): string => text.replaceAll(/\\(.)/g, '$1');
-const literal = (text: string): string => text.replaceAll(/[\\.+*?()|[\]{}^$]/g, String.raw`\$&`);
+/** A regular expression that matches this text. */
+export const literal = (text: string): string => text.replaceAll(/[\\.+*?()|[\]{}^$]/g, String.raw`\$&`);
 /** Ids are the same in every log, so that their case matters. */
 const isId = (word: string): boolean => /\d/.test(word) && word.length >= 8;
 

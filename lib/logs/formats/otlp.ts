@@ -32,6 +32,15 @@ const labelName = (key: string): string => key.replaceAll(/[^A-Za-z0-9_]/g, '_')
 const labelsOf = (attributes: Attributes): Labels =>
   Object.fromEntries(attributes.map(([key, value]) => [labelName(key), attributeText(value)]));
 
+/** The fields of another server as labels, without the empty ones. */
+export const labelsOfFields = (fields: Labels): Labels =>
+  labelsOf(Object.entries(fields).filter(([, value]) => value !== ''));
+
+const ATTRIBUTE_NAMES = new Map([...STREAM_ATTRIBUTES].map((key) => [labelName(key), key]));
+
+/** OpenTelemetry's name for the label of a stream, such as `host.name` for `host_name`. Others keep their names. */
+export const attributeName = (label: string): string => ATTRIBUTE_NAMES.get(label) ?? label;
+
 /** A record as it was received (opentelemetry-proto, `logs.proto`). Missing parts are '' or 0. */
 interface LogRecord {
   readonly at: Instant;
@@ -46,7 +55,7 @@ interface LogRecord {
 }
 
 /** The names of the severity numbers, four for each. */
-const SEVERITIES = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];
+export const SEVERITIES = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];
 const severityOf = (number: number): string => SEVERITIES[Math.ceil(number / 4) - 1] ?? '';
 
 const entryOf = (record: LogRecord, shared: Labels): LogEntry => {

@@ -3,17 +3,21 @@ import type { ForwardFormat } from '#lib/runtime/network/forwarder.ts';
 import { lokiJson } from '../formats/loki.ts';
 import type { LabelledLine } from '../formats/loki.ts';
 import type { LogStream } from '../log-stream.ts';
+import { CLICKHOUSE_LINES } from './clickhouse.ts';
+import { VICTORIALOGS_LINES } from './victorialogs.ts';
 
 /** What a line takes besides its text. */
 const LINE_BYTES = 200;
 
-/** Loki's format, which VictoriaLogs receives, too. */
-export const FORWARDED_LINES: ForwardFormat<LabelledLine> = {
+/** How lines are sent to each kind of server. */
+export const FORWARDED_LINES: ForwardFormat<LabelledLine, 'loki' | 'victorialogs' | 'clickhouse'> = {
   kind: 'logs',
-  contentType: 'application/json',
-  encode: lokiJson,
   bytesOf: ({ line }) => LINE_BYTES + line.length,
-  rejectedIn: () => 0,
+  encodings: {
+    loki: { contentType: 'application/json', encode: lokiJson, rejectedIn: () => 0 },
+    victorialogs: VICTORIALOGS_LINES,
+    clickhouse: CLICKHOUSE_LINES,
+  },
 };
 
 export function* labelledLines(streams: readonly LogStream[]): Iterable<LabelledLine> {

@@ -29,7 +29,7 @@ const lineAt = (lines: Lines, index: number, text = lines.text(index)): Line => 
 };
 
 /** Reads the number of a line; null if its conditions aren't met. */
-const createUnwrap = ({ label, conversion, filters }: Unwrap) => {
+export const createUnwrap = ({ label, conversion, filters }: Unwrap) => {
   const tests = filters.map(compileLabelFilter);
   return (line: Line): number | null => {
     const value = convert(line.label(label), conversion);
@@ -40,7 +40,7 @@ const createUnwrap = ({ label, conversion, filters }: Unwrap) => {
 };
 
 /** Series by the labels of their lines. */
-const createSeriesMap = (grid: Grid, expr: RangeExpr, grouping: Grouping | null) => {
+export const createSeriesMap = (grid: Grid, expr: RangeExpr, grouping: Grouping | null) => {
   const series = new Map<string, { readonly labels: Labels; readonly windows: Windows }>();
   let count = 0;
   /** @throws LogqlError if there are too many */
@@ -75,7 +75,7 @@ const createSeriesMap = (grid: Grid, expr: RangeExpr, grouping: Grouping | null)
 };
 
 /** An instant without lines counts as 1, and the labels are those that the selector names. */
-const absent = ({ lines }: RangeExpr, grid: Grid, found: readonly GridSeries[]): GridSeries[] => [
+export const absent = ({ lines }: RangeExpr, grid: Grid, found: readonly GridSeries[]): GridSeries[] => [
   {
     labels: Object.fromEntries(
       lines.matchers.filter(({ op }) => op === '=').map(({ name, value }) => [name, value]),

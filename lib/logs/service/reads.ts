@@ -8,7 +8,9 @@ import type { LinesExpr, MetricExpr } from '../logql/ast.ts';
 import { LogqlError } from '../logql/error.ts';
 import { evaluateMetric } from '../logql/evaluate.ts';
 import { gridOf } from '../logql/grid.ts';
+import type { Grid } from '../logql/grid.ts';
 import { parseLogql, parseSelector } from '../logql/parse.ts';
+import type { GridSeries } from '../logql/range.ts';
 import { compileLines, compileSelector } from '../selection.ts';
 import type { Selection } from '../selection.ts';
 
@@ -18,6 +20,7 @@ import type {
   LogMatrix,
   LogQuery,
   LogRange,
+  LogSeries,
   LogsService,
   LogStats,
   LogVolume,
@@ -30,7 +33,8 @@ import type { ScanStats } from './scan.ts';
 import type { LogStore } from './store.ts';
 import { tail } from './tail.ts';
 
-const MAX_LINES = 5000;
+/** How many lines a query returns at most. */
+export const MAX_LINES = 5000;
 const MAX_POINTS = 11_000;
 const MAX_SERIES = 500;
 /** Longer queries are stopped, so that they don't hold up others. */
@@ -41,7 +45,8 @@ const withStats = (stats: ScanStats, since: number): LogStats => ({
   elapsedMs: performance.now() - since,
 });
 
-const linesExpr = (expression: string): LinesExpr => {
+/** @throws LogqlError unless it is a valid query for lines */
+export const linesExpr = (expression: string): LinesExpr => {
   const expr = parseLogql(expression);
   if (expr.type !== 'lines') throw new LogqlError('this needs a query for lines, not for a metric');
   return expr;
@@ -102,6 +107,15 @@ const findLines = async (
   return { type: 'lines', streams: list.streams, lines: found, hasMore, stats: withStats(stats, since) };
 };
 
+/** The points at which series have a value. */
+export const seriesOf = (series: readonly GridSeries[], { from, stepMs }: Grid): LogSeries[] =>
+  series.map(({ labels, values }) => ({
+    labels,
+    points: Array.from(values, (value, i) => [from + i * stepMs, value] as const).filter(
+      ([, value]) => !Number.isNaN(value),
+    ),
+  }));
+
 const findMetric = async (
   store: LogStore,
   expr: MetricExpr,
@@ -117,16 +131,7 @@ const findMetric = async (
   const most = Math.max(MAX_SERIES, limit);
   if (series.length > most)
     throw new LogqlError(`the result has more than ${most} series; group them with sum by (…)`);
-  return {
-    type: 'matrix',
-    series: series.map(({ labels, values }) => ({
-      labels,
-      points: Array.from(values, (value, i) => [from + i * stepMs, value] as const).filter(
-        ([, value]) => !Number.isNaN(value),
-      ),
-    })),
-    stats: withStats(stats, since),
-  };
+  return { type: 'matrix', series: seriesOf(series, grid), stats: withStats(stats, since) };
 };
 
 /** The label sets of the streams that have lines in a range. */

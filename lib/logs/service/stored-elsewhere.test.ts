@@ -90,6 +90,7 @@ test('lines in Loki come before those that are stored here, and are counted with
   const access = { authorization: null, tls: null };
   const store = {
     name: 'loki',
+    type: 'loki' as const,
     url: `http://127.0.0.1:${port}`,
     timeoutMs: 5000,
     access,

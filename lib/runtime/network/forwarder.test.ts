@@ -71,11 +71,13 @@ const makeFolder = async (context: TestContext): Promise<string> => {
   return folder;
 };
 
-const start = <Item>(
+const start = <Item, Type extends string>(
   context: TestContext,
-  format: ForwardFormat<Item>,
+  format: ForwardFormat<Item, Type>,
   folder: string,
-  destinations: () => Config['forward']['traces'],
+  destinations: () => readonly (Omit<Config['forward']['traces'][number], 'type'> & {
+    readonly type: Type;
+  })[],
 ) => {
   const forwarder = createForwarder(format, {
     folder,

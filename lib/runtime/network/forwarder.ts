@@ -15,23 +15,34 @@ import type { Connector } from './connector.ts';
 import { describeResponse } from './describe-response.ts';
 import { retryAfterMs } from './retry-after.ts';
 
-interface Destination {
+interface Destination<Type extends string = string> {
   /** Unique. */
   readonly name: string;
+  readonly type: Type;
   readonly url: string;
   readonly timeoutMs: Ms;
   readonly access: Access;
 }
 
-/** What is sent, and how. */
-export interface ForwardFormat<Item> {
-  readonly kind: 'traces' | 'logs';
+/** How a kind of server gets items. */
+export interface Encoding<Item> {
   readonly contentType: string;
   readonly encode: (items: readonly Item[]) => Uint8Array | string;
-  /** About how much memory an item takes. */
-  readonly bytesOf: (item: Item) => number;
   /** How many items a server has refused, by its response to a request that it accepted. */
   readonly rejectedIn: (answer: Uint8Array) => number;
+  /** Added to those of the URL. */
+  readonly parameters?: Readonly<Record<string, string>>;
+  /** The body of a request that creates the place for the items. It is sent when the server responds with 404. */
+  readonly setup?: string;
+}
+
+/** What is sent, and how. */
+export interface ForwardFormat<Item, Type extends string> {
+  readonly kind: 'traces' | 'logs';
+  /** About how much memory an item takes. */
+  readonly bytesOf: (item: Item) => number;
+  /** By the type of a destination. */
+  readonly encodings: Readonly<Record<Type, Encoding<Item>>>;
 }
 
 /** How far a server has the spans or log lines. The numbers count from the start. */
@@ -47,12 +58,12 @@ export interface ForwardStatus {
   readonly error: string | null;
 }
 
-interface ForwarderOptions {
+interface ForwarderOptions<Type extends string = string> {
   readonly folder: string;
   readonly clock: Clock;
   readonly connector: Connector;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
-  readonly destinations: () => readonly Destination[];
+  readonly destinations: () => readonly Destination<Type>[];
 }
 
 const TURN_MS: Ms = 1000;
@@ -79,15 +90,18 @@ const REFUSALS = new Set([400, 413, 415, 422]);
 
 const compress = promisify<Uint8Array | string, Buffer>(gzip);
 
-const folderOf = ({ name }: Destination): string =>
-  createHash('sha256').update(name).digest('hex').slice(0, 32);
+/** What waits is only of use to a server that reads the same format. */
+const folderOf = ({ name, type }: Destination): string =>
+  createHash('sha256')
+    .update(type === 'clickhouse' ? `${name}\n${type}` : name)
+    .digest('hex')
+    .slice(0, 32);
 
 /** Sends requests to one server, in their order. */
-class Sender {
+class Sender<Item> {
   readonly destination: Destination;
   readonly spool: Spool;
-  readonly #contentType: string;
-  readonly #rejectedIn: (answer: Uint8Array) => number;
+  readonly encoding: Encoding<Item>;
   readonly #options: ForwarderOptions;
   readonly #client: ReturnType<Connector['client']>;
   readonly #late = new AbortController();
@@ -100,16 +114,10 @@ class Sender {
   #dropped = 0;
   sent = 0;
 
-  constructor(
-    destination: Destination,
-    spool: Spool,
-    { contentType, rejectedIn }: Pick<ForwardFormat<never>, 'contentType' | 'rejectedIn'>,
-    options: ForwarderOptions,
-  ) {
+  constructor(destination: Destination, spool: Spool, encoding: Encoding<Item>, options: ForwarderOptions) {
     this.destination = destination;
     this.spool = spool;
-    this.#contentType = contentType;
-    this.#rejectedIn = rejectedIn;
+    this.encoding = encoding;
     this.#options = options;
     this.#client = options.connector.client(new URL(destination.url).origin, destination.access, {
       keepAliveTimeout: KEEP_ALIVE_MS,
@@ -149,17 +157,18 @@ class Sender {
     this.#backoffMs = Math.min(MAX_BACKOFF_MS, 2 * this.#backoffMs);
   }
 
-  /** @returns whether the server has accepted or refused it */
-  async #send(body: Uint8Array, count: number): Promise<boolean> {
+  async #post(body: Uint8Array, contentType: string, parameters: Encoding<Item>['parameters']) {
     const { url, timeoutMs, access } = this.destination;
-    const { connector, clock } = this.#options;
-    const { origin, pathname, search } = new URL(url);
+    const { connector } = this.#options;
+    const target = new URL(url);
+    for (const [name, value] of Object.entries(parameters ?? {})) target.searchParams.set(name, value);
+    const { origin, pathname, search } = target;
     const response = await this.#client.request({
       origin,
       path: `${pathname}${search}`,
       method: 'POST',
       headers: {
-        'content-type': this.#contentType,
+        'content-type': contentType,
         'content-encoding': 'gzip',
         'user-agent': 'Quorate',
         ...UNTRACED,
@@ -168,15 +177,29 @@ class Sender {
       body,
       signal: AbortSignal.any([this.#late.signal, AbortSignal.timeout(timeoutMs)]),
     });
-    const answer = await response.body.bytes();
-    const { statusCode: status, headers } = response;
+    return { status: response.statusCode, headers: response.headers, answer: await response.body.bytes() };
+  }
+
+  /** Sends items. If the server has no place for them, it is created first. */
+  async #deliver(body: Uint8Array) {
+    const { contentType, parameters, setup } = this.encoding;
+    const response = await this.#post(body, contentType, parameters);
+    if (response.status !== 404 || setup === undefined) return response;
+    const { status, answer } = await this.#post(await compress(setup), 'text/plain', {});
+    if (status !== 200) throw new Error(`the table can’t be created: ${describeResponse(status, answer)}`);
+    return this.#post(body, contentType, parameters);
+  }
+
+  /** @returns whether the server has accepted or refused it */
+  async #send(body: Uint8Array, count: number): Promise<boolean> {
+    const { status, headers, answer } = await this.#deliver(body);
     const isAccepted = status >= 200 && status < 300;
     const reason = describeResponse(status, answer);
     if (!isAccepted && !REFUSALS.has(status)) {
-      this.#retry(reason, retryAfterMs(headers['retry-after'], clock.wall()));
+      this.#retry(reason, retryAfterMs(headers['retry-after'], this.#options.clock.wall()));
       return false;
     }
-    const rejected = isAccepted ? Math.min(count, Math.max(0, this.#rejectedIn(answer))) : count;
+    const rejected = isAccepted ? Math.min(count, Math.max(0, this.encoding.rejectedIn(answer))) : count;
     if (rejected > 0) this.drop(rejected, reason);
     this.sent += count - rejected;
     this.#failure = null;
@@ -198,11 +221,14 @@ class Sender {
  * Sends what was received to other servers, too. It waits on disk until a server has accepted or refused it, and
  * receiving never waits for this.
  */
-export const createForwarder = <Item>(format: ForwardFormat<Item>, options: ForwarderOptions) => {
-  const { kind, encode, bytesOf } = format;
+export const createForwarder = <Item, Type extends string>(
+  format: ForwardFormat<Item, Type>,
+  options: ForwarderOptions<Type>,
+) => {
+  const { kind, encodings, bytesOf } = format;
   const folder = path.join(options.folder, kind);
   let configured: readonly Destination[] = [];
-  let senders: readonly Sender[] = [];
+  let senders: readonly Sender<Item>[] = [];
   let items: Item[] = [];
   let bytes = 0;
 
@@ -224,7 +250,7 @@ export const createForwarder = <Item>(format: ForwardFormat<Item>, options: Forw
           new Sender(
             destination,
             await Spool.open(path.join(folder, folderOf(destination)), DISK_BYTES),
-            format,
+            encodings[destination.type],
             options,
           ),
       ),
@@ -233,13 +259,14 @@ export const createForwarder = <Item>(format: ForwardFormat<Item>, options: Forw
   };
 
   const saveBatch = async (batch: readonly Item[]): Promise<void> => {
-    const dropIn = (sender: Sender) => (cause: unknown) => sender.drop(batch.length, messageOf(cause));
-    try {
-      const body = await compress(encode(batch));
-      await Promise.all(senders.map((sender) => sender.spool.add(body, batch.length).catch(dropIn(sender))));
-    } catch (cause) {
-      for (const sender of senders) dropIn(sender)(cause);
-    }
+    const dropIn = (sender: Sender<Item>) => (cause: unknown) => sender.drop(batch.length, messageOf(cause));
+    for (const [{ encode }, group] of Map.groupBy(senders, ({ encoding }) => encoding))
+      try {
+        const body = await compress(encode(batch));
+        await Promise.all(group.map((sender) => sender.spool.add(body, batch.length).catch(dropIn(sender))));
+      } catch (cause) {
+        for (const sender of group) dropIn(sender)(cause);
+      }
   };
   /** Writes the requests for what has arrived. */
   const save = async (): Promise<void> => {

@@ -20,7 +20,7 @@ export interface UnreadStore {
   readonly error: string;
 }
 
-/** Sends a GET request to a path of the server. Null: it responded that there is no such thing. */
+/** Sends a GET request to a path of the server, with the parameters of its URL. Null: it responded that there is no such thing. */
 export type ReadPath = (
   path: string,
   query?: Readonly<Record<string, string | number>>,
@@ -48,7 +48,7 @@ export const createStoreReader = <Each extends Store>(options: StoreReaderOption
     signal: AbortSignal | undefined,
   ): Promise<T> => {
     const { url, access, timeoutMs } = store;
-    const { origin, pathname } = new URL(url);
+    const { origin, pathname, searchParams } = new URL(url);
     const client = connector.client(origin, access, { keepAliveTimeout: 1000, maxResponseSize: MAX_BYTES });
     try {
       return await read(store, async (path, query = {}, headers = {}) => {
@@ -56,7 +56,7 @@ export const createStoreReader = <Each extends Store>(options: StoreReaderOption
         const { statusCode, body } = await client.request({
           origin,
           path: `${pathname.replace(/\/$/, '')}${path}`,
-          query,
+          query: { ...Object.fromEntries(searchParams), ...query },
           method: 'GET',
           headers: { 'user-agent': 'Quorate', ...UNTRACED, ...headers, ...(await connector.headers(access)) },
           signal: signal === undefined ? late : AbortSignal.any([signal, late]),

@@ -63,7 +63,7 @@ const endpointAttributes = (side: 'local' | 'peer', endpoint: Endpoint | null): 
 };
 
 /** What only Zipkin's model has, as attributes of OpenTelemetry. */
-const zipkinAttributes = ({ zipkin }: Span): Attributes => {
+export const zipkinAttributes = ({ zipkin }: Span): Attributes => {
   if (zipkin === null) return [];
   const { local, remote } = zipkin;
   const peer = remote?.service ?? '';

@@ -2,13 +2,15 @@ import type { ForwardFormat } from '#lib/runtime/network/forwarder.ts';
 
 import { encodeOtlpProtobuf, rejectedSpans } from '../otlp/encode-protobuf.ts';
 import type { Span } from '../span.ts';
+import { CLICKHOUSE_SPANS } from './clickhouse.ts';
 import { spanBytes } from './span-table.ts';
 
-/** OTLP over HTTP, which Tempo, Jaeger and OpenTelemetry's collector receive. */
-export const FORWARDED_SPANS: ForwardFormat<Span> = {
+/** Tempo, Jaeger and OpenTelemetry's collector receive OTLP over HTTP. */
+export const FORWARDED_SPANS: ForwardFormat<Span, 'otlp' | 'clickhouse'> = {
   kind: 'traces',
-  contentType: 'application/x-protobuf',
-  encode: encodeOtlpProtobuf,
   bytesOf: spanBytes,
-  rejectedIn: rejectedSpans,
+  encodings: {
+    otlp: { contentType: 'application/x-protobuf', encode: encodeOtlpProtobuf, rejectedIn: rejectedSpans },
+    clickhouse: CLICKHOUSE_SPANS,
+  },
 };

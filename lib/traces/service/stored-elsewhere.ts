@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import type { TraceStore } from '#lib/config/config.ts';
-import type { ReadPath, StoreReader, UnreadStore } from '#lib/runtime/network/store-reader.ts';
+import type { StoreReader, UnreadStore } from '#lib/runtime/network/store-reader.ts';
 
 import { decodeSpans } from '../decode.ts';
 import { parseJaegerTraces } from '../jaeger/json.ts';
@@ -9,10 +9,11 @@ import type { Span } from '../span.ts';
 import { outlineOf } from '../span-outline.ts';
 import { joined, matches, summaryOf } from '../trace-search.ts';
 import type { FoundTraces, NodeOf, TraceQuery } from '../trace-search.ts';
+import { clickhouse } from './clickhouse.ts';
+import { MAX_TRACES } from './store-api.ts';
+import type { TraceStoreApi } from './store-api.ts';
 import type { TracesService } from './traces-service.ts';
 
-/** Each one that Tempo finds takes a request. */
-const MAX_TRACES = 100;
 /** Jaeger only searches one service at a time. */
 const MAX_SERVICES = 20;
 
@@ -22,14 +23,6 @@ const jsonIn = <T>(schema: z.ZodType<T>, body: Buffer | null): T | null =>
 const TempoFoundSchema = z.object({ traces: z.array(z.object({ traceID: z.string() })).nullish() });
 const TempoValuesSchema = z.object({ tagValues: z.array(z.string()).nullish() });
 const JaegerNamesSchema = z.object({ data: z.array(z.string()).nullable() });
-
-/** What is read in the same way from each kind of server. */
-interface Api {
-  trace(read: ReadPath, id: string): Promise<readonly Span[]>;
-  /** The newest traces that may match. */
-  search(read: ReadPath, query: TraceQuery): Promise<readonly (readonly Span[])[]>;
-  services(read: ReadPath): Promise<readonly string[]>;
-}
 
 /** The conditions in TraceQL (Grafana Tempo documentation, "TraceQL"). */
 const traceql = ({
@@ -52,7 +45,7 @@ const traceql = ({
   return `{ ${conditions.join(' && ')} }`;
 };
 
-const tempo: Api = {
+const tempo: TraceStoreApi = {
   trace: async (read, id) => {
     const body = await read(`/api/traces/${id}`, {}, { accept: 'application/protobuf' });
     return body === null ? [] : decodeSpans(body, 'otlp-protobuf').spans;
@@ -75,7 +68,7 @@ const tempo: Api = {
     jsonIn(TempoValuesSchema, await read('/api/search/tag/service.name/values'))?.tagValues ?? [],
 };
 
-const jaeger: Api = {
+const jaeger: TraceStoreApi = {
   trace: async (read, id) => {
     const body = await read(`/api/traces/${id}`);
     return body === null ? [] : parseJaegerTraces(body.toString()).flat();
@@ -106,7 +99,7 @@ const jaeger: Api = {
   services: async (read) => jsonIn(JaegerNamesSchema, await read('/api/services'))?.data ?? [],
 };
 
-const APIS: Readonly<Record<TraceStore['type'], Api>> = { tempo, jaeger };
+const APIS: Readonly<Record<TraceStore['type'], TraceStoreApi>> = { tempo, jaeger, clickhouse };
 
 /** What these traces say in a search. Servers understand some conditions differently, so all are checked here. */
 const foundIn = (traces: readonly (readonly Span[])[], query: TraceQuery, nodeOf: NodeOf): FoundTraces => {

@@ -49,6 +49,12 @@ const answerTo = (url: URL): unknown => {
   if (url.pathname.endsWith('/labels')) return ['job'];
   if (url.pathname.endsWith('/values')) return ['cron'];
   if (url.pathname.endsWith('/series')) return [{ job: 'cron' }];
+  if (query.startsWith('absent'))
+    return {
+      resultType: 'matrix',
+      result: [{ metric: {}, values: [[(NOW - 2000) / 1000, '1']] }],
+      stats: {},
+    };
   if (query.startsWith('sum'))
     return {
       resultType: 'matrix',
@@ -130,6 +136,14 @@ test('lines in Loki come before those that are stored here, and are counted with
     { level: 'info', counts: [0, 0, 0, 1] },
     { level: 'error', counts: [0, 3, 0, 0] },
   ]);
+
+  // Here, there is a gap at the end of the range; in Loki, only two seconds ago.
+  const gapsUntil = async (to: number): Promise<unknown> => {
+    const gaps = await logs.query({ ...lines, to, expression: 'absent_over_time({job=~".+"}[1s])' }, signal);
+    return gaps.type === 'matrix' && gaps.series;
+  };
+  assert.deepEqual(await gapsUntil(NOW - 1000), []);
+  assert.deepEqual(await gapsUntil(NOW - 2000), [{ labels: {}, points: [[NOW - 2000, 1]] }]);
 
   asked.length = 0;
   await logs.query({ ...lines, from: NOW + 1 }, signal);

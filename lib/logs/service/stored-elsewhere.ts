@@ -5,6 +5,8 @@ import type { ReadPath, StoreReader, UnreadStore } from '#lib/runtime/network/st
 
 import { LEVEL_LABEL, LEVELS } from '../level.ts';
 import type { Level } from '../level.ts';
+import type { LogqlExpr } from '../logql/ast.ts';
+import { parseLogql } from '../logql/parse.ts';
 import { clickhouse } from './clickhouse.ts';
 import { createStreamList } from './found-lines.ts';
 import type {
@@ -70,6 +72,23 @@ const joinedSeries = (results: readonly LogResult[]): LogMatrix => {
   return { type: 'matrix', series, stats: results[0]?.stats ?? NO_STATS };
 };
 
+/** Whether an expression has values where lines are missing. */
+const findsGaps = (expr: LogqlExpr): boolean =>
+  expr.type === 'vector' ? findsGaps(expr.inner) : expr.type === 'range' && expr.op === 'absent_over_time';
+
+/** The points that all sources have. */
+const commonSeries = (own: LogMatrix, others: readonly LogResult[]): LogMatrix => {
+  const series = own.series.map(({ labels, points }): LogSeries => {
+    const times = others.map((other) => {
+      const all = other.type === 'matrix' ? other.series : [];
+      const same = all.find((each) => labelsKey(each.labels) === labelsKey(labels));
+      return new Set(same?.points.map(([at]) => at));
+    });
+    return { labels, points: points.filter(([at]) => times.every((each) => each.has(at))) };
+  });
+  return { ...own, series: series.filter(({ points }) => points.length > 0) };
+};
+
 export interface StoredLogs extends LogsService {
   /** The servers that couldn't be read the last time. */
   unread(): readonly UnreadStore[];
@@ -101,6 +120,11 @@ export const withLogsElsewhere = (here: LogsService, stores: StoreReader<OtherSt
     ...here,
     query: async (query, signal) => {
       const own = await here.query(query, signal); // rejects invalid expressions first
+      if (own.type === 'matrix' && findsGaps(parseLogql(query.expression)))
+        return commonSeries(
+          own,
+          await stores.readAll(({ type }, path) => APIS[type].query(path, query, signal), signal),
+        );
       const others = await readAll(query, (api, read, part) => api.query(read, part, signal), signal);
       if (others.length === 0) return own;
       return own.type === 'lines' ? joinedLines([own, ...others], query) : joinedSeries([own, ...others]);

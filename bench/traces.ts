@@ -1,111 +1,239 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 
-import { bucketQuantile } from '#lib/query/promql/bucket.ts';
-import { SpanMetrics } from '#lib/traces/span-metrics.ts';
-import type { Span } from '#lib/traces/span.ts';
-
-import { Random } from './random.ts';
+import { measureB3 } from './traces/b3.ts';
+import { measureClocks } from './traces/clocks.ts';
 import { measureFailedHops } from './traces/failed-hops.ts';
 import { measureIngest } from './traces/ingest.ts';
-import { Shop } from './traces/shop.ts';
+import { measureAccuracy } from './traces/service-graph.ts';
 import { blockBytes, measureStore } from './traces/store.ts';
+import type { Percentiles } from './traces/store.ts';
+import { measureWaterfalls } from './traces/waterfall.ts';
+import { measureZipkin } from './traces/zipkin.ts';
 
-/** Measures how spans are received, stored, found and counted: `traces.ts [SPANS]`, in millions. */
-const millions = Number(process.argv[2] ?? 20);
+/**
+ * Measures how spans are received, stored, found, shown and analysed, each beside its goal: `traces.ts [PART …]
+ * [--millions SPANS] [--seconds OVERLOAD]`.
+ */
+const { values, positionals } = parseArgs({
+  options: { millions: { type: 'string', default: '15' }, seconds: { type: 'string', default: '60' } },
+  allowPositionals: true,
+});
+/** The goals for reads concern a day of 1,000 spans per second. */
+const DAY_SPANS = 86e6;
 const folder = await mkdtemp(path.join(tmpdir(), 'traces-'));
-const rows: string[] = [];
-const row = (what: string, measured: string, goal: string, isReached: boolean): void => {
-  rows.push(`| ${what} | ${measured} | ${goal} | ${isReached ? 'yes' : '**no**'} |`);
-  if (!isReached) process.exitCode = 1;
-};
-const thousands = (count: number): string => `${Math.round(count / 1000)} k`;
-const ms = (value: number): string => `${value.toPrecision(2)} ms`;
+/** What follows the table. */
+const notes: string[] = [];
 
-/** The share of errors in rates and quantiles against every single span. */
-const measureAccuracy = (): { readonly differences: number; readonly p99Error: number } => {
-  const shop = new Shop(new Random(5));
-  const metrics = new SpanMetrics(0);
-  const calls = new Map<string, { count: number; failed: number }>();
-  const durations: number[] = [];
-  const pending: Span[] = [];
-  for (let i = 0; i < 20_000; i += 1) {
-    const trace = shop.trace(i * 1e6);
-    const byId = new Map(trace.map((span) => [span.id, span]));
-    for (const span of trace) {
-      const caller = byId.get(span.parentId ?? '');
-      if (span.kind !== 'server' || caller?.kind !== 'client') continue;
-      const key = `${caller.source.service} ${span.source.service}`;
-      const call = calls.get(key) ?? { count: 0, failed: 0 };
-      calls.set(key, call);
-      call.count += 1;
-      if (span.status === 'error') call.failed += 1;
-      if (key === 'gateway cart') durations.push((span.durationNs ?? 0) / 1e9);
-    }
-    pending.push(...trace);
-    if (i % 100 === 99) metrics.add(new Random(i).shuffled(pending.splice(0)), i); // sides arrive in any order
-  }
-  const now = metrics.collect(20_000).at(-1)?.values ?? [];
-  const valueOf = (metric: string, key: string) =>
-    now.find(
-      ({ labels }) =>
-        labels.__name__ === `traces_service_graph_request_${metric}` &&
-        `${labels.client} ${labels.server}` === key,
+/** @param reached a text if this proof doesn't decide it */
+const row = (what: string, measured: string, goal: string, reached: boolean | string): void => {
+  console.log(`| ${what} | ${measured} | ${goal} | ${reached === true ? 'yes' : reached || '**no**'} |`);
+  if (reached === false) process.exitCode = 1;
+};
+const whole = (count: number): string => Math.round(count).toLocaleString('en');
+const thousands = (count: number): string => `${whole(count / 1000)} k`;
+const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
+const ms = (value: number): string => `${value < 20 ? value.toFixed(1) : whole(value)} ms`;
+const times = ({ p50, p99 }: Percentiles): string => `p50 ${ms(p50)}, p99 ${ms(p99)}`;
+
+const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
+  senders: () =>
+    row(
+      'T1: spans of unmodified clients that are lost or altered',
+      'by `npm run prove -- senders`',
+      '0 of a million',
+      'see [senders](senders.md)',
+    ),
+
+  zipkin: async () => {
+    const { count, upstream, passed, table, deviations } = await measureZipkin();
+    row(
+      'T2: cases of Zipkin’s tests that pass',
+      `${passed} of ${count}, ${percent(passed / count)}`,
+      '99%, deviations listed',
+      passed / count >= 0.99,
     );
-  let differences = 0;
-  for (const [key, { count, failed }] of calls)
-    differences +=
-      Math.abs((valueOf('total', key)?.value ?? 0) - count) +
-      Math.abs((valueOf('failed_total', key)?.value ?? 0) - failed);
-  const { positive } = valueOf('server_seconds', 'gateway cart')?.histogram ?? { positive: null };
-  let sum = 0;
-  const buckets = (positive?.indexes ?? []).map((index, i) => {
-    sum += positive?.counts[i] ?? 0;
-    return { bound: 2 ** (index / 8), count: sum };
-  });
-  const exact = durations.toSorted((a, b) => a - b)[Math.floor(durations.length * 0.99)] ?? 0;
-  const { value } = bucketQuantile(0.99, [...buckets, { bound: Number.POSITIVE_INFINITY, count: sum }]);
-  return { differences, p99Error: Math.abs(value / exact - 1) };
+    notes.push(
+      `## Zipkin’s tests (T2)\n\n${count} cases express the behaviour of ${upstream} tests as requests over HTTP. They don’t match one to one: tests of Java’s interfaces, of log messages and of the wording of errors are left out, and some tests became several cases.`,
+      table,
+      `Deviations:\n\n${deviations.join('\n')}`,
+    );
+  },
+
+  b3: () => {
+    const { contexts, altered, defects, shared } = measureB3(5000);
+    row(
+      'T3: B3 contexts that change when injected and extracted',
+      `${altered} of ${whole(contexts)}`,
+      '0',
+      altered === 0,
+    );
+    row(
+      'T3: defects of OpenTelemetry’s propagator that ours has, too',
+      `${shared} of ${defects}`,
+      '0',
+      shared === 0,
+    );
+  },
+
+  ingest: async () => {
+    const fast = await measureIngest(path.join(folder, 'fast'), 15, null);
+    const rate = fast.acknowledged / fast.seconds;
+    row(
+      'T4: spans per second over HTTP, until they are on disk',
+      `${thousands(rate)}, ${thousands(fast.acknowledged / fast.cpuSeconds)} per second of CPU time`,
+      '150 k',
+      rate >= 150_000,
+    );
+    row(
+      'T4: acknowledged spans lost at that rate',
+      `${fast.lost} of ${whole(fast.acknowledged)}`,
+      '0',
+      fast.lost === 0,
+    );
+    const slow = await measureIngest(path.join(folder, 'slow'), 25, 1000);
+    const share = slow.cpuSeconds / slow.seconds;
+    row('T4: CPU time for 1,000 spans per second', `${percent(share)} of a core`, '1.5%', share <= 0.015);
+    const over = await measureIngest(path.join(folder, 'over'), Number(values.seconds), 2 * rate);
+    const unanswered = over.sent - over.acknowledged - over.refused;
+    row(
+      `T4: acknowledged spans lost at twice the rate for ${values.seconds} s`,
+      `${over.lost} of ${whole(over.acknowledged)}`,
+      '0',
+      over.lost === 0,
+    );
+    row(
+      'T4: the other spans get 429 with `Retry-After`',
+      `${whole(over.refused)} did, ${whole(unanswered)} didn’t`,
+      'all',
+      over.refused > 0 && unanswered === 0,
+    );
+    notes.push(
+      `## Receiving (T4)\n\nSpans have random ids and about nine attributes, and arrive as OTLP in protobuf, 512 in a request. The receiver is the code behind \`listen_push\` in a process of its own, and shares the cores with the sender. After each run it is killed and restarted; then its spans are counted, and one span each of up to 500 acknowledged requests is looked up.`,
+      `In the overload, ${thousands(2 * rate)} spans per second were sent without waiting for responses. The last response came after ${whole(over.seconds)} s, the slowest took ${ms(over.slowestMs)}, and the receiver used up to ${whole(over.peakBytes / 1e6)} MB.`,
+    );
+  },
+
+  store: async () => {
+    const { spans, bytesPerSpan, columns, reads, searched, wrong } = await measureStore(
+      path.join(folder, 'store'),
+      Number(values.millions) * 1e6,
+    );
+    const hard = blockBytes(true);
+    row('T5: bytes per span on disk, with indexes', bytesPerSpan.toFixed(1), '25', bytesPerSpan <= 25);
+    row(
+      'T5: with a UUID and another random id on each span, without indexes',
+      hard.toFixed(1),
+      '50',
+      hard <= 50,
+    );
+    const stored = `${whole(spans / 1e6)} million`;
+    const atSize = (isReached: boolean): boolean | string =>
+      isReached && (spans >= DAY_SPANS || `only shown for ${stored}`);
+    const read = (what: string, measured: Percentiles, goalMs: number): void =>
+      row(what, times(measured), `p99 ${goalMs} ms of 86 million`, atSize(measured.p99 <= goalMs));
+    read(`T6: a trace by its id, of ${stored} spans`, reads.trace, 10);
+    read('T6: an id that doesn’t exist', reads.missing, 10);
+    read('T6: a trace by its id, with no file in the cache', reads.cold, 50);
+    read('T7: a rare value of an attribute in the whole day', reads.attribute, 50);
+    read('T7: slow spans of a service within ten minutes', reads.service, 50);
+    row(
+      'T7: frequent values that never occur together',
+      `${ms(reads.worst.p99)} for ${percent(searched)} of the day`,
+      '1,000 ms for all 86 million',
+      atSize(reads.worst.p99 <= 1000 && searched >= 1),
+    );
+    read('A heat map of the whole day', reads.heatMap, 50);
+    row('Reads that returned something wrong', String(wrong), '0', wrong === 0);
+    notes.push(
+      `## Storage (T5 to T7)\n\n${stored} spans were stored, spread over a day. The goals name 86 million, which take too long to generate here; \`--millions 86\` does it. Times are elapsed times of the store, without HTTP. A search stops after a second and says how far it got. Emptying the cache doesn’t affect that of a disk or of a virtual machine’s host.`,
+      [
+        '| Column | Bytes per span |',
+        '| --- | ---: |',
+        ...columns.slice(0, 12).map(([name, bytes]) => `| \`${name}\` | ${bytes.toFixed(2)} |`),
+      ].join('\n'),
+    );
+  },
+
+  page: async () => {
+    const measured = await measureWaterfalls([10_000, 1_000_000]);
+    for (const { paintMs, visibleMs, framesPerSecond, heapBytes } of measured.slice(-1)) {
+      row('T8: first paint of a trace with a million spans', ms(paintMs), '1,000 ms', paintMs <= 1000);
+      row('T8: until its first spans are visible', ms(visibleMs), '1,000 ms', visibleMs <= 1000);
+      row('T8: frames per second while scrolling', whole(framesPerSecond), '50', framesPerSecond >= 50);
+      row('T8: JavaScript heap of the page', `${whole(heapBytes / 1e6)} MB`, '200 MB', heapBytes <= 200e6);
+    }
+    notes.push(
+      '## Large traces in Chromium (T8)\n\nThe first paint shows the page without the trace if that is still being read. Frames are counted by `requestAnimationFrame`.',
+      [
+        '| Spans | First paint | First spans | Frames per second | CPU time per frame | Heap |',
+        '| ---: | ---: | ---: | ---: | ---: | ---: |',
+        ...measured.map(
+          (one) =>
+            `| ${whole(one.spans)} | ${ms(one.paintMs)} | ${ms(one.visibleMs)} | ${whole(one.framesPerSecond)} | ${ms(one.perFrameMs)} | ${whole(one.heapBytes / 1e6)} MB |`,
+        ),
+      ].join('\n'),
+    );
+  },
+
+  clocks: () => {
+    const pairs = 1000;
+    const [even, uneven] = [measureClocks(pairs, 1), measureClocks(pairs, 3)];
+    const within = even.withinBound + uneven.withinBound;
+    row(
+      'T9: error of the offset of two clocks after 200 calls',
+      `p95 ${whole(even.p95Us)} µs`,
+      'p95 100 µs',
+      even.p95Us <= 100,
+    );
+    row(
+      'T9: if responses travel three times as long as requests',
+      `p95 ${whole(uneven.p95Us)} µs`,
+      'p95 100 µs',
+      uneven.p95Us <= 100,
+    );
+    row(
+      'T9: errors within the stated bound',
+      `${whole(within)} of ${whole(2 * pairs)}`,
+      'all',
+      within === 2 * pairs,
+    );
+    notes.push(
+      '## Clocks (T9)\n\nSimulated: the calls are spread over ten seconds, packets take a log-normal time with a median of 0.2 ms, and one clock is 37 ms ahead and drifts by up to 50 ppm. Timestamps can’t distinguish a slower way back from an offset; the stated bound covers both.',
+    );
+  },
+
+  hops: () => {
+    const { requests, first, ofThree, table } = measureFailedHops(200);
+    row(
+      `T10: the broken hop of ${whole(requests)} simulated requests is suspected first`,
+      percent(first),
+      '95%',
+      first >= 0.95,
+    );
+    row('T10: it is one of the first three', percent(ofThree), '99%', ofThree >= 0.99);
+    notes.push('## Which hop failed (T10)', table);
+  },
+
+  graph: () => {
+    const { differences, p99Error } = measureAccuracy();
+    row(
+      'T11: calls and errors between services that are counted wrong',
+      String(differences),
+      '0',
+      differences === 0,
+    );
+    row('T11: error of the 99th percentile', percent(p99Error), '4.5%', p99Error <= 0.045);
+  },
 };
 
 try {
-  const fast = await measureIngest(path.join(folder, 'fast'), 1_000_000, 0);
-  const rate = fast.sent / fast.seconds;
-  row('T4: spans per second over HTTP, until they are on disk', `${thousands(rate)}, ${thousands(fast.sent / fast.cpuSeconds)} per second of CPU time`, '150 k', rate >= 150_000);
-  row('T4: spans lost at that rate', `${fast.sent - fast.stored} of ${fast.sent}, ${fast.refused} requests refused and repeated`, '0', fast.sent === fast.stored);
-  const slow = await measureIngest(path.join(folder, 'slow'), 25_000, 1000);
-  const share = slow.cpuSeconds / slow.seconds;
-  row('T4: CPU time for 1,000 spans per second', `${(100 * share).toFixed(1)}% of a core`, '1.5%', share <= 0.015);
-
-  const { spans, bytesPerSpan, columns, reads, wrong } = await measureStore(path.join(folder, 'store'), millions * 1e6);
-  const hard = blockBytes(true);
-  row('T5: bytes per span on disk, with indexes', bytesPerSpan.toFixed(1), '25', bytesPerSpan <= 25);
-  row('T5: with a UUID and another random id on each span, without indexes', hard.toFixed(1), '50', hard <= 50);
-  const stored = `${(spans / 1e6).toFixed(0)} million spans`;
-  row(`T6: a trace by its id, of ${stored}`, `p50 ${ms(reads.trace.p50)}, p99 ${ms(reads.trace.p99)}`, 'p99 10 ms of 86 million', reads.trace.p99 <= 10);
-  row('T6: an id that doesn’t exist', `p50 ${ms(reads.missing.p50)}, p99 ${ms(reads.missing.p99)}`, 'p99 10 ms', reads.missing.p99 <= 10);
-  row('T7: a rare value of an attribute in the whole day', `p50 ${ms(reads.attribute.p50)}, p99 ${ms(reads.attribute.p99)}`, 'p99 50 ms', reads.attribute.p99 <= 50);
-  row('T7: slow spans of a service within ten minutes', `p50 ${ms(reads.service.p50)}, p99 ${ms(reads.service.p99)}`, 'p99 50 ms', reads.service.p99 <= 50);
-  row('T7: frequent values that never occur together', `p99 ${ms(reads.worst.p99)}`, 'p99 1000 ms', reads.worst.p99 <= 1000);
-  row('A heat map of the whole day', `p99 ${ms(reads.heatMap.p99)}`, '50 ms', reads.heatMap.p99 <= 50);
-  row('Reads that missed something', String(wrong), '0', wrong === 0);
-  const hops = measureFailedHops(100);
-  row(`T10: the broken hop of ${hops.requests} simulated requests is suspected first`, `${(100 * hops.first).toFixed(1)}%`, '95%', hops.first >= 0.95);
-  row('T10: it is one of the first three', `${(100 * hops.ofThree).toFixed(1)}%`, '99%', hops.ofThree >= 0.99);
-  const { differences, p99Error } = measureAccuracy();
-  row('T11: calls and errors between services that are counted wrong', String(differences), '0', differences === 0);
-  row('T11: error of the 99th percentile', `${(100 * p99Error).toFixed(1)}%`, '4.5%', p99Error <= 0.045);
-
-  console.log(`| What | Measured | Goal | Reached |\n| --- | --- | --- | --- |\n${rows.join('\n')}
-
-Spans have random ids and about nine attributes, as OpenTelemetry’s agents send them. Times of reads are CPU times with the files in memory, as the
-operating system counts them: in steps of up to 4 ms, so single short reads are only estimates. A search stops after a second and says how far it got,
-so the worst case is a limit, not the time to search everything. The page of a trace with a million spans (T8) is measured by \`trace-pages\`, and the
-comparison of clocks (T9) by the unit tests.
-
-Bytes per span by column:\n\n| Column | Bytes |\n| --- | --- |
-${columns.slice(0, 12).map(([name, bytes]) => `| \`${name}\` | ${bytes.toFixed(2)} |`).join('\n')}`);
+  console.log('| What | Measured | Goal | Reached |\n| --- | --- | --- | --- |');
+  for (const [name, measure] of Object.entries(PARTS))
+    if (positionals.length === 0 || positionals.includes(name)) await measure();
+  console.log(`\n${notes.join('\n\n')}`);
 } finally {
   await rm(folder, { recursive: true, force: true });
-} // prettier-ignore
+}

@@ -31,7 +31,7 @@ const PROOFS: Readonly<
   etcd: { args: ['bench/etcd-leaders.ts', '20', '5'] },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
-  traces: { args: ['bench/traces.ts'], isUnbuilt: true, isMarkdown: true },
+  traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
   load: { args: ['bench/load.ts', '600'] },
   prometheus: { args: ['bench/prometheus.ts'], isMarkdown: true },
   logs: { args: ['bench/logs.ts', '1000000'], isUnbuilt: true, isMarkdown: true },
@@ -44,7 +44,6 @@ const PROOFS: Readonly<
   },
   house: { args: ['bench/house.ts'], isUnbuilt: true },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
-  'trace-pages': { args: ['--conditions=react-server', 'bench/trace-pages.ts'], isMarkdown: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],

@@ -40,35 +40,33 @@ const percent = (ranks: readonly number[], isFound: (rank: number) => boolean): 
 const rowOf = (name: string, seen: readonly (readonly [withStates: number, without: number])[]): string => {
   const shares = [0, 1].flatMap((i) => {
     const ranks = seen.map((pair) => pair[i] ?? -1);
-    return [percent(ranks, (rank) => rank === 0), percent(ranks, (rank) => rank >= 0)];
+    return [percent(ranks, (rank) => rank === 0), percent(ranks, (rank) => rank >= 0 && rank < 3)];
   });
   return `| ${name} | ${seen.length} | ${shares.join(' | ')} |`;
 };
 
 /**
- * Simulates requests through clusters in which one thing is broken, and prints how often it is found from their spans:
- * with and without the states of the nodes.
+ * Simulates requests through clusters in which one thing is broken.
+ * @returns how often that hop is suspected first and among the first three, and a table by fault, also without the
+ *   states of the nodes
  */
-export const printFailedHops = (perFault: number): void => {
-  console.log(
-    '| fault | requests | first hop right | one of three | first, without node states | one of three |',
-  );
-  console.log('| --- | ---: | ---: | ---: | ---: | ---: |');
-  const all = FAULTS.flatMap((kind) => {
-    const seen = tracesOf(kind, perFault).map((made) => [rankIn(made, true), rankIn(made, false)] as const);
-    console.log(rowOf(kind, seen));
-    return seen;
-  });
-  console.log(rowOf('all', all));
-};
-
-/** How often the hop that is broken is suspected first, and how often it is among the first three. */
 export const measureFailedHops = (perFault: number) => {
-  const ranks = FAULTS.flatMap((kind) => tracesOf(kind, perFault).map((made) => rankIn(made, true)));
-  const shareOf = (isFound: (rank: number) => boolean): number => ranks.filter(isFound).length / ranks.length;
+  const byFault = FAULTS.map((kind) => ({
+    kind,
+    seen: tracesOf(kind, perFault).map((made) => [rankIn(made, true), rankIn(made, false)] as const),
+  }));
+  const all = byFault.flatMap(({ seen }) => seen);
+  const shareOf = (isFound: (rank: number) => boolean): number =>
+    all.filter(([rank]) => isFound(rank)).length / all.length;
   return {
-    requests: ranks.length,
+    requests: all.length,
     first: shareOf((rank) => rank === 0),
-    ofThree: shareOf((rank) => rank >= 0),
+    ofThree: shareOf((rank) => rank >= 0 && rank < 3),
+    table: [
+      '| Fault | Requests | First hop right | One of three | First, without node states | One of three |',
+      '| --- | ---: | ---: | ---: | ---: | ---: |',
+      ...byFault.map(({ kind, seen }) => rowOf(kind, seen)),
+      rowOf('all', all),
+    ].join('\n'),
   };
 };

@@ -1,40 +1,41 @@
-import { createServer } from 'node:http';
-import { buffer } from 'node:stream/consumers';
+import { z } from 'zod';
 
+import { toHostPort } from '#lib/model/host-port.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
+import { createPushListeners } from '#lib/runtime/network/push-listeners.ts';
+import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';
 
-/** Receives spans over HTTP in a process of its own, so that its CPU time can be measured: `receiver.ts FOLDER`. */
-const folder = process.argv[2] ?? '';
-const stopping = new AbortController();
+/**
+ * Receives spans as `listen_push` does, in a process of its own, so that its CPU time can be measured: `receiver.ts
+ * FOLDER PORT`. It answers each message, a list of spans by trace and id, with its usage and how many of them it lacks.
+ */
+const [folder = '', port = ''] = process.argv.slice(2);
 const traces = createTraces({
   folder,
   clock: systemClock,
   limits: () => ({ retentionMs: 7 * 86_400_000, maxBytes: 1e12, maxPerSecond: null }),
   senders: createSenders(folder, systemClock),
 });
-const running = traces.run(stopping.signal);
-const route = traces.routes.find(({ path }) => path === '/v1/traces');
+void traces.run(new AbortController().signal);
+const listeners = createPushListeners(createPushReceiver(traces.routes).receive, false);
+await listeners.listen({ http: [toHostPort(`127.0.0.1:${port}`)], grpc: [], syslog: [], kafka: [] });
 
-const server = createServer((request, response) => {
-  void (async () => {
-    const headers = { 'content-type': request.headers['content-type'] };
-    const answer = await route?.receive({ path: '/v1/traces', headers, body: await buffer(request) });
-    response.writeHead(answer?.status ?? 500, answer?.headers).end(answer?.body);
-  })();
-});
-server.listen(0, '127.0.0.1', () => process.send?.(server.address()));
-process.on('message', (message) => {
-  void (async () => {
-    if (message !== 'stop') {
-      process.send?.({ cpu: process.cpuUsage(), spans: (await traces.service.storage()).spans });
-      return;
-    }
-    server.closeAllConnections();
-    server.close();
-    stopping.abort();
-    await running;
-    process.exit(0);
-  })();
-});
+const Wanted = z.array(z.object({ traceId: z.string(), id: z.string() }));
+const report = async (message: unknown): Promise<void> => {
+  let missing = 0;
+  for (const { traceId, id } of Wanted.parse(message))
+    if (!(await traces.service.trace(traceId)).some((span) => span.id === id)) missing += 1;
+  const { spans } = await traces.service.storage();
+  const { user, system } = process.cpuUsage();
+  process.send?.({
+    cpuSeconds: (user + system) / 1e6,
+    peakBytes: 1024 * process.resourceUsage().maxRSS,
+    spans,
+    missing,
+  });
+};
+process.on('message', (message) => void report(message));
+process.on('disconnect', () => process.exit(0));
+process.send?.('ready');

@@ -160,7 +160,8 @@ export class Shop {
           ['request.id', text(this.#random, 16)],
         ]
       : [];
-    const stack = `java.lang.IllegalStateException: order ${text(this.#random, 8)}\n${Array.from({ length: 20 }, (_, i) => `\tat shop.${source.service}.Handler${i}.handle(Handler${i}.java:${40 + i})`).join('\n')}`;
+    const stack = (): string =>
+      `java.lang.IllegalStateException: order ${text(this.#random, 8)}\n${Array.from({ length: 20 }, (_, i) => `\tat shop.${source.service}.Handler${i}.handle(Handler${i}.java:${40 + i})`).join('\n')}`;
     spans.push({
       traceId,
       id,
@@ -178,7 +179,7 @@ export class Shop {
               {
                 at: { us: startUs + durationUs, ns: 0 },
                 name: 'exception',
-                attributes: [['exception.stacktrace', stack]],
+                attributes: [['exception.stacktrace', stack()]],
                 droppedAttributes: 0,
               },
             ]

@@ -1,7 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 
-import { systemClock, threadCpuMs } from '#lib/runtime/clock.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 import { writeBlock } from '#lib/traces/block-writer.ts';
 import { createSpanStore } from '#lib/traces/service/span-store.ts';
 import { createTracesService } from '#lib/traces/service/traces-service.ts';
@@ -13,7 +14,9 @@ import { Shop } from './shop.ts';
 
 const DAY_MS = 86_400_000;
 const SPANS_PER_TRACE = 11;
-const READS = 200;
+const READS = 1000;
+const SEARCHES = 200;
+const COLD_READS = 50;
 
 export interface Percentiles {
   readonly p50: number;
@@ -25,6 +28,22 @@ const percentilesOf = (given: readonly number[]): Percentiles => {
     p50: sorted[Math.floor(sorted.length / 2)] ?? 0,
     p99: sorted[Math.floor(sorted.length * 0.99)] ?? 0,
   };
+};
+
+/** Removes the files of a folder from the operating system's cache. */
+const evict = (folder: string): void => {
+  execFileSync('find', [
+    folder,
+    '-type',
+    'f',
+    '-exec',
+    'dd',
+    'if={}',
+    'iflag=nocache',
+    'count=0',
+    'status=none',
+    ';',
+  ]);
 };
 
 /** The bytes of a span in a block. */
@@ -39,10 +58,12 @@ export interface Stored {
   readonly spans: number;
   readonly bytesPerSpan: number;
   readonly columns: readonly (readonly [string, number])[];
-  /** CPU time in milliseconds. */
+  /** In milliseconds. */
   readonly reads: Readonly<
-    Record<'trace' | 'missing' | 'attribute' | 'service' | 'worst' | 'heatMap', Percentiles>
+    Record<'trace' | 'cold' | 'missing' | 'attribute' | 'service' | 'worst' | 'heatMap', Percentiles>
   >;
+  /** The share of the day that the worst search covered before it stopped. */
+  readonly searched: number;
   /** Reads that returned something else than what was stored. */
   readonly wrong: number;
 }
@@ -89,50 +110,84 @@ export const measureStore = async (folder: string, count: number): Promise<Store
   while ((await store.read()).recent.length > 1) await new Promise((resolve) => setTimeout(resolve, 50));
 
   let wrong = 0;
-  const measure = async (read: (trace: readonly Span[], i: number) => Promise<boolean>): Promise<Percentiles> => {
+  /** @param prepare runs before each read, and isn't timed */
+  const measure = async (
+    some: readonly (readonly Span[])[],
+    read: (trace: readonly Span[], i: number) => Promise<boolean>,
+    prepare = (): void => undefined,
+  ): Promise<Percentiles> => {
     const times: number[] = [];
-    for (const [i, trace] of known.slice(0, READS).entries()) {
-      const before = threadCpuMs();
+    for (const [i, trace] of some.entries()) {
+      prepare();
+      const before = performance.now();
       if (!(await read(trace, i))) wrong += 1;
-      times.push(threadCpuMs() - before);
+      times.push(performance.now() - before);
     }
     return percentilesOf(times);
   };
-  const finds = async (query: Partial<TraceQuery>, trace: readonly Span[] | null): Promise<boolean> => {
-    const { traces: found } = await traces.search({ from: now - DAY_MS, to: now + DAY_MS, limit: 20, ...query });
-    return trace === null || found.some(({ traceId }) => traceId === trace[0]?.traceId);
-  };
+  const day = { from: now - DAY_MS, to: now + DAY_MS };
+  const search = (query: Partial<TraceQuery>) => traces.search({ ...day, limit: 20, ...query });
   const idOf = (trace: readonly Span[]): string => trace[0]?.traceId ?? '';
+  const urlOf = (trace: readonly Span[]): string =>
+    String(trace.flatMap(({ attributes }) => attributes).find(([key]) => key === 'url.full')?.[1] ?? '');
+  const readWhole = async (trace: readonly Span[]): Promise<boolean> =>
+    (await traces.trace(idOf(trace))).length === trace.length;
+  const sample = random.shuffled(known).slice(0, READS);
+  let searched = 1;
   const reads = {
-    trace: await measure(async (trace) => (await traces.trace(idOf(trace))).length === trace.length),
-    missing: await measure(async (trace) => (await traces.trace([...idOf(trace)].toReversed().join(''))).length === 0),
-    attribute: await measure((trace) => {
-      const path = trace.flatMap(({ attributes }) => attributes).find(([key]) => key === 'url.full')?.[1];
-      return finds(typeof path === 'string' ? { attributes: [['url.full', path]], limit: 1000 } : {}, typeof path === 'string' ? trace : null);
-    }),
-    service: await measure((trace, i) => {
-      const at = (trace[0]?.start?.us ?? 0) / 1000;
-      return finds({ service: 'payment', minDurationNs: 20e6 + i, from: at - 300_000, to: at + 300_000 }, null);
-    }),
-    worst: await measure((_trace, i) => (i % 20 === 0 ? finds({ service: 'payment', attributes: [['http.response.status_code', '500'], ['http.route', '/api/carts/{id}']], minDurationNs: 1e9 }, null) : Promise.resolve(true))),
-    heatMap: await measure((_trace, i) =>
-      i % 10 === 0
-        ? traces.heatMap({ from: now - DAY_MS, to: now, service: 'cart', columns: 200 }).then(({ cells }) => cells.length > 0)
-        : Promise.resolve(true),
+    trace: await measure(sample, readWhole),
+    missing: await measure(
+      sample,
+      async (trace) => (await traces.trace([...idOf(trace)].toReversed().join(''))).length === 0,
     ),
+    attribute: await measure(
+      sample.filter((trace) => urlOf(trace) !== '').slice(0, SEARCHES),
+      async (trace) => {
+        const found = await search({ attributes: [['url.full', urlOf(trace)]], limit: 1000 });
+        return found.traces.some(({ traceId }) => traceId === idOf(trace));
+      },
+    ),
+    service: await measure(sample.slice(0, SEARCHES), async (trace) => {
+      const at = (trace[0]?.start?.us ?? 0) / 1000;
+      const found = await search({
+        service: 'payment',
+        minDurationNs: 20e6,
+        from: at - 300_000,
+        to: at + 300_000,
+      });
+      return found.traces.every(({ durationNs }) => durationNs >= 20e6);
+    }),
+    // Every block has both values, but no span does, so the index excludes nothing.
+    worst: await measure(sample.slice(0, 5), async () => {
+      const found = await search({
+        attributes: [
+          ['http.route', '/api/carts/{id}'],
+          ['db.system.name', 'postgresql'],
+        ],
+      });
+      searched = Math.min(searched, (now - found.searchedFrom) / DAY_MS);
+      return found.traces.length === 0;
+    }),
+    heatMap: await measure(
+      sample.slice(0, 20),
+      async () =>
+        (await traces.heatMap({ from: day.from, to: now, service: 'cart', columns: 200 })).cells.length > 0,
+    ),
+    cold: await measure(sample.slice(0, COLD_READS), readWhole, () => evict(folder)),
   };
   const { spans, columns } = await traces.storage();
+  const inMemory = (await store.read()).recent.flat().length;
   stopping.abort();
   await running;
   let bytes = 0;
   for (const name of await readdir(folder))
     if (!name.endsWith('.journal')) bytes += (await stat(path.join(folder, name))).size;
-  const inMemory = spans % 10_000; // about
   return {
     spans,
     bytesPerSpan: bytes / (spans - inMemory),
     columns: columns.map(([name, size]) => [name, size / spans]),
     reads,
+    searched,
     wrong,
   };
-}; // prettier-ignore
+};

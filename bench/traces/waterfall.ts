@@ -68,17 +68,26 @@ const busyMs = async (client: CDPSession): Promise<number> => {
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN);
 };
 
-/** Opens traces of these sizes in a browser, and prints what their pages cost. */
-export const printWaterfalls = async (sizes: readonly number[]): Promise<void> => {
+export interface Waterfall {
+  readonly spans: number;
+  /** Until the page shows anything, and until it shows the first spans. */
+  readonly paintMs: number;
+  readonly visibleMs: number;
+  readonly framesPerSecond: number;
+  /** CPU time. */
+  readonly perFrameMs: number;
+  /** After scrolling, with garbage. */
+  readonly heapBytes: number;
+}
+
+/** Opens traces of these sizes in a browser, and measures what their pages cost. */
+export const measureWaterfalls = async (sizes: readonly number[]): Promise<Waterfall[]> => {
   const product = await startProduct();
   const browser = await chromium.launch({
     executablePath: process.env.PLAYWRIGHT_CHROMIUM_PATH ?? '/usr/bin/chromium-headless-shell',
   });
   try {
-    console.log(
-      '| spans | first paint | verdict | first spans | CPU time per frame of scrolling | JS heap |',
-    );
-    console.log('| ---: | ---: | ---: | ---: | ---: | ---: |');
+    const measured: Waterfall[] = [];
     // Nobody opens a trace with a browser and a server that have just started.
     const first = await browser.newPage();
     await first.goto(`${product.url}/traces`);
@@ -89,8 +98,6 @@ export const printWaterfalls = async (sizes: readonly number[]): Promise<void> =
       const client = await page.context().newCDPSession(page);
       const begin = performance.now();
       await page.goto(`${product.url}/traces/${trace}`, { waitUntil: 'commit' });
-      await page.getByTestId('verdict').waitFor({ timeout: VISIBLE_MS });
-      const verdictMs = performance.now() - begin;
       await page.getByRole('treeitem').first().waitFor({ timeout: VISIBLE_MS });
       const visibleMs = performance.now() - begin;
       const paintMs = await page.evaluate(
@@ -98,15 +105,15 @@ export const printWaterfalls = async (sizes: readonly number[]): Promise<void> =
       );
       await client.send('Performance.enable', { timeDomain: 'threadTicks' });
       const before = await busyMs(client);
+      const scrolledAt = performance.now();
       const frames = await scroll(page);
+      const framesPerSecond = (1000 * frames) / (performance.now() - scrolledAt);
       const perFrameMs = ((await busyMs(client)) - before) / frames;
-      await client.send('HeapProfiler.collectGarbage');
       const { usedSize } = await client.send('Runtime.getHeapUsage');
-      console.log(
-        `| ${spans.toLocaleString('en')} | ${Math.round(paintMs)} ms | ${Math.round(verdictMs)} ms | ${Math.round(visibleMs)} ms | ${perFrameMs.toFixed(1)} ms | ${Math.round(usedSize / 1e6)} MB |`,
-      );
+      measured.push({ spans, paintMs, visibleMs, framesPerSecond, perFrameMs, heapBytes: usedSize });
       await page.close();
     }
+    return measured;
   } finally {
     await browser.close();
     await product.stop();

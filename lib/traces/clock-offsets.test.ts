@@ -2,54 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { clockBounds, clockCorrections, clockOffsets, correctedTree } from './clock-offsets.ts';
-import type { ClockBounds } from './clock-offsets.ts';
+import { callsBetween, estimateOffset } from './testdata/skewed-calls.ts';
 import { hostOf, makeSpan, START_US } from './testdata/spans.ts';
 import { traceTree } from './trace-tree.ts';
 
-/** A repeatable source of randomness (mulberry32). */
-const randomFrom = (seed: number) => (): number => {
-  seed = (seed + 0x6d2b79f5) | 0;
-  let mixed = Math.imul(seed ^ (seed >>> 15), 1 | seed);
-  mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-  return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-};
-
-/** The delays of packets in a data center: 0.2 ms in the median, sometimes much more. */
-const delayUs = (random: () => number): number =>
-  200 * Math.exp(0.6 * Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random()));
-
-/** Calls within ten seconds between `a` and `b`, whose clock is ahead and drifts. */
-const callsBetween = (seed: number, calls: number, aheadUs: (atUs: number) => number): ClockBounds[] => {
-  const random = randomFrom(seed);
-  return Array.from({ length: calls }, (_, i) => {
-    const sent = (i * 10_000_000) / calls;
-    const arrived = sent + delayUs(random);
-    const answered = arrived + 5000 * random();
-    const back = answered + delayUs(random);
-    return traceTree([
-      makeSpan({ id: 'c', service: 'web', node: 'a', kind: 'client', start: sent, duration: back - sent }),
-      makeSpan({
-        id: 's',
-        parent: 'c',
-        service: 'cart',
-        node: 'b',
-        kind: 'server',
-        start: arrived + aheadUs(arrived),
-        duration: answered - arrived,
-      }),
-    ]);
-  }).flatMap((tree) => clockBounds(tree, hostOf));
-};
-
 test('200 calls give the offset of two clocks to 100 µs, and the error is never larger than stated', () => {
   const errors = Array.from({ length: 100 }, (_, seed) => {
-    const aheadUs = (atUs: number): number => 37_000 + atUs * 5e-5 * Math.sin(seed);
-    const atUs = 5_000_000;
-    const [found] = clockOffsets(callsBetween(seed, 200, aheadUs), (START_US + atUs) * 1000);
-    assert.ok(found !== undefined && found.calls === 200);
-    const error = Math.abs(found.offsetNs - aheadUs(atUs) * 1000);
-    assert.ok(error <= found.errorNs + 1000, `${error} > ${found.errorNs}`);
-    return error;
+    const { errorNs, statedNs } = estimateOffset(seed, 200);
+    assert.ok(errorNs <= statedNs && Number.isFinite(statedNs), `${errorNs} > ${statedNs}`);
+    return errorNs;
   }).sort((a, b) => a - b);
   assert.ok((errors[95] ?? Infinity) <= 100_000, `p95: ${errors[95]} ns`);
 });

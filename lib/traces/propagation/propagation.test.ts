@@ -3,12 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { B3_DEFECTS, PARENT, passedOn, SPAN, TRACE } from '../testdata/b3-defects.ts';
 import { childContext, extractContext, injectContext } from './propagation.ts';
 import type { Encoding, Sampling, TraceContext } from './trace-context.ts';
-
-const TRACE = '80f198ee56343ba864fe8b2a57d3eff7';
-const SPAN = 'e457b5a2e4d86bd1';
-const PARENT = '05e3ac9a4f6e3b90';
 
 const hex = (digits: number): fc.Arbitrary<string> =>
   fc
@@ -69,59 +66,7 @@ test('nothing in the headers makes extraction fail', () => {
   );
 });
 
-/** What a service sends on if it gets these headers. */
-const passedOn = (headers: Readonly<Record<string, string>>): Record<string, string> => {
-  const context = extractContext(headers);
-  return context === null ? {} : injectContext(context);
-};
-
-test('an undecided trace stays undecided: nothing downstream is kept from recording it', () => {
-  assert.deepEqual(passedOn({ b3: `${TRACE}-${SPAN}` }), { b3: `${TRACE}-${SPAN}` });
-  assert.deepEqual(passedOn({ 'X-B3-TraceId': TRACE, 'X-B3-SpanId': SPAN }), {
-    'X-B3-TraceId': TRACE,
-    'X-B3-SpanId': SPAN,
-  });
-});
-
-test('a decision without ids is kept', () => {
-  assert.deepEqual(passedOn({ b3: '0' }), { b3: '0' });
-  assert.deepEqual(passedOn({ 'X-B3-Sampled': 'false' }), { 'X-B3-Sampled': '0' });
-  assert.deepEqual(passedOn({ 'X-B3-Flags': '1' }), { 'X-B3-Flags': '1' });
-});
-
-test('debug is kept from one encoding to the other, and beside W3C’s', () => {
-  const multi = extractContext({ 'X-B3-TraceId': TRACE, 'X-B3-SpanId': SPAN, 'X-B3-Flags': '1' });
-  assert.ok(multi);
-  assert.equal(injectContext({ ...multi, encodings: ['b3'] }).b3, `${TRACE}-${SPAN}-d`);
-  const single = extractContext({ b3: `${TRACE}-${SPAN}-d-${PARENT}` });
-  assert.ok(single);
-  assert.deepEqual(injectContext({ ...single, encodings: ['b3-multi'] }), {
-    traceparent: `00-${TRACE}-${SPAN}-01`,
-    'X-B3-TraceId': TRACE,
-    'X-B3-SpanId': SPAN,
-    'X-B3-ParentSpanId': PARENT,
-    'X-B3-Flags': '1',
-  });
-  const both = { traceparent: `00-${TRACE}-${SPAN}-01`, b3: `${TRACE}-${SPAN}-d` };
-  assert.deepEqual(passedOn(both), both);
-});
-
-test('an empty sampling header leaves the ids valid', () =>
-  assert.deepEqual(extractContext({ 'X-B3-TraceId': TRACE, 'X-B3-SpanId': SPAN, 'X-B3-Sampled': '' })?.ids, {
-    traceId: TRACE,
-    spanId: SPAN,
-    parentId: null,
-  }));
-
-test('a malformed single header doesn’t hide valid ones', () => {
-  const valid = { 'X-B3-TraceId': TRACE, 'X-B3-SpanId': SPAN, 'X-B3-Sampled': '1' };
-  for (const b3 of ['', '-', 'x', TRACE, `${TRACE}-`, `${TRACE}-${SPAN}-7`, `${TRACE}-${SPAN}-1-${PARENT}-1`])
-    assert.equal(extractContext({ b3, ...valid })?.ids?.traceId, TRACE, b3);
-  assert.equal(extractContext({ traceparent: 'ff-x', ...valid })?.ids?.traceId, TRACE);
-});
-
-test('ids in upper case are folded', () =>
-  assert.equal(passedOn({ b3: `${TRACE.toUpperCase()}-${SPAN.toUpperCase()}-1` }).b3, `${TRACE}-${SPAN}-1`));
+for (const [name, check] of Object.entries(B3_DEFECTS)) test(name, check);
 
 test('the first of repeated headers counts', () =>
   assert.equal(extractContext({ 'x-b3-sampled': '1, 0' })?.sampling, 'accept'));

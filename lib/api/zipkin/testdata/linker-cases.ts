@@ -1,32 +1,37 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
-import { decodeSpans } from '../decode.ts';
-import { createDependencyLinks } from './dependency-links.ts';
+import { z } from 'zod';
+
+import { START_US } from './server.ts';
+import type { Check, ZipkinServer } from './server.ts';
 
 type Kind = 'CLIENT' | 'SERVER' | 'PRODUCER' | 'CONSUMER' | null;
-/** Parent, id, kind, local and remote service, and flags: `!` failed, `s` shared. */
+/** Parent, id, kind, local and remote service, and flags: `!` failed, `s` shared, `a` with the annotation `error`. */
 type Row = readonly [string | null, string, Kind, string | null, string | null, string?];
 
-const linksOf = (...traces: readonly (readonly Row[])[]): string[] => {
-  const links = createDependencyLinks();
-  for (const rows of traces) {
-    const list = rows.map(([parentId, id, kind, local, remote, flags = '']) => ({
-      traceId: 'a',
-      parentId,
-      id,
-      kind,
-      localEndpoint: { serviceName: local },
-      remoteEndpoint: { serviceName: remote },
-      shared: flags.includes('s'),
-      tags: flags.includes('!') ? { error: '' } : {},
-      annotations: flags.includes('a') ? [{ timestamp: 1, value: 'error' }] : [],
-    }));
-    links.add(decodeSpans(Buffer.from(JSON.stringify(list)), 'zipkin-json').spans);
-  }
-  return links
-    .links()
-    .map(({ parent, child, callCount, errorCount = 0 }) => `${parent} ${child} ${callCount} ${errorCount}`)
+const Links = z.array(
+  z.object({ parent: z.string(), child: z.string(), callCount: z.number(), errorCount: z.number().default(0) }),
+);
+
+/** Each link as its caller, callee, calls and errors. The id of the first trace is `a`. */
+const linksOf = async (server: ZipkinServer, ...traces: readonly (readonly Row[])[]): Promise<string[]> => {
+  for (const [i, rows] of traces.entries())
+    await server.send(
+      ...rows.map(([parentId, id, kind, local, remote, flags = '']) => ({
+        traceId: (10 + i).toString(16),
+        parentId,
+        id,
+        kind,
+        timestamp: START_US,
+        localEndpoint: { serviceName: local },
+        remoteEndpoint: { serviceName: remote },
+        shared: flags.includes('s'),
+        tags: flags.includes('!') ? { error: '' } : {},
+        annotations: flags.includes('a') ? [{ timestamp: 1, value: 'error' }] : [],
+      })),
+    );
+  return Links.parse(await server.read('/api/v2/dependencies'))
+    .map(({ parent, child, callCount, errorCount }) => `${parent} ${child} ${callCount} ${errorCount}`)
     .toSorted();
 };
 
@@ -203,13 +208,73 @@ const CASES: Readonly<Record<string, readonly [readonly Row[], readonly string[]
     ],
     ['web app 1 0'],
   ],
+  'a client that doesn’t know its parent': [
+    [
+      ['b', 'c', 'CLIENT', 'app', 'db', '!'],
+      ['a', 'b', 'SERVER', 'app', 'web', 's'],
+      [null, 'b', 'CLIENT', 'web', 'app'],
+      [null, 'a', 'SERVER', 'web', null],
+    ],
+    ['app db 1 1', 'web app 1 0'],
+  ],
+  'a client that doesn’t know its parent, and whose server wasn’t received': [
+    [
+      ['b', 'c', 'CLIENT', 'app', 'db', '!'],
+      [null, 'b', 'CLIENT', 'web', 'app'],
+      [null, 'a', 'SERVER', 'web', null],
+    ],
+    ['app db 1 1', 'web app 1 0'],
+  ],
+  'messages through one broker': [
+    [
+      [null, 'a', 'PRODUCER', 'producer', 'kafka'],
+      ['a', 'b', 'CONSUMER', 'consumer', 'kafka'],
+    ],
+    ['kafka consumer 1 0', 'producer kafka 1 0'],
+  ],
+  'a client and a server with ids of their own are one call': [
+    [
+      [null, 'a', 'CLIENT', 'web', null],
+      ['a', 'b', 'SERVER', 'app', null],
+    ],
+    ['web app 1 0'],
+  ],
+  'the server’s own name counts, not the one that its client uses': [
+    [
+      [null, 'a', 'CLIENT', 'web', 'proxy'],
+      ['a', 'b', 'SERVER', 'app', null],
+    ],
+    ['web app 1 0'],
+  ],
+  'two servers below a client that names them': [
+    [
+      [null, 'a', 'CLIENT', 'web', 'app'],
+      ['a', 'b', 'SERVER', 'app', null],
+      ['a', 'c', 'SERVER', 'app', null],
+    ],
+    ['web app 2 0'],
+  ],
+  'a client that calls its own service': [[[null, 'a', 'CLIENT', 'web', 'web']], ['web web 1 0']],
+  'no spans': [[], []],
 };
 
-for (const [name, [trace, expected]] of Object.entries(CASES))
-  test(name, () => assert.deepEqual(linksOf(trace), expected));
-
-test('calls of several traces are added up', () => {
-  const trace: readonly Row[] = [[null, 'a', 'CLIENT', 'client', 'server', '!']];
-  assert.deepEqual(linksOf(trace, trace), ['client server 2 2']);
-  assert.deepEqual(linksOf(), []);
-});
+/** Which calls between services are counted. */
+export const LINKER_CASES: Readonly<Record<string, Check>> = {
+  ...Object.fromEntries(
+    Object.entries(CASES).map(([name, [trace, expected]]): [string, Check] => [
+      name,
+      async (server) => assert.deepEqual(await linksOf(server, trace), expected),
+    ]),
+  ),
+  'calls and errors of several traces are added up': async (server) => {
+    const call = (flags: string): Row[] => [[null, 'a', 'CLIENT', 'web', 'app', flags]];
+    assert.deepEqual(await linksOf(server, call('!'), call(''), call('!')), ['web app 3 2']);
+  },
+  'the id of a trace needn’t be that of its first span': async (server) => {
+    const trace: Row[] = [
+      [null, '1', 'CLIENT', 'web', null],
+      ['1', '2', 'SERVER', 'app', null],
+    ];
+    assert.deepEqual(await linksOf(server, trace), ['web app 1 0']);
+  },
+};

@@ -50,10 +50,18 @@ export const readSpans = async (request: SpanRequest, receivedAt: Ms): Promise<D
 
 const PROTOBUF_TYPE = 'application/x-protobuf';
 
-/** The routes that receive spans. */
-export const createSpanRoutes = (append: SpanStore['append'], clock: Clock): PushRoute[] => {
+/**
+ * The routes that receive spans.
+ * @param assertRoom is asked before a request is decoded
+ */
+export const createSpanRoutes = (
+  append: SpanStore['append'],
+  clock: Clock,
+  assertRoom?: SpanStore['assertRoom'],
+): PushRoute[] => {
   const receive = async (request: PushRequest, format: SpanFormat): Promise<DecodedSpans> => {
     const received = { format: `${format}+${encodingOf(request)}`, body: receivedBody(request) };
+    await assertRoom?.();
     const decoded = await readSpans(received, clock.wall());
     if (decoded.spans.length > 0) await append(decoded.spans, received);
     return decoded;

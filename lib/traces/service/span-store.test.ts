@@ -244,3 +244,12 @@ test('spans that waited for the disk before a restart don’t block new ones', a
     await turn();
   }
 });
+
+test('spans whose requests are still being written count towards the limit', async () => {
+  const { store } = start(await newFolder());
+  await store.assertRoom();
+  const request = { format: 'large', body: Buffer.alloc(1) };
+  const appended = Promise.all(Array.from({ length: 4 }, () => store.append([large], request)));
+  await assert.rejects(store.assertRoom(), { code: 'full' });
+  await appended;
+});

@@ -17,6 +17,7 @@ import { finishSegment, openSegment, removeSegment } from './segment.ts';
 import type { Segment } from './segment.ts';
 import { openSpanFolder } from './span-folder.ts';
 import type { SpanFolder } from './span-folder.ts';
+import { spanBytes } from './span-table.ts';
 import type { ReadSpans, SpanRequest, SpanTable } from './span-table.ts';
 
 const BLOCK_SPANS = 10_000;
@@ -50,6 +51,8 @@ export interface SpanStore {
    * the request later.
    */
   append(spans: readonly Span[], request: SpanRequest): Promise<void>;
+  /** Rejects as `append` would, so that no time is spent on decoding a request that will be refused. */
+  assertRoom(): Promise<void>;
   read(): Promise<StoredSpans>;
   /** What was left out because it is damaged. */
   readonly damages: readonly string[];
@@ -196,16 +199,31 @@ export const createSpanStore = ({
 
   const retain = (state: SpanFolder): Promise<void> => deleteOld(state, files, limits(), clock.wall());
 
+  /** The memory of the spans that aren't in a table yet, because their requests are being written. */
+  let arrivingBytes = 0;
+  const hasRoom = ({ tables }: SpanFolder): boolean =>
+    tables.reduce((sum, { bytes }) => sum + bytes, arrivingBytes) <= WAITING_BYTES;
+  const refuse = async (state: SpanFolder): Promise<never> => {
+    await addTable(state);
+    throw refusal('full', 'the disk can’t keep up with the spans; send them later');
+  };
+
   return {
     append: async (spans, request) => {
       const state = await opened();
-      const waiting = state.tables.reduce((sum, { bytes }) => sum + bytes, 0);
-      if (waiting > WAITING_BYTES) {
-        await addTable(state);
-        throw refusal('full', 'the disk can’t keep up with the spans; send them later');
+      if (!hasRoom(state)) await refuse(state);
+      const bytes = spans.reduce((sum, span) => sum + spanBytes(span), 0);
+      arrivingBytes += bytes;
+      try {
+        await state.tables.at(-1)?.append(spans, request, clock.wall());
+      } finally {
+        arrivingBytes -= bytes;
       }
-      await state.tables.at(-1)?.append(spans, request, clock.wall());
       await addTable(state);
+    },
+    assertRoom: async () => {
+      const state = await opened();
+      if (!hasRoom(state)) await refuse(state);
     },
     read: async () => {
       const { full, growing, tables } = await opened();

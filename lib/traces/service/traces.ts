@@ -48,7 +48,7 @@ export const createTraces = ({ folder, clock, limits, senders, onReceived }: Tra
   };
   return {
     service: createTracesService(store, senders.nodeOf),
-    routes: createSpanRoutes(append, clock),
+    routes: createSpanRoutes(append, clock, store.assertRoom),
     attach: series.connect,
     run: store.run,
   };

@@ -220,7 +220,7 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
   graph: () => {
     const { differences, p99Error } = measureAccuracy();
     row(
-      'T11: calls and errors between services that are counted wrong',
+      'T11: calls and errors that are counted wrong, with spans up to 10 s late',
       String(differences),
       '0',
       differences === 0,

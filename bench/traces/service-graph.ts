@@ -5,15 +5,22 @@ import type { Span } from '#lib/traces/span.ts';
 import { Random } from '../random.ts';
 import { Shop } from './shop.ts';
 
-/** The share of errors in rates and quantiles against every single span. */
+const TRACES = 20_000;
+const LATE_MS = 10_000;
+
+/**
+ * The errors in rates and quantiles against every single span. A trace begins each millisecond, and each of its spans
+ * arrives up to ten seconds late.
+ */
 export const measureAccuracy = (): { readonly differences: number; readonly p99Error: number } => {
-  const shop = new Shop(new Random(5));
+  const random = new Random(5);
+  const shop = new Shop(random);
   const metrics = new SpanMetrics(0);
   const calls = new Map<string, { count: number; failed: number }>();
   const durations: number[] = [];
-  const pending: Span[] = [];
-  for (let i = 0; i < 20_000; i += 1) {
-    const trace = shop.trace(i * 1e6);
+  const arrivals = Array.from({ length: TRACES + LATE_MS }, (): Span[] => []);
+  for (let i = 0; i < TRACES; i += 1) {
+    const trace = shop.trace(i * 1000);
     const byId = new Map(trace.map((span) => [span.id, span]));
     for (const span of trace) {
       const caller = byId.get(span.parentId ?? '');
@@ -25,10 +32,10 @@ export const measureAccuracy = (): { readonly differences: number; readonly p99E
       if (span.status === 'error') call.failed += 1;
       if (key === 'gateway cart') durations.push((span.durationNs ?? 0) / 1e9);
     }
-    pending.push(...trace);
-    if (i % 100 === 99) metrics.add(new Random(i).shuffled(pending.splice(0)), i); // sides arrive in any order
+    for (const span of trace) arrivals[i + random.below(LATE_MS + 1)]?.push(span);
   }
-  const now = metrics.collect(20_000).at(-1)?.values ?? [];
+  for (const [at, spans] of arrivals.entries()) metrics.add(spans, at);
+  const now = metrics.collect(arrivals.length).at(-1)?.values ?? [];
   const valueOf = (metric: string, key: string) =>
     now.find(
       ({ labels }) =>

@@ -15,7 +15,7 @@ const searches = (spans: Trace, ...all: readonly Search[]): Check => async (serv
     const found = await server.find(query);
     assert.equal(found.length, expected.length, JSON.stringify(query));
     for (const trace of expected)
-      assertSpans(found.find((one) => one[0]?.traceId === trace[0]?.traceId), trace);
+      assertSpans(found.find((one) => one[0]?.traceId === trace[0]?.traceId) ?? [], trace);
   }
 };
 

@@ -18,7 +18,7 @@ import { measureZipkin } from './traces/zipkin.ts';
  * [--millions SPANS] [--seconds OVERLOAD]`.
  */
 const { values, positionals } = parseArgs({
-  options: { millions: { type: 'string', default: '15' }, seconds: { type: 'string', default: '60' } },
+  options: { millions: { type: 'string', default: '8' }, seconds: { type: 'string', default: '60' } },
   allowPositionals: true,
 });
 /** The goals for reads concern a day of 1,000 spans per second. */

@@ -99,6 +99,11 @@ const deleteOld = async (
   }
 };
 
+const hasRoom = ({ tables }: SpanFolder, arrivingBytes: number): boolean =>
+  tables.reduce((sum, { bytes }) => sum + bytes, arrivingBytes) <= WAITING_BYTES;
+
+const bytesOf = (spans: readonly Span[]): number => spans.reduce((sum, span) => sum + spanBytes(span), 0);
+
 export const createSpanStore = ({
   folder,
   clock,
@@ -201,8 +206,6 @@ export const createSpanStore = ({
 
   /** The memory of the spans that aren't in a table yet, because their requests are being written. */
   let arrivingBytes = 0;
-  const hasRoom = ({ tables }: SpanFolder): boolean =>
-    tables.reduce((sum, { bytes }) => sum + bytes, arrivingBytes) <= WAITING_BYTES;
   const refuse = async (state: SpanFolder): Promise<never> => {
     await addTable(state);
     throw refusal('full', 'the disk can’t keep up with the spans; send them later');
@@ -211,8 +214,8 @@ export const createSpanStore = ({
   return {
     append: async (spans, request) => {
       const state = await opened();
-      if (!hasRoom(state)) await refuse(state);
-      const bytes = spans.reduce((sum, span) => sum + spanBytes(span), 0);
+      if (!hasRoom(state, arrivingBytes)) await refuse(state);
+      const bytes = bytesOf(spans);
       arrivingBytes += bytes;
       try {
         await state.tables.at(-1)?.append(spans, request, clock.wall());
@@ -223,7 +226,7 @@ export const createSpanStore = ({
     },
     assertRoom: async () => {
       const state = await opened();
-      if (!hasRoom(state)) await refuse(state);
+      if (!hasRoom(state, arrivingBytes)) await refuse(state);
     },
     read: async () => {
       const { full, growing, tables } = await opened();

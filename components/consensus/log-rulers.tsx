@@ -133,6 +133,14 @@ const LogRow = ({
           stroke="var(--role-follower)"
         />
       )}
+      {last !== null && member.truncation !== null && (
+        <path
+          d={`M${scale.x(last - member.truncation.entries)} ${y}H${scale.x(last)}`}
+          stroke="var(--st-suspect)"
+          strokeWidth={BAR}
+          strokeDasharray="2 2"
+        />
+      )}
       <path d={`M${scale.left} ${y - BAR / 2}H${x}v${BAR}H${scale.left}z`} fill="var(--role-follower)" />
       <BreakMark x={scale.broken - 10} y={y} />
       {member.firstIndex !== null && (
@@ -172,7 +180,7 @@ interface LogProps {
   successions: readonly Succession[];
 }
 
-/** The end of each member's log, relative to the commit index, and where the newest terms began. */
+/** The end of each member's log, relative to the commit index, what it will discard, and where the newest terms began. */
 export const LogRulers = ({ cluster, successions }: LogProps) => {
   const t = useTranslations();
   const [box, width] = useWidth<HTMLDivElement>();
@@ -186,6 +194,17 @@ export const LogRulers = ({ cluster, successions }: LogProps) => {
         <div ref={box} className="w-full min-w-0">
           {width > 0 && <Rulers {...{ cluster, successions, commit, width }} />}
         </div>
+      )}
+      {cluster.members.map(
+        ({ node, truncation }) =>
+          truncation !== null && (
+            <p key={node} className="mt-1 text-12 font-semibold text-suspect-ink" data-testid="log-conflict">
+              {t(truncation.isExact ? 'consensus.log-conflict' : 'consensus.log-conflict-at-least', {
+                node,
+                count: truncation.entries,
+              })}
+            </p>
+          ),
       )}
     </section>
   );

@@ -64,6 +64,14 @@ export class Log {
     return this.#entries[index - this.snapshotIndex - 1]?.term ?? null;
   }
 
+  /** The first entry of each of the newest terms that is still in the log, oldest first. */
+  termStarts(limit: number): { readonly term: number; readonly index: number }[] {
+    const starts: { term: number; index: number }[] = [];
+    for (const [i, { term }] of this.#entries.entries())
+      if (term !== starts.at(-1)?.term) starts.push({ term, index: this.firstIndex + i });
+    return starts.slice(-limit);
+  }
+
   from(index: number, limit: number): Entry[] {
     return this.#entries.slice(index - this.snapshotIndex - 1, index - this.snapshotIndex - 1 + limit);
   }

@@ -10,6 +10,7 @@ const SNAPSHOT_EVERY = 5000;
 const BATCH = 200;
 const MAX_UNCOMMITTED = 256;
 const PING_EVERY_HEARTBEATS = 3;
+const REPORTED_TERMS = 8;
 
 type Role =
   | { readonly name: 'follower' }
@@ -112,7 +113,7 @@ class Raft implements Machine {
   }
 
   status(nowMs: number): { readonly [key: string]: Json } {
-    const { term, votedFor, commitIndex, firstIndex, lastIndex } = this.#log;
+    const { term, votedFor, commitIndex, firstIndex, lastIndex, lastTerm } = this.#log;
     return {
       protocol: 'raft',
       state: this.#role.name,
@@ -123,6 +124,8 @@ class Raft implements Machine {
       appliedIndex: commitIndex,
       firstIndex,
       lastIndex,
+      lastTerm,
+      termStarts: this.#log.termStarts(REPORTED_TERMS),
       voters: [this.#options.id, ...this.#peers].toSorted(),
       learners: [],
       peers: this.#hearing.seen(nowMs),

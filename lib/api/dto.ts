@@ -219,6 +219,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         appliedIndex: seen?.appliedIndex ?? null,
         firstIndex: seen?.firstIndex ?? null,
         lastIndex: seen?.lastIndex ?? null,
+        truncation: seen?.truncation ?? null,
         lag: seen?.lag ?? null,
         lagMs: seen?.lagMs ?? null,
         performance: seen?.performance ?? null,

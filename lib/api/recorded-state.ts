@@ -135,6 +135,7 @@ const clusterAt = (
       lagMs: lagSeconds === undefined ? null : Math.round(lagSeconds * 1000),
       isLagging: null,
       termStart: null,
+      truncation: null,
       observedAt: null,
       lastKnownIndex: null,
       performance: null,

@@ -213,6 +213,11 @@ export const ClusterSchema = ClusterRowSchema.extend({
       /** The oldest entry that is still in its log. */
       firstIndex: integer64.nullable(),
       lastIndex: integer64.nullable(),
+      /**
+       * How many entries at the end of its log conflict with the committed log, so that it will discard them: at least
+       * that many, unless `isExact`. Null if none is known to conflict.
+       */
+      truncation: z.object({ entries: z.number(), isExact: z.boolean() }).nullable(),
       lag: z.number().nullable(),
       /** For how long at least the group has been ahead of it. */
       lagMs: z.number().nullable(),

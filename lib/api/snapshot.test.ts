@@ -26,6 +26,7 @@ const MEASURED = new Set([
   'peers',
   'lastIndex',
   'lastKnownIndex',
+  'truncation',
   'performance',
   'stallSeconds',
 ]);

@@ -9,6 +9,8 @@ import type { MemberPerformance } from './performance.ts';
 import { createProgress } from './progress.ts';
 import { integer } from './statement.ts';
 import type { Statement } from './statement.ts';
+import { createTruncations } from './truncation.ts';
+import type { Truncation } from './truncation.ts';
 import type { ViewOptions } from './view.ts';
 
 export interface MemberIndexes {
@@ -30,6 +32,8 @@ export interface MemberIndexes {
   readonly lastKnownIndex: string | null;
   /** Where its term began in the log, if it reports that. */
   readonly termStart: string | null;
+  /** What it will discard; null: no entry is known to conflict. */
+  readonly truncation: Truncation | null;
 }
 
 export interface PeerLiveness {
@@ -65,33 +69,48 @@ export const createMemberNumbers = (
     electionTimeoutMs,
     indexPerTerm,
     logUnit,
-  }: Pick<ViewOptions, 'electionTimeoutMs' | 'indexPerTerm' | 'logUnit'>,
+    protocol,
+  }: Pick<ViewOptions, 'electionTimeoutMs' | 'indexPerTerm' | 'logUnit' | 'protocol'>,
 ) => {
   const growth = createGrowth();
   const progress = createProgress(electionTimeoutMs, indexPerTerm);
+  const predict = createTruncations();
+  const indexesOf = (node: NodeId, stated: Statement | undefined): Omit<MemberIndexes, 'truncation'> => {
+    const known = reports.known(node);
+    const lag = stated === undefined ? null : progress.lag(stated);
+    const lagMs = stated === undefined ? null : progress.lagMs(stated);
+    return {
+      node,
+      aliases: reports.aliasesOf(node),
+      commitIndex: stated?.commitIndex ?? null,
+      appliedIndex: stated?.appliedIndex ?? null,
+      firstIndex: stated?.firstIndex ?? null,
+      lastIndex: stated?.lastIndex ?? null,
+      lag,
+      lagMs,
+      isLagging: lag === null ? null : logUnit === 'byte' ? (lagMs ?? 0) >= LAG_LIMIT_MS : lag > LAG_LIMIT,
+      performance: stated === undefined ? null : growth.performance(node, known),
+      observedAt: stated?.observedAt ?? reports.reportedAt(node),
+      lastKnownIndex: lastKnownIndex(known),
+      termStart: termStartOf(known, stated?.term ?? null),
+    };
+  };
   return {
     take: growth.take,
     /** Follows the commit index of the group. */
     commit: progress.take,
-    of: (node: NodeId, stated: Statement | undefined): MemberIndexes => {
-      const known = reports.known(node);
-      const lag = stated === undefined ? null : progress.lag(stated);
-      const lagMs = stated === undefined ? null : progress.lagMs(stated);
-      return {
-        node,
-        aliases: reports.aliasesOf(node),
-        commitIndex: stated?.commitIndex ?? null,
-        appliedIndex: stated?.appliedIndex ?? null,
-        firstIndex: stated?.firstIndex ?? null,
-        lastIndex: stated?.lastIndex ?? null,
-        lag,
-        lagMs,
-        isLagging: lag === null ? null : logUnit === 'byte' ? (lagMs ?? 0) >= LAG_LIMIT_MS : lag > LAG_LIMIT,
-        performance: stated === undefined ? null : growth.performance(node, known),
-        observedAt: stated?.observedAt ?? reports.reportedAt(node),
-        lastKnownIndex: lastKnownIndex(known),
-        termStart: termStartOf(known, stated?.term ?? null),
-      };
+    /** The numbers of the members in `ids`. */
+    of: (
+      ids: readonly NodeId[],
+      statedBy: ReadonlyMap<NodeId, Statement>,
+      leader: NodeId | null,
+    ): MemberIndexes[] => {
+      const leading = leader !== null && protocol === 'raft' ? statedBy.get(leader) : undefined;
+      const truncations = predict([...statedBy.values()], leading);
+      return ids.map((node) => ({
+        ...indexesOf(node, statedBy.get(node)),
+        truncation: truncations.get(node) ?? null,
+      }));
     },
     /** What members report about those of their peers that are in `ids`. */
     peers: (fresh: readonly Statement[], ids: readonly NodeId[]): PeerLiveness[] =>

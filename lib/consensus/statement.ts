@@ -18,6 +18,21 @@ export interface StatedPeer extends PeerSeen {
   readonly source: string;
 }
 
+/** The first entry that is known to have a term. Earlier entries may have it too. */
+export interface TermStart {
+  readonly term: bigint;
+  readonly from: bigint;
+}
+
+/** What a single response says about the terms of the entries in a member's log. */
+export interface LogTerms {
+  /** Oldest first. Each term lasts until the next one starts, and the last one until the end of the log. */
+  readonly starts: readonly TermStart[];
+  /** It has committed at least this much. */
+  readonly commitIndex: bigint;
+  readonly lastIndex: bigint;
+}
+
 /** A member's own report, unmodified. It isn't a fact about the group. */
 export interface Statement {
   readonly node: NodeId;
@@ -35,6 +50,8 @@ export interface Statement {
   /** The oldest entry that the member still has in its log; null: not reported. */
   readonly firstIndex?: string | null;
   readonly lastIndex: string | null;
+  /** Null: not reported. */
+  readonly log?: LogTerms | null;
   readonly voters: readonly string[] | null;
   readonly learners: readonly string[] | null;
   /** Null: every majority of the voters is a quorum, as far as the member reports. */
@@ -127,6 +144,28 @@ const componentOf = ({
       }
     : null;
 
+/** Null if a part is missing, or if the parts contradict each other. */
+const logTermsOf = (fields: Reading['fields']): LogTerms | null => {
+  const { logTerms, logTermStarts, lastTerm } = fields;
+  const [last, commit] = [integer(fields.lastIndex), integer(fields.commitIndex)];
+  const [terms, indexes] =
+    isStrings(logTerms) && isStrings(logTermStarts) ? [logTerms, logTermStarts] : [[lastTerm], [last]];
+  if (last === null || commit === null || terms.length !== indexes.length) return null;
+  const starts: TermStart[] = [];
+  for (const [i, each] of terms.entries()) {
+    const [term, from] = [integer(each), integer(indexes[i])];
+    if (term === null || from === null) return null;
+    const start = { term: BigInt(term), from: BigInt(from) };
+    const before = starts.at(-1);
+    if (start.from > BigInt(last)) return null;
+    if (before !== undefined && (start.term <= before.term || start.from <= before.from)) return null;
+    starts.push(start);
+  }
+  // After a snapshot was installed, the applied index is the first to show it.
+  const [committed, applied] = [BigInt(commit), BigInt(integer(fields.appliedIndex) ?? 0)];
+  return { starts, commitIndex: applied > committed ? applied : committed, lastIndex: BigInt(last) };
+};
+
 /**
  * Combines the readings of a member's endpoints. Role, leader and term come from a single response, all other
  * fields from the first response that has them. Null if no fresh response contains the member's own role or term.
@@ -180,6 +219,7 @@ export const statementOf = (
     appliedIndex: integer(first('appliedIndex')),
     firstIndex: integer(first('firstIndex')),
     lastIndex: integer(first('lastIndex')),
+    log: logTermsOf(own.fields),
     voters: named(false, voters),
     learners: named(true, learners),
     voterGroups: voterGroups.length === 0 ? null : voterGroupsOf(voterGroups, weightOf, resolve),

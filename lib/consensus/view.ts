@@ -306,7 +306,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       });
       const leading = tenure.follow(found, now, wall);
       const { commit, stalled } = numbers.commit(fresh, now);
-      const indexes = ids.map((node) => shown(numbers.of(node, statedBy.get(node))));
+      const indexes = numbers.of(ids, statedBy, found.node).map(shown);
       const members = ids.map((node): MemberStatus => ({
         ...memberStatus(node, statedBy.get(node), found, joining.has(node), rule),
         membership: membershipOf(roster, node, rule),

@@ -261,6 +261,8 @@ export interface MessageParams {
   'consensus.log-note': NoParams;
   'consensus.log-label': { said: string | null };
   'consensus.log-row': { node: string | null; applied: string | null; appended: string | null };
+  'consensus.log-conflict': { node: string | null; count: number };
+  'consensus.log-conflict-at-least': { node: string | null; count: number };
   'consensus.log-from': { index: string | null };
   'consensus.commit-at': { index: string | null };
   'consensus.commit-short': NoParams;

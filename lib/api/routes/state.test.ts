@@ -144,7 +144,7 @@ const MEASURED = new Set([
     'strip',
     'performance',
   ],
-  ...['commitIndex', 'appliedIndex', 'lastIndex', 'lastKnownIndex', 'lag', 'aliases'],
+  ...['commitIndex', 'appliedIndex', 'lastIndex', 'lastKnownIndex', 'truncation', 'lag', 'aliases'],
 ]);
 /** An answer without measurements, and its sentences without numbers. */
 const lasting = (value: unknown): unknown => {

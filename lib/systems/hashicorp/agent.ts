@@ -41,6 +41,7 @@ export const agentRules = (at: Paths): Rules => ({
   commitIndex: { json: `${at.raft}.commit_index` },
   appliedIndex: { json: `${at.raft}.applied_index` },
   lastIndex: { json: `${at.raft}.last_log_index` },
+  lastTerm: { json: `${at.raft}.last_log_term` },
   // A follower knows when it last heard from its leader; `never` isn't a duration.
   peers: {
     peers: { json: `${at.raft}[?state=Follower]` },

@@ -18,15 +18,17 @@ import { SYSTEMS, writeCorpus } from './logs/corpus.ts';
 import type { CorpusLine } from './logs/corpus.ts';
 import { quantile, table, timed } from './logs/measure.ts';
 import type { Finding } from './logs/measure.ts';
-import { trySenders } from './logs/senders.ts';
+import { measureReplicatedLog } from './logs/replicated-findings.ts';
 import { Random } from './random.ts';
 
 /**
  * Measures the store of log lines with lines as ZooKeeper, etcd, Kafka and PostgreSQL write them, whose parameters don't
- * repeat. `node bench/logs.ts 1000000` says how many.
+ * repeat, and what the monitor says about a replicated log in seeded faults. `node bench/logs.ts [LINES] [SEEDS]` says
+ * how many. It fails if a goal is missed.
  */
 
 const LINES = Number(process.argv[2] ?? 1_000_000);
+const SEEDS = Number(process.argv[3] ?? 20);
 const BATCH = 1000;
 const DAY_MS = 86_400_000;
 const random = new Random(7);
@@ -313,13 +315,22 @@ try {
   await measureGrep();
   await measurePatterns();
   await measureNovelty();
-  const outcomes = await trySenders(routes, reads, folder);
+  const replicated = measureReplicatedLog(SEEDS);
+  const all = [...findings, ...replicated];
+  const missed = all.filter(({ isReached }) => !isReached).map(({ subject }) => subject);
+  const shortfall = missed.length === 0 ? '' : ` Missed: ${missed.join('; ')}.`;
+  console.log(
+    `${all.length - missed.length} of ${all.length} goals are reached.${shortfall}\n\n## Log lines\n`,
+  );
   console.log(
     `${LINES.toLocaleString('en')} lines of ZooKeeper, etcd, Kafka and PostgreSQL over a day, generated with parameters that don’t repeat. Rates are by CPU time, which takes longer while others use the machine: its load was ${loadavg()[0]?.toFixed(0)}.\n`,
   );
   console.log(table(findings));
-  console.log('\n2000 lines from each real sender:\n\n| sender | lost | altered |\n| --- | --- | --- |');
-  for (const { sender, lost, altered } of outcomes) console.log(`| ${sender} | ${lost} | ${altered} |`);
+  console.log(
+    '\n## The replicated log\n\nThe sample cluster’s Raft with 3 to 7 members and the real monitor, in simulated time. The truth comes from the members’ journals. A conflict is certain only once the new leader has committed an entry, and is shown only while the member responds. Consul and Nomad report only their last entry’s term; for the other built-in systems, nothing is predicted.\n',
+  );
+  console.log(table(replicated));
+  process.exitCode = missed.length === 0 ? 0 : 1;
 } finally {
   await store.close();
   await rm(folder, { recursive: true });

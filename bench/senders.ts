@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,16 +9,27 @@ import { z } from 'zod';
 
 import { freePort, startProduct } from '../e2e/product.ts';
 
+import { testPropagation } from './senders/b3.ts';
+import { KAFKA_TOPIC, onPath, sendWithPrograms } from './senders/programs.ts';
 import { spanAt } from './senders/spans.mjs';
+import { compareLines } from './senders/stored-lines.ts';
+import type { Delivery } from './senders/stored-lines.ts';
 
 /**
- * Sends spans with the real clients for Node.js, unchanged, and compares each with what Quorate has stored:
- * `node bench/senders.ts [SPANS] [NODE_20]`. The second argument is another Node, on which the older clients run.
+ * Sends spans and log lines with the real clients for Node.js, `logger`, `rsyslogd` and `kcat`, all unchanged, and compares
+ * each with what Quorate has stored: `node bench/senders.ts [SPANS_AND_LINES]`. The older clients run on Node.js 20, from
+ * `NODE_20` or the `PATH`. It fails if a sender isn't installed.
  */
 const TOTAL = Number(process.argv[2] ?? 1_000_000);
-const NODE_20 = process.argv[3] ?? process.env.NODE_20 ?? process.execPath;
 const SPANS_PER_TRACE = 1000;
-const LINES = Math.ceil(TOTAL / 50);
+/** The share of the lines that each program sends, except over UDP. */
+const PROGRAM_SHARE = 0.1;
+
+const versionOf = (node: string): string =>
+  execFileSync(node, ['--version'], { encoding: 'utf8' }).trim().slice(1);
+const NODE_20 = [process.env.NODE_20 ?? [], onPath('node')]
+  .flat()
+  .find((node) => versionOf(node).startsWith('20.'));
 
 const run = promisify(execFile);
 
@@ -64,6 +75,7 @@ const GENERATIONS = {
 
 const folder = await mkdtemp(path.join(tmpdir(), 'senders-'));
 const [httpPort, grpcPort] = [await freePort(), await freePort()];
+const [syslogPort, kafkaPort] = [await freePort(), await freePort()];
 const http = `http://127.0.0.1:${httpPort}`;
 const CLIENTS: readonly (readonly [name: string, ...command: string[]])[] = [
   ['OTLP/HTTP, JSON', 'otel.mjs', 'http', `${http}/v1/traces`, 'none'],
@@ -77,12 +89,13 @@ const CLIENTS: readonly (readonly [name: string, ...command: string[]])[] = [
   ['Zipkin’s client, version 1', 'zipkin.mjs', 'v1', `${http}/api/v1/spans`, ''],
 ];
 
-const LOGGERS: readonly (readonly [name: string, client: string, url: string])[] = [
-  ['pino-loki', 'pino', http],
-  ['winston-loki, protobuf', 'winston', http],
-  ['winston-loki, JSON', 'winston-json', http],
-  ['OTLP/HTTP logs, JSON', 'otel', `${http}/v1/logs`],
-  ['OTLP/HTTP logs, protobuf', 'otel-proto', `${http}/v1/logs`],
+/** Each with its share of the lines. Those for Loki send in intervals, so they get fewer. */
+const LOGGERS: readonly (readonly [name: string, client: string, url: string, share: number])[] = [
+  ['pino-loki', 'pino', http, 0.06],
+  ['winston-loki, protobuf', 'winston', http, 0.02],
+  ['winston-loki, JSON', 'winston-json', http, 0.02],
+  ['OTLP/HTTP logs, JSON', 'otel', `${http}/v1/logs`, 0.1],
+  ['OTLP/HTTP logs, protobuf', 'otel-proto', `${http}/v1/logs`, 0.1],
 ];
 
 const value = z.record(z.string(), z.unknown());
@@ -140,101 +153,136 @@ const isSame = (span: StoredSpan, number: number, second: number): boolean => {
   );
 };
 
-for (const [name, { packages }] of Object.entries(GENERATIONS)) {
-  const place = path.join(folder, name);
+const install = async (generation: string, packages: readonly string[]): Promise<void> => {
+  const place = path.join(folder, generation);
   mkdirSync(place);
   await run('npm', ['install', '--no-audit', '--no-fund', '--silent', '--prefix', place, ...packages], {
     cwd: place,
   });
   const scripts = path.join(import.meta.dirname, 'senders');
-  for (const file of readdirSync(scripts)) copyFileSync(path.join(scripts, file), path.join(place, file));
-}
-
-const product = await startProduct({
-  command: ['--conditions=react-server', 'bench/real/serve.ts'],
-  config: `listen_push: { http: ['127.0.0.1:${httpPort}'], grpc: ['127.0.0.1:${grpcPort}'] }\n`,
-});
-const Sent = z.object({ second: z.number(), ids: z.array(z.string()) });
-const traces = Math.max(1, Math.ceil(TOTAL / SPANS_PER_TRACE / CLIENTS.length / 2));
-let isPassed = true;
-let total = 0;
-console.log('| client | Node.js | sent | lost | altered |\n| --- | --- | --: | --: | --: |');
-for (const [generation, { node }] of Object.entries(GENERATIONS)) {
-  const { stdout: version } = await run(node, ['--version']);
-  for (const [name, script = '', kind = '', url = '', compression = ''] of CLIENTS) {
-    const args = [script, kind, url, String(traces), String(SPANS_PER_TRACE), compression];
-    const { stdout, stderr } = await run(node, args, { cwd: path.join(folder, generation), maxBuffer: 1e9 });
-    if (stderr !== '') console.error(stderr.slice(0, 1000));
-    const { second, ids } = Sent.parse(JSON.parse(stdout));
-    let [altered, found] = [0, 0];
-    for (const id of ids) {
-      const response = await fetch(`${product.url}/api/v3/traces/${id}`);
-      const stored = response.ok ? Trace.parse(await response.json()).result.resourceSpans : [];
-      const numbers = new Set<number>();
-      for (const span of stored.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans))) {
-        const number = Number(textOf(span.attributes.find(({ key }) => key === 'number')?.value));
-        numbers.add(number);
-        if (!isSame(span, number, second)) altered += 1;
-      }
-      found += numbers.size;
-    }
-    const sent = ids.length * SPANS_PER_TRACE;
-    total += sent;
-    if (found !== sent || altered > 0) isPassed = false;
-    console.log(`| ${name}, ${generation} | ${version.trim()} | ${sent} | ${sent - found} | ${altered} |`);
-  }
-}
-console.log(`\n${total} spans were sent, and each was read back and compared.\n`);
-
-const Lines = z.object({
-  data: z.object({ result: z.array(z.object({ values: z.array(z.tuple([z.string(), z.string()])) })) }),
-});
-/** The stored lines of a service, by the number in their text. */
-const readLines = async (service: string, since: number): Promise<ReadonlyMap<number, string>> => {
-  const lines = new Map<number, string>();
-  let start = BigInt(since) * 1_000_000n;
-  for (;;) {
-    const query = new URLSearchParams({
-      query: `{service_name="${service}"}`,
-      start: String(start),
-      end: String(BigInt(Date.now() + 1000) * 1_000_000n),
-      limit: '5000',
-      direction: 'forward',
-    });
-    const response = await fetch(`${product.url}/loki/api/v1/query_range?${query}`);
-    const found = Lines.parse(await response.json()).data.result.flatMap(({ values }) => values);
-    const before = lines.size;
-    for (const [at, line] of found) {
-      lines.set(Number(/line (\d+) of/.exec(line)?.[1]), line);
-      if (BigInt(at) > start) start = BigInt(at);
-    }
-    if (lines.size === before) return lines;
-  }
+  for (const file of readdirSync(scripts).filter((name) => name.endsWith('.mjs')))
+    copyFileSync(path.join(scripts, file), path.join(place, file));
 };
 
-let allLines = 0;
-console.log('| client | Node.js | lines | lost | altered |\n| --- | --- | --: | --: | --: |');
-for (const [generation, { node }] of Object.entries(GENERATIONS)) {
-  const { stdout: version } = await run(node, ['--version']);
-  for (const [name, client, url] of LOGGERS) {
-    const service = `${client} ${generation}`;
-    const since = Date.now() - 1000;
-    await run(node, ['lines.mjs', client, url, service, String(LINES)], {
-      cwd: path.join(folder, generation),
-    });
-    const lines = await readLines(service, since);
-    const altered = [...lines].filter(([number, line]) => {
-      const text = `line ${number} of ä€😀 "quoted"`;
-      return !line.includes(text) && !line.includes(JSON.stringify(text)); // some send JSON
-    }).length;
-    allLines += LINES;
-    if (lines.size !== LINES || altered > 0) isPassed = false;
-    console.log(
-      `| ${name}, ${generation} | ${version.trim()} | ${LINES} | ${LINES - lines.size} | ${altered} |`,
-    );
+const Sent = z.object({ second: z.number(), ids: z.array(z.string()) });
+
+/** Reads back the traces that a client says it has sent. */
+const compareSpans = async (url: string, output: string): Promise<Delivery> => {
+  const { second, ids } = Sent.parse(JSON.parse(output));
+  let [altered, found] = [0, 0];
+  for (const id of ids) {
+    const response = await fetch(`${url}/api/v3/traces/${id}`);
+    const stored = response.ok ? Trace.parse(await response.json()).result.resourceSpans : [];
+    const numbers = new Set<number>();
+    for (const span of stored.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans))) {
+      const number = Number(textOf(span.attributes.find(({ key }) => key === 'number')?.value));
+      numbers.add(number);
+      if (!isSame(span, number, second)) altered += 1;
+    }
+    found += numbers.size;
   }
+  const sent = ids.length * SPANS_PER_TRACE;
+  return { sent, lost: sent - found, altered };
+};
+
+const isSameLine = (line: string, number: number): boolean => {
+  const text = `line ${number} of ä€😀 "quoted"`;
+  return line === text || line.includes(`${text} `) || line.includes(JSON.stringify(text)); // some add fields
+};
+
+const problems: string[] = [];
+
+/** Prints a table with a row for each sender, and notes whatever falls short. */
+const report = async (
+  unit: string,
+  rows: AsyncIterable<readonly [name: string, delivery: Delivery]>,
+): Promise<void> => {
+  let total = 0;
+  console.log(`| sender | ${unit} | lost | altered |\n| --- | --: | --: | --: |`);
+  for await (const [name, delivery] of rows) {
+    if ('missing' in delivery) {
+      problems.push(`${name}: not run, because ${delivery.missing}`);
+      console.log(`| ${name} | not run | | |`);
+      continue;
+    }
+    const { sent, lost, altered } = delivery;
+    total += sent;
+    if (lost !== 0 || altered > 0) problems.push(`${name}: ${unit} were lost or altered`);
+    console.log(`| ${name} | ${sent} | ${lost} | ${altered} |`);
+  }
+  if (total < TOTAL) problems.push(`fewer than ${TOTAL.toLocaleString('en')} ${unit} were sent`);
+  console.log(`\n${total.toLocaleString('en')} ${unit} were sent, and each was read back and compared.\n`);
+};
+
+const NO_NODE = { missing: 'Node.js 20 is neither on the `PATH` nor in `NODE_20`' };
+
+/** Runs a client's script. @returns what it printed */
+const runClient = async (node: string, generation: string, args: readonly string[]): Promise<string> => {
+  const { stdout, stderr } = await run(node, args, { cwd: path.join(folder, generation), maxBuffer: 1e9 });
+  if (stderr !== '') console.error(stderr.slice(0, 1000));
+  return stdout;
+};
+
+const labelOf = (name: string, generation: string, node: string | undefined): string =>
+  `${name}, ${generation}, Node.js ${node === undefined ? '20' : versionOf(node)}`;
+
+async function* sendSpans(url: string) {
+  const traces = String(Math.ceil(TOTAL / SPANS_PER_TRACE / CLIENTS.length / 2));
+  for (const [generation, { node }] of Object.entries(GENERATIONS))
+    for (const [name, script = '', kind = '', to = '', compression = ''] of CLIENTS) {
+      const args = [script, kind, to, traces, String(SPANS_PER_TRACE), compression];
+      const delivery =
+        node === undefined ? NO_NODE : await compareSpans(url, await runClient(node, generation, args));
+      yield [labelOf(name, generation, node), delivery] as const;
+    }
 }
-console.log(`\n${allLines} lines were sent, and each was read back and compared.`);
-await product.stop();
-await rm(folder, { recursive: true });
-process.exitCode = isPassed ? 0 : 1;
+
+async function* sendLines(url: string) {
+  // They run at once, because most of them wait for their own timers.
+  yield* await Promise.all(
+    Object.entries(GENERATIONS).flatMap(([generation, { node }]) =>
+      LOGGERS.map(async ([name, client, to, share]) => {
+        const label = labelOf(name, generation, node);
+        if (node === undefined) return [label, NO_NODE] as const;
+        const service = `${client} ${generation}`;
+        const count = Math.ceil(TOTAL * share);
+        await runClient(node, generation, ['lines.mjs', client, to, service, String(count)]);
+        return [label, await compareLines(url, `{service_name="${service}"}`, count, isSameLine)] as const;
+      }),
+    ),
+  );
+  yield* sendWithPrograms({ url, syslogPort, kafkaPort }, folder, Math.ceil(TOTAL * PROGRAM_SHARE));
+}
+
+try {
+  for (const [generation, { packages }] of Object.entries(GENERATIONS)) await install(generation, packages);
+  const product = await startProduct({
+    command: ['--conditions=react-server', 'bench/real/serve.ts'],
+    config: JSON.stringify({
+      listen_push: {
+        http: [`127.0.0.1:${httpPort}`],
+        grpc: [`127.0.0.1:${grpcPort}`],
+        syslog: [`127.0.0.1:${syslogPort}`],
+        kafka: [{ brokers: [`127.0.0.1:${kafkaPort}`], topics: [KAFKA_TOPIC] }],
+      },
+    }),
+  });
+  try {
+    console.log('## Spans\n');
+    await report('spans', sendSpans(product.url));
+    console.log('## Log lines\n');
+    await report('lines', sendLines(product.url));
+  } finally {
+    await product.stop();
+  }
+} finally {
+  await rm(folder, { recursive: true, maxRetries: 5 });
+}
+
+const propagation = await testPropagation();
+console.log(
+  `## Propagation\n\nThe first two tests check properties of random contexts and headers.\n\n${propagation.table}`,
+);
+if (!propagation.isPassed) problems.push('a test of propagation failed');
+if (problems.length > 0) console.log(`\n## Not shown\n\n${problems.map((each) => `- ${each}`).join('\n')}`);
+process.exitCode = problems.length === 0 ? 0 : 1;

@@ -46,8 +46,11 @@ export class Process {
   /** Called when the process ends, so that its open connections can be reset. */
   readonly onEnd = new Set<() => void>();
   machine: Machine | null = null;
+  /** Everything that it has written to disk. */
+  readonly journal: Json[] = [];
+  /** Fields that its status leaves out, as other implementations do. */
+  unreported: readonly string[] = [];
   readonly #around: Surroundings;
-  readonly #journal: Json[] = [];
   #held: (() => void)[] = [];
   #startedAt = '';
   #beats = 0;
@@ -78,7 +81,7 @@ export class Process {
       heartbeatMs: HEARTBEAT_MS,
       electionMs: ELECTION_MS,
     });
-    this.machine.restore(this.#journal, agenda.now);
+    this.machine.restore(this.journal, agenda.now);
   }
 
   /** Ends the process as SIGKILL or a host crash does. */
@@ -132,9 +135,9 @@ export class Process {
     const { id, group } = this.seat;
     const life = { id, incarnation: `${id}/${this.incarnation}`, startedAt: this.#startedAt };
     if (path === '/heartbeat') return heartbeatOf(life, (this.#beats += 1));
-    return path === '/status' && this.machine !== null && group !== null
-      ? statusOf(life, group.id, this.machine, this.#around.agenda.now)
-      : null;
+    if (path !== '/status' || this.machine === null || group === null) return null;
+    const status = statusOf(life, group.id, this.machine, this.#around.agenda.now);
+    return Object.fromEntries(Object.entries(status).filter(([name]) => !this.unreported.includes(name)));
   }
 
   #receive(from: string, body: Json): void {
@@ -147,7 +150,7 @@ export class Process {
    */
   #apply({ records, messages }: Effects): void {
     if (records.length > 0 && this.isDiskFull) return this.end();
-    this.#journal.push(...records);
+    this.journal.push(...records);
     const { agenda, network, process } = this.#around;
     const { id } = this.seat;
     for (const { to, body } of messages) {

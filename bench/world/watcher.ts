@@ -1,4 +1,5 @@
 import type { Config } from '#lib/config/config.ts';
+import type { MemberIndexes } from '#lib/consensus/member-numbers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import type { Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
@@ -34,6 +35,8 @@ export interface Watcher {
   readonly name: string;
   /** Null while the process is frozen. */
   projection(): Projection | null;
+  /** The log positions and other numbers of a cluster's members. */
+  members(cluster: string): readonly MemberIndexes[];
   /** The series written since the last call. */
   written(): readonly SeriesBatch[];
   /** Stops the process as SIGSTOP does. Messages that arrive meanwhile are read after the thaw. */
@@ -109,6 +112,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     name,
     gaps,
     projection: () => (frozenSince === null ? process.state.projection() : null),
+    members: (cluster) => process.state.groups.get(cluster)?.numbers().members ?? [],
     written: () => {
       const written = series;
       series = [];

@@ -120,11 +120,13 @@ export const withLogsElsewhere = (here: LogsService, stores: StoreReader<OtherSt
     ...here,
     query: async (query, signal) => {
       const own = await here.query(query, signal); // rejects invalid expressions first
-      if (own.type === 'matrix' && findsGaps(parseLogql(query.expression)))
+      if (own.type === 'matrix' && findsGaps(parseLogql(query.expression))) {
+        const gaps = await stores.readAll(({ type }, path) => APIS[type].query(path, query, signal), signal);
         return commonSeries(
           own,
-          await stores.readAll(({ type }, path) => APIS[type].query(path, query, signal), signal),
+          gaps.filter((each) => each !== null),
         );
+      }
       const others = await readAll(query, (api, read, part) => api.query(read, part, signal), signal);
       if (others.length === 0) return own;
       return own.type === 'lines' ? joinedLines([own, ...others], query) : joinedSeries([own, ...others]);

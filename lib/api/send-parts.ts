@@ -11,8 +11,9 @@ const GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/i;
 
 /** Frees large parts. Otherwise, every few responses would start a garbage collection of the whole heap. */
 const release = (parts: readonly Uint8Array[]): void => {
-  for (const { buffer, byteOffset, length } of parts)
-    if (length > SMALL_PART_BYTES && byteOffset === 0 && buffer instanceof ArrayBuffer) buffer.transfer(0);
+  // Smaller ones may lie in Node's pool.
+  for (const { buffer } of parts)
+    if (buffer.byteLength > Buffer.poolSize && buffer instanceof ArrayBuffer) buffer.transfer(0);
 };
 
 /**

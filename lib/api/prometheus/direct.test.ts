@@ -27,6 +27,7 @@ const REQUESTS: readonly (readonly [string, string | null])[] = [
   ['/api/v1/query_range?query=1&start=2&end=1&step=1', null],
   [`/api/v1/query_range?${LONG}`, null],
   ['/api/v1/query_range', LONG],
+  ['/api/v1/query', `query=1&time=${'x'.repeat(20_000)}`],
 ];
 
 test('a query has the same response with and without an Origin, compressed or not', async () => {

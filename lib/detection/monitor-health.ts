@@ -8,6 +8,8 @@ export interface HealthTick {
   readonly othersAdvanced: number;
   /** How long after the previous tick this one was due, and the interval of those counters; absent: as usual. */
   readonly idleMs?: Ms | undefined;
+  /** How long those counters may stand still anyway, because the threads were idle until a moment ago. */
+  readonly othersMayRestMs?: Ms;
 }
 
 export interface HealthFinding {
@@ -42,7 +44,7 @@ export const createMonitorHealth = (tickMs: Ms, heartbeatMs: Ms) => {
     cleanSince = at;
   };
   return {
-    tick: ({ mono, wall, othersAdvanced, idleMs }: HealthTick): HealthFinding => {
+    tick: ({ mono, wall, othersAdvanced, idleMs, othersMayRestMs = 0 }: HealthTick): HealthFinding => {
       if (last === null) {
         last = { mono, wall };
         cleanSince = mono;
@@ -60,7 +62,8 @@ export const createMonitorHealth = (tickMs: Ms, heartbeatMs: Ms) => {
       if (lateMs <= LATE_MS) return { stall: null, clockJumpMs: Math.abs(jump) > JUMP_MS ? jump : null };
       stalledMs += lateMs;
       // If the other threads stood still too, the process or the machine was suspended.
-      const suspended = lateMs >= 1000 && othersAdvanced * (idleMs ?? heartbeatMs) < lateMs / 2;
+      const suspended =
+        lateMs >= 1000 && othersAdvanced * (idleMs ?? heartbeatMs) < (lateMs - othersMayRestMs) / 2;
       hold = Math.max(
         hold,
         mono + (suspended || lateMs > 1000 ? FREEZE_MS : Math.min(FREEZE_MS, 2 * lateMs)),

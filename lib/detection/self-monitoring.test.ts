@@ -113,3 +113,15 @@ test('slow ticks while there is nothing to monitor aren’t pauses, but a pause 
   assert.deepEqual(kinds(endAt + IDLE_MS + 3000, 80, true), ['monitor.stall']);
   assert.equal(health.stallSeconds(), 3);
 });
+
+test('a pause just after idle time isn’t taken for a suspension, because the other threads may still sleep', () => {
+  const output = createOutput('m', 'b');
+  const health = createSelfMonitoring(output);
+  output.begin({ mono: 0, wall: 0 });
+  for (const mono of [0, IDLE_MS, IDLE_MS + 50, IDLE_MS + 2000])
+    health.tick({ main: 1 }, { mono, wall: mono }, mono <= IDLE_MS);
+  assert.deepEqual(
+    output.end().events.map(({ kind }) => kind),
+    ['monitor.stall'],
+  );
+});

@@ -87,6 +87,7 @@ export const createSelfMonitoring = (output: Output) => {
         wall,
         othersAdvanced,
         idleMs: wasIdle ? IDLE_MS : undefined,
+        othersMayRestMs: mono - idleAt <= 3 * IDLE_MS ? 1.5 * IDLE_MS : 0,
       });
       if (wasIdle) idleAt = mono;
       const stalledMs = stall === null ? 0 : stall.to - stall.from;

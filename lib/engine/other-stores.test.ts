@@ -61,7 +61,7 @@ const STREAMS = [
   {
     stream: { service_name: 'web', node: 'n2', zone: HOSTILE },
     values: [
-      [at(500), '{"level":"info","msg":"get","ms":12}'],
+      [at(500), '{"level":"info","msg":"get","ms":12}', { http_route: '/cart' }],
       [at(4000), '{"level":"error","msg":"timeout","ms":950}', { term: '8' }],
       [at(5000), HOSTILE],
     ],
@@ -84,6 +84,8 @@ const LINE_QUERIES = [
   `${ALL} | detected_level="unknown"`,
   `${ALL} | detected_level!="info" | detected_level!="none"`,
   `${ALL} | term="7" or node="n2" and term!=""`,
+  `${ALL} | http_route="/cart"`,
+  `${ALL} | http_route!="/cart"`,
   `${ALL} | trace_id="${TRACE}"`,
   `${ALL} |> "WARN <_> leader<_>"`,
   '{node="n2"} |= "msg" | json | ms > 100 | line_format "{{.msg}}"',

@@ -52,6 +52,12 @@ const lokiRoute = <const Path extends string, Query extends Parameters>(
 });
 
 const success = (data: unknown) => ({ status: 'success', data });
+/** A result with a warning for each other server whose lines it lacks. Grafana shows them. */
+const withUnread = async (data: unknown) => {
+  const unread = await live().logs.unread();
+  const warnings = unread.map(({ name, error }) => `the lines of ${name} are missing: ${error}`);
+  return { ...success(data), ...(warnings.length === 0 ? {} : { warnings }) };
+};
 const SIX_HOURS_MS = 6 * 3_600_000;
 const EXPRESSION = { query: text('a LogQL expression').transform((value) => value ?? '') };
 
@@ -77,7 +83,7 @@ const queryRoute = lokiRoute(
       },
       request.signal,
     );
-    return success(
+    return withUnread(
       result.type === 'lines' ? streamsData(result, isCategorized(request)) : vectorData(result),
     );
   },
@@ -100,7 +106,7 @@ const rangeRoute = lokiRoute(
       },
       request.signal,
     );
-    return success(
+    return withUnread(
       result.type === 'lines' ? streamsData(result, isCategorized(request)) : matrixData(result),
     );
   },

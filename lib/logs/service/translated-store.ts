@@ -8,6 +8,7 @@ import type { LabelledLine } from '../formats/loki.ts';
 import { LEVEL_LABEL, levelOfLine, levelOfWord } from '../level.ts';
 import type { Level } from '../level.ts';
 import type { LinesExpr } from '../logql/ast.ts';
+import { LogqlError } from '../logql/error.ts';
 import { evaluateMetric } from '../logql/evaluate.ts';
 import type { EvaluateRange } from '../logql/evaluate.ts';
 import { gridOf } from '../logql/grid.ts';
@@ -100,12 +101,12 @@ const readMatches = async (
   return { matches, hasMore: fetched.length > wanted };
 };
 
-/** @throws Error if there are too many, because a part of them would give wrong numbers */
+/** @throws LogqlError if there are too many, because a part of them would give wrong numbers */
 const readAllMatches = async (reading: Reading, expr: LinesExpr, bounds: Bounds) => {
   const all = { ...bounds, limit: MAX_FETCHED, newestFirst: false };
   const { matches, hasMore } = await readMatches(reading, expr, all);
   if (hasMore)
-    throw new Error(
+    throw new LogqlError(
       `more than ${MAX_FETCHED} lines would have to be fetched; filter them, or shorten the range`,
     );
   return matches;
@@ -149,7 +150,7 @@ const readCounts = async (
   const by = names.map((name): Part => (name === LEVEL_LABEL ? { of: 'level' } : { of: 'line', name }));
   const search = { ...bounds, conditions, limit: MAX_COUNTS + 1 };
   const counts = await reading.source.counts(reading.read, search, stepUs, by);
-  if (counts.length > MAX_COUNTS) throw new Error(`the result has more than ${MAX_COUNTS} counts`);
+  if (counts.length > MAX_COUNTS) throw new LogqlError(`the result has more than ${MAX_COUNTS} counts`);
   return counts.map((count) => ({
     ...count,
     values: count.values.map((value, i) =>

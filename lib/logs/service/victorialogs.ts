@@ -12,7 +12,7 @@ import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
 import type { Comparison, Condition, Part } from '../condition.ts';
 import { lokiJson } from '../formats/loki.ts';
 import type { LabelledLine } from '../formats/loki.ts';
-import { attributeName, labelsOfFields } from '../formats/otlp.ts';
+import { labelsOfFields } from '../formats/otlp.ts';
 import { LEVEL_LABEL, LEVEL_LABELS, levelOfEntry } from '../level.ts';
 import { compileLineRegex } from '../logql/line-regex.ts';
 import { literal } from '../search-text.ts';
@@ -42,9 +42,22 @@ const quoted = (text: string): string => JSON.stringify(text.toWellFormed());
 const LEVEL_FIELD = 'quorate_level';
 const LEVEL_PIPES = LEVEL_LABELS.map((name) => `format "<${name}>" as ${LEVEL_FIELD} keep_original_fields`);
 
-/** Lines that were sent with OTLP have `service.name` for `service_name`. */
+/** No name in OpenTelemetry's conventions has more words. */
+const MAX_WORDS = 6;
+
+/** A name with each of its underscores as it is, and as a dot. */
+const spellingsOf = (name: string): string[] => {
+  const [first = '', ...words] = name.split('_');
+  if (first === '' || words.length >= MAX_WORDS) return [name, name.replaceAll('_', '.')];
+  return words.reduce(
+    (starts, word) => starts.flatMap((start) => [`${start}_${word}`, `${start}.${word}`]),
+    [first],
+  );
+};
+
+/** Lines that were sent with OTLP have `http.route` for `http_route`. */
 const fieldsOf = (part: Part): string[] => {
-  if ('name' in part) return [...new Set([part.name, attributeName(part.name)])];
+  if ('name' in part) return spellingsOf(part.name);
   return [part.of === 'text' ? '_msg' : LEVEL_FIELD];
 };
 

@@ -78,7 +78,10 @@ export const createStoreReader = <Each extends Store>(options: StoreReaderOption
         const failure = failures.get(name);
         return failure === undefined ? [] : { name, error: failure.error };
       }),
-    /** @returns what the servers that could be read have */
+    /**
+     * @returns what the servers that could be read have
+     * @throws Error with code `bad-request` from `read`, which says nothing about the server
+     */
     readAll: async <T>(
       read: (store: Each, path: ReadPath) => Promise<T>,
       signal?: AbortSignal,
@@ -92,6 +95,7 @@ export const createStoreReader = <Each extends Store>(options: StoreReaderOption
             return [answer];
           } catch (cause) {
             signal?.throwIfAborted();
+            if (cause instanceof Error && 'code' in cause && cause.code === 'bad-request') throw cause;
             failures.set(store.name, { error: messageOf(cause), until: clock.mono() + AGAIN_MS });
             return [];
           }

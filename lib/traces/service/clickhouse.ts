@@ -55,6 +55,9 @@ const capitalized = (word: string): string => word.charAt(0).toUpperCase() + wor
 const longId = (traceId: string): string => traceId.padStart(32, '0');
 const wholeNs = (ns: number): number => Math.min(Number.MAX_SAFE_INTEGER, Math.max(0, Math.round(ns)));
 
+/** The attribute of a span without a duration, for which the table has 0. */
+const UNFINISHED = 'quorate.unfinished';
+
 /** Spans as rows of `otel_traces`. */
 export const CLICKHOUSE_SPANS = tableEncoding('otel_traces', TABLE, (span: Span) => ({
   Timestamp: rfc3339Nano(span.start?.us ?? 0, span.start?.ns),
@@ -71,7 +74,10 @@ export const CLICKHOUSE_SPANS = tableEncoding('otel_traces', TABLE, (span: Span)
   ScopeName: span.source.scope.name,
   ScopeVersion: span.source.scope.version,
   ResourceAttributes: mapOf(resourceOf(span.source)),
-  SpanAttributes: mapOf([...span.attributes, ...zipkinAttributes(span)]),
+  SpanAttributes: {
+    ...mapOf([...span.attributes, ...zipkinAttributes(span)]),
+    ...(span.durationNs === null ? { [UNFINISHED]: 'true' } : {}),
+  },
   'Events.Timestamp': span.events.map(({ at }) => rfc3339Nano(at.us, at.ns)),
   'Events.Name': span.events.map(({ name }) => name),
   'Events.Attributes': span.events.map(({ attributes }) => mapOf(attributes)),
@@ -108,6 +114,7 @@ const lastWord = (name: string): string => name.slice(name.lastIndexOf('_') + 1)
 const spanOf = (row: z.infer<typeof RowSchema>): Span => {
   const status = lastWord(row.StatusCode);
   const hasTime = row.start.us > 0;
+  const own = row.SpanAttributes.filter(([key]) => key !== UNFINISHED);
   return {
     traceId: row.TraceId.replace(/^0{16}(?=.{16}$)/, ''),
     id: row.SpanId,
@@ -115,10 +122,10 @@ const spanOf = (row: z.infer<typeof RowSchema>): Span => {
     name: row.SpanName,
     kind: SPAN_KINDS.find((kind) => kind === lastWord(row.SpanKind)) ?? 'unspecified',
     start: hasTime ? row.start : null,
-    durationNs: hasTime ? row.durationNs : null,
+    durationNs: hasTime && own.length === row.SpanAttributes.length ? row.durationNs : null,
     status: status === 'ok' || status === 'error' ? status : 'unset',
     statusMessage: row.StatusMessage,
-    attributes: row.SpanAttributes,
+    attributes: own,
     events: row.events.map(([at, name, attributes]) => ({ at, name, attributes, droppedAttributes: 0 })),
     links: row.links.map(([traceId, spanId, traceState, attributes]) => ({
       traceId,
@@ -164,7 +171,9 @@ const readTraces = async (read: ReadPath, traceIds: readonly string[]): Promise<
         arrayZip(arrayMap(t -> toString(toUnixTimestamp64Nano(t)), Events.Timestamp), Events.Name, Events.Attributes) AS events,
         arrayZip(Links.TraceId, Links.SpanId, Links.TraceState, Links.Attributes) AS links
       FROM otel_traces WHERE TraceId IN (${joinSql(wanted, ',')})
-      ORDER BY Timestamp, SpanId LIMIT 1 BY TraceId, SpanId, SpanKind, Timestamp LIMIT ${MAX_SPANS}`,
+      ORDER BY Timestamp, SpanId
+      LIMIT 1 BY TraceId, SpanId, SpanKind, Timestamp, Duration, SpanName, toString(SpanAttributes)
+      LIMIT ${MAX_SPANS}`,
   );
   const traces = Map.groupBy(rows.map(spanOf), ({ traceId }) => shortTraceId(traceId));
   return [...traces.values()].map(withSharedHalves);
@@ -186,7 +195,9 @@ const conditionsOf = (query: TraceQuery): Sql[] => {
     ...(service === undefined ? [] : [sql`ServiceName = ${service}`]),
     ...(name === undefined ? [] : [sql`SpanName = ${name}`]),
     ...(minDurationNs === undefined ? [] : [sql`Duration >= ${wholeNs(minDurationNs)}`]),
-    ...(maxDurationNs === undefined ? [] : [sql`Duration <= ${wholeNs(maxDurationNs)}`]),
+    ...(maxDurationNs === undefined
+      ? []
+      : [sql`Duration <= ${wholeNs(maxDurationNs)} AND NOT mapContains(SpanAttributes, ${UNFINISHED})`]),
     ...(query.isFailed === undefined ? [] : [query.isFailed ? failed : sql`NOT (${failed})`]),
     ...attributes.map(([key, value]) => attributeSql(key, value)),
   ];

@@ -144,6 +144,9 @@ const componentOf = ({
       }
     : null;
 
+/** Comparing two logs takes the square of their terms. Conflicts are at the end, so older terms are left out. */
+const MAX_TERMS = 32;
+
 /** Null if a part is missing, or if the parts contradict each other. */
 const logTermsOf = (fields: Reading['fields']): LogTerms | null => {
   const { logTerms, logTermStarts, lastTerm } = fields;
@@ -152,8 +155,8 @@ const logTermsOf = (fields: Reading['fields']): LogTerms | null => {
     isStrings(logTerms) && isStrings(logTermStarts) ? [logTerms, logTermStarts] : [[lastTerm], [last]];
   if (last === null || commit === null || terms.length !== indexes.length) return null;
   const starts: TermStart[] = [];
-  for (const [i, each] of terms.entries()) {
-    const [term, from] = [integer(each), integer(indexes[i])];
+  for (let i = Math.max(0, terms.length - MAX_TERMS); i < terms.length; i += 1) {
+    const [term, from] = [integer(terms[i]), integer(indexes[i])];
     if (term === null || from === null) return null;
     const start = { term: BigInt(term), from: BigInt(from) };
     const before = starts.at(-1);

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { Protocol } from '#lib/model/node.ts';
 import { raft } from '#lib/systems/generic/generic.ts';
 
-import { evaluateAll } from './rules.ts';
+import { evaluateAll, listError } from './rules.ts';
 import type { JsonValue } from './rules.ts';
 import type { LogTerms } from './statement.ts';
 import { truncationOf } from './truncation.ts';
@@ -79,7 +79,7 @@ const IDS = ['a', 'b', 'c'];
 type Status = Readonly<Record<string, JsonValue>>;
 
 /** Returns a function that takes the status of the leader `a` and of `c`, and returns what `c` will discard. */
-const watch = (protocol: Protocol = 'raft') => {
+const watch = (protocol: Protocol = 'raft', term = 2) => {
   const view = createClusterView({
     id: 'kv',
     name: 'kv',
@@ -97,8 +97,8 @@ const watch = (protocol: Protocol = 'raft') => {
   return (leader: Status, cutOff: Status | null) => {
     at += 1000;
     const bodies = {
-      a: { state: 'leader', term: 2, leader: 'a', ...leader },
-      b: { state: 'follower', term: 2, leader: 'a' },
+      a: { state: 'leader', term, leader: 'a', ...leader },
+      b: { state: 'follower', term, leader: 'a' },
       ...(cutOff === null ? {} : { c: { state: 'pre-candidate', term: 1, ...cutOff } }),
     };
     for (const [node, value] of Object.entries(bodies)) {
@@ -127,6 +127,15 @@ test('the view predicts from the responses of members, until the entries are gon
   const next = watch();
   assert.deepEqual(next(LEADER, CUT_OFF), { entries: 5, isExact: true });
   assert.equal(next(LEADER, { ...LEADER, commitIndex: 9 }), null);
+});
+
+test('a member that reports thousands of terms is read, and its newest ones count', () => {
+  const old = Array.from({ length: 5000 }, (_, i) => ({ term: i + 1, index: i + 1 }));
+  const cutOff = { term: 5000, commitIndex: 5009, lastIndex: 5015, termStarts: old };
+  assert.equal(listError(raft.fields.status ?? {}, { kind: 'json', value: cutOff }), null);
+  const termStarts = [...old, { term: 5001, index: 5011 }];
+  const leader = { term: 5001, commitIndex: 5090, lastIndex: 5090, termStarts };
+  assert.deepEqual(watch('raft', 5001)(leader, cutOff), { entries: 5, isExact: true });
 });
 
 test('nothing is predicted for a member that no longer responds', () => {

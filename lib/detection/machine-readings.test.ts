@@ -12,7 +12,7 @@ const readingOf = (host: string, uptimeMs: number | null): MachineReading => ({
 });
 
 test('readings of machines replace all previous ones, and expire after a minute', () => {
-  const readings = createMachineReadings(new Map());
+  const readings = createMachineReadings({ onHost: () => [] });
   readings.take([readingOf('h1', 1), readingOf('h2', 1)], 1000);
   assert.equal(readings.of('h1', 61_000)?.cpuShare, 0.1);
   assert.equal(readings.of('h1', 61_001), undefined);
@@ -22,7 +22,7 @@ test('readings of machines replace all previous ones, and expire after a minute'
 
 test('a machine has rebooted if it booted after its node was first heard, and that is news for ten minutes', () => {
   const node = new MonitoredNode(startNode(), null);
-  const readings = createMachineReadings(new Map([['kv-1', node]]));
+  const readings = createMachineReadings({ onHost: (host) => (host === 'h1' ? [node] : []) });
   const isRebootedAt = (at: number, uptimeMs: number | null): boolean | null => {
     readings.take([readingOf('h1', uptimeMs)], at);
     return node.vitals.isRebooted(at);

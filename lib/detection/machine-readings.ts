@@ -7,7 +7,7 @@ import type { NodeRegistry } from './node-registry.ts';
 const RECENT_MS = 60_000;
 
 /** What exporters last measured on the machines of the nodes. */
-export const createMachineReadings = (nodes: NodeRegistry['nodes']) => {
+export const createMachineReadings = ({ onHost }: Pick<NodeRegistry, 'onHost'>) => {
   let readAt: Ms = 0;
   let byHost: ReadonlyMap<string, MachineReading> = new Map();
   return {
@@ -15,10 +15,8 @@ export const createMachineReadings = (nodes: NodeRegistry['nodes']) => {
     take: (machines: readonly MachineReading[], at: Ms): void => {
       readAt = at;
       byHost = new Map(machines.map((machine) => [machine.host, machine]));
-      for (const { runtime, vitals } of nodes.values()) {
-        const uptimeMs = byHost.get(runtime.plan.host)?.uptimeMs ?? null;
-        if (uptimeMs !== null) vitals.booted(at - uptimeMs);
-      }
+      for (const { host, uptimeMs } of byHost.values())
+        if (uptimeMs !== null) for (const { vitals } of onHost(host)) vitals.booted(at - uptimeMs);
     },
     /** The latest reading of a host; undefined: no recent one. */
     of: (host: string, at: Ms): MachineReading | undefined =>

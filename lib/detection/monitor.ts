@@ -61,7 +61,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const clusterEvaluator = createClusterEvaluator(parts);
   const memberReports = createMemberReports(output, registry);
   const periodicSeries = createPeriodicSeries(parts);
-  const machines = createMachineReadings(nodes);
+  const machines = createMachineReadings(registry);
   const symptoms = createSymptoms();
   let probes: ReadonlyMap<string, ProbeSpec> = new Map();
 

@@ -1,7 +1,9 @@
-import { performance } from 'node:perf_hooks'; // the global one is a getter, which takes as long as reading the clock
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Clock, Ms } from '#lib/model/time.ts';
+
+/** Looking up the global, or in the build an import from Node.js, takes as long as reading the clock. */
+const { performance } = globalThis;
 
 /** The machine's real clocks. */
 export const systemClock: Clock = { wall: () => Date.now(), mono: () => performance.now() };

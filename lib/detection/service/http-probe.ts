@@ -6,6 +6,7 @@ import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { RequestWriter } from '#lib/runtime/network/request-writer.ts';
 import {
   LargeResponse,
   MalformedResponse,
@@ -72,8 +73,7 @@ const landResponse = ({ url, status: expected }: HttpTarget, landing: Landing, r
 const landLarge = ({ url }: HttpTarget, landing: Landing, status: number, date: Ms | undefined): void =>
   landing.land('http-status', `${maskQuery(url)} answered more than 4 MiB`, { status, date });
 
-/** Its bytes as Latin-1, because a string is one object and a buffer four. */
-const requestOf = (target: HttpTarget, url: URL): string => {
+const requestOf = (target: HttpTarget, url: URL): Buffer => {
   const body = target.body ?? '';
   const lines = Object.entries({
     host: url.host,
@@ -83,7 +83,7 @@ const requestOf = (target: HttpTarget, url: URL): string => {
   }).map(([name, value]) => `${name}: ${value.replace(/[\r\n\0]/g, ' ')}\r\n`);
   const method = target.body === null ? 'GET' : 'POST';
   const text = `${method} ${url.pathname}${url.search} HTTP/1.1\r\n${lines.join('')}\r\n`;
-  return Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]).toString('latin1');
+  return Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
 };
 
 /** A complete response. */
@@ -96,8 +96,24 @@ interface Response {
 /** Longer responses are rarely the same. */
 const MAX_REPEATED_BYTES = 512;
 
-/** The last short response that came in one piece. The nodes of a fleet mostly send the same bytes within a second. */
-let repeated: { readonly bytes: Buffer; readonly response: Response } | null = null;
+/** The clocks of nodes differ a little, and so do the dates in their responses. */
+const MAX_REPEATED = 3;
+
+/** The latest short responses that came in one piece. The nodes of a fleet mostly send the same bytes within a second. */
+let repeated: readonly { readonly bytes: Buffer; readonly response: Response }[] = [];
+
+/** The response that was just read, if it is one of those. */
+const recall = (count: number): Response | null => {
+  for (const { bytes, response } of repeated)
+    if (bytes.length === count && startsWith(SHARED, count, bytes)) return response;
+  return null;
+};
+
+const remember = (count: number, response: Response): void => {
+  if (count > MAX_REPEATED_BYTES) return;
+  const bytes = Buffer.from(SHARED.subarray(0, count));
+  repeated = [{ bytes, response }, ...repeated.slice(0, MAX_REPEATED - 1)];
+};
 
 /** A probe that waits for its response. */
 class Exchange extends Landing implements Flight {
@@ -119,13 +135,11 @@ class Exchange extends Landing implements Flight {
  * Probes a plain HTTP endpoint. Most nodes of a large fleet are monitored like this. Each of their objects has left the
  * processor's cache by the next probe, so a prober is one object instead of several closures.
  */
-class PlainProber implements Prober {
-  #socket: Socket | null = null;
+class PlainProber extends RequestWriter implements Prober {
   #current: Exchange | null = null;
   /** Null: the last probe didn't time out. */
   #confirmation: ReturnType<typeof createConfirmation> | null = null;
   #isClosed = false;
-  readonly #request: string;
   readonly #clock: Clock;
   readonly #expected: readonly number[];
   readonly #target: HttpTarget;
@@ -135,7 +149,7 @@ class PlainProber implements Prober {
 
   constructor(target: HttpTarget, options: ProberOptions) {
     const url = new URL(target.url);
-    this.#request = requestOf(target, url);
+    super(requestOf(target, url));
     this.#clock = options.clock;
     this.#expected = target.status;
     this.#target = target;
@@ -148,7 +162,8 @@ class PlainProber implements Prober {
     if (fresh) this.#drop();
     const exchange = new Exchange(this, this.#clock, done);
     this.#current = exchange;
-    (this.#socket ??= this.#open()).write(this.#request, 'latin1');
+    if (this.socket === null) this.hold(this.#open());
+    this.write();
     return exchange;
   }
 
@@ -162,10 +177,7 @@ class PlainProber implements Prober {
     let error: Error | null = null;
     const opened = this.#options.connector.tcp(this.#host, this.#port, undefined, {
       buffer: SHARED,
-      callback: (count: number) => {
-        if (this.#socket === opened) this.#arrived(count);
-        return true;
-      },
+      callback: this.#read.bind(this), // a socket that was dropped reads nothing more
     });
     return opened
       .on('error', (cause) => (error = cause))
@@ -173,12 +185,18 @@ class PlainProber implements Prober {
       .on('close', () => this.#closed(opened, error));
   }
 
+  /** @returns that the socket keeps reading */
+  #read(count: number): true {
+    this.#arrived(count);
+    return true;
+  }
+
   #arrived(count: number): void {
     const exchange = this.#current;
     if (exchange === null) return this.#drop(); // nobody asked for more
     const isFirst = exchange.reader === null;
-    if (isFirst && repeated?.bytes.length === count && startsWith(SHARED, count, repeated.bytes))
-      return this.#finish(exchange, repeated.response);
+    const known = isFirst ? recall(count) : null;
+    if (known !== null) return this.#finish(exchange, known);
     const reader = (exchange.reader ??= new ResponseReader(null, MAX_BODY_BYTES));
     try {
       reader.read(SHARED, count);
@@ -188,14 +206,13 @@ class PlainProber implements Prober {
     if (!reader.isDone) return;
     const response = responseOf(reader);
     if (!reader.isReusable) this.#drop();
-    else if (isFirst && count <= MAX_REPEATED_BYTES)
-      repeated = { bytes: Buffer.from(SHARED.subarray(0, count)), response };
+    else if (isFirst) remember(count, response);
     this.#finish(exchange, response);
   }
 
   #closed(from: Socket, error: Error | null): void {
-    if (this.#socket !== from) return;
-    this.#socket = null;
+    if (this.socket !== from) return;
+    this.release();
     const exchange = this.#current;
     if (exchange === null) {
       if (!this.#isClosed) this.#options.onReset();
@@ -241,9 +258,8 @@ class PlainProber implements Prober {
   }
 
   #drop(): void {
-    const old = this.#socket;
-    this.#socket = null;
-    old?.destroy();
+    this.socket?.destroy();
+    this.release();
   }
 }
 

@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 
 import { createDispatcher } from '#lib/alerting/routing/dispatch.ts';
-import type { RoutedAlert } from '#lib/alerting/routing/dispatch.ts';
+import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
 import { createInhibitor } from '#lib/alerting/routing/inhibit.ts';
 import { webhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';

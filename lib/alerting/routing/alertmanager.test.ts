@@ -10,7 +10,7 @@ import { parse } from 'yaml';
 import { loadConfig } from '#lib/config/load.ts';
 
 import { alertmanagerView } from './alertmanager.ts';
-import type { RoutedAlert } from './dispatch.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { parseMatchers } from './matcher.ts';
 import { groupLabelsOf, routesFor } from './route.ts';
 import type { Receiver, Route } from './route.ts';

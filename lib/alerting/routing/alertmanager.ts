@@ -4,7 +4,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
-import type { RoutedAlert } from './dispatch.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { groupLabelsOf, routesFor } from './route.ts';
 import type { Receiver, Route } from './route.ts';
 import type { Routing } from './trees.ts';

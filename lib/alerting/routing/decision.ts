@@ -2,13 +2,14 @@ import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { AlertChecks, NotificationLogEntry, RoutedAlert } from './dispatch.ts';
+import type { AlertChecks, Group } from './alert-group.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
-import { rangAt } from './incident-message.ts';
 import { matchesAll } from './matcher.ts';
 import type { LabelMatcher } from './matcher.ts';
+import { rangAt } from './notification-log.ts';
 import { isMutedAt } from './route.ts';
 import type { Route } from './route.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 
 /** Why a receiver gets the next message about a firing alert when it does, or doesn't get one. */
 export type Reason =
@@ -33,11 +34,6 @@ export interface Decision {
   readonly reason: Reason;
   /** When the next message is due, if nothing changes; null: it isn't. */
   readonly nextAt: Ms | null;
-}
-
-interface Group {
-  readonly memory: NotificationLogEntry;
-  readonly route: Route;
 }
 
 const reasonOf = ({ memory, route }: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Reason => {

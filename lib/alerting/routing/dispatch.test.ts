@@ -4,7 +4,10 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { createDispatcher } from './dispatch.ts';
-import type { Dispatcher, NotificationLogEntry, Notification, RoutedAlert } from './dispatch.ts';
+import type { Notification } from './alert-group.ts';
+import type { Dispatcher } from './dispatch.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { createResolutions } from './resolutions.ts';
 import type { Receiver, Route } from './route.ts';
 

@@ -1,7 +1,7 @@
 import { hashParts } from '#lib/model/fingerprint.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import type { RoutedAlert } from './dispatch.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { groupKeyOf, groupLabelsOf, routesFor } from './route.ts';
 import type { Receiver, Route } from './route.ts';
 

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createDispatcher } from './dispatch.ts';
-import type { RoutedAlert } from './dispatch.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import type { IsOnCall } from './rotation.ts';
 import type { Route } from './route.ts';
 

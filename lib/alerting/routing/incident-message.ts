@@ -1,10 +1,11 @@
 import { severityOf } from '#lib/alerting/rules/severity-label.ts';
 import { SEVERITIES } from '#lib/events/event.ts';
-import type { Ms } from '#lib/model/time.ts';
 
-import type { Delivery, RoutedAlert } from './dispatch.ts';
 import type { ResponseChecks } from './escalation.ts';
+import { rangAt } from './notification-log.ts';
+import type { Delivery } from './notification-log.ts';
 import type { Route } from './route.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 
 /** A message about an incident that still fires. Later ones may update it, if its service can do that. */
 export interface IncidentMessage {
@@ -17,9 +18,6 @@ interface Group {
   readonly alerts: ReadonlyMap<string, RoutedAlert>;
   readonly memory: { readonly lastDelivery: Delivery | null };
 }
-
-/** When the last message that rang was due. Updates don't count, or a busy incident would never be repeated. */
-export const rangAt = ({ at, post }: Delivery): Ms => post?.at ?? at;
 
 const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
 

@@ -6,7 +6,8 @@ import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createDispatcher } from './dispatch.ts';
-import type { NotificationLogEntry, RoutedAlert } from './dispatch.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { createRoster } from './rotation.ts';
 import { createSilencer, silenceMatchers } from './silence.ts';
 import type { Silence } from './silence.ts';

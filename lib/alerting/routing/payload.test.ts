@@ -3,7 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { NotificationLogEntry, RoutedAlert } from './dispatch.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { webhookPayload } from './payload.ts';
 
 const GROUP: NotificationLogEntry = {

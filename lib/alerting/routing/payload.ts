@@ -1,7 +1,8 @@
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import type { Notification, RoutedAlert } from './dispatch.ts';
+import type { Notification } from './alert-group.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { alertmanagerFingerprint, sortedNames } from './fingerprint.ts';
 
 /**

@@ -5,7 +5,8 @@ import fc from 'fast-check';
 
 import { titleOf } from '#lib/alerting/receivers/text.ts';
 
-import type { NotificationLogEntry, RoutedAlert } from './dispatch.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import { alertmanagerFingerprint } from './fingerprint.ts';
 import { MatcherError, matchesAll, matchersText, parseMatchers } from './matcher.ts';
 import { webhookPayload } from './payload.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { RoutedAlert } from './dispatch.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import type { Receiver, Route } from './route.ts';
 import { createTreeDispatchers } from './trees.ts';
 

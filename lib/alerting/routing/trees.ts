@@ -1,7 +1,10 @@
 import type { Ms } from '#lib/model/time.ts';
 
 import { ALERTS_PER_FLUSH, createDispatcher } from './dispatch.ts';
-import type { AlertChecks, Dispatcher, Flush, NotificationLogEntry, RoutedAlert } from './dispatch.ts';
+import type { AlertChecks } from './alert-group.ts';
+import type { Dispatcher, Flush } from './dispatch.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { RoutedAlert } from './routed-alert.ts';
 import type { Receiver, Route } from './route.ts';
 
 export interface Routing {

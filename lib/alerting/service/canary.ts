@@ -1,5 +1,5 @@
 import { createDispatcher } from '#lib/alerting/routing/dispatch.ts';
-import type { RoutedAlert } from '#lib/alerting/routing/dispatch.ts';
+import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
 import type { Receiver, Route } from '#lib/alerting/routing/route.ts';
 import { builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
 import { evaluateGroup } from '#lib/alerting/rules/group.ts';

@@ -1,5 +1,5 @@
-import { reportedIn } from '#lib/alerting/routing/dispatch.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/dispatch.ts';
+import { reportedIn } from '#lib/alerting/routing/notification-log.ts';
+import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { incidentOfAlert } from '#lib/diagnosis/service/incidents.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';

@@ -5,7 +5,7 @@ import type { Dispatcher } from 'undici';
 
 import type { Hmac, HttpRequest, RequestChange, Updates } from '#lib/alerting/receivers/receiver-type.ts';
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
-import type { Receipt } from '#lib/alerting/routing/dispatch.ts';
+import type { Receipt } from '#lib/alerting/routing/notification-log.ts';
 import type { IncidentMessage } from '#lib/alerting/routing/incident-message.ts';
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Integration } from '#lib/alerting/routing/route.ts';

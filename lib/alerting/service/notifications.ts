@@ -2,8 +2,10 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { isDeepStrictEqual } from 'node:util';
 
-import { reportedIn } from '#lib/alerting/routing/dispatch.ts';
-import type { Flush, NotificationLogEntry, RoutedAlert } from '#lib/alerting/routing/dispatch.ts';
+import { reportedIn } from '#lib/alerting/routing/notification-log.ts';
+import type { Flush } from '#lib/alerting/routing/dispatch.ts';
+import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
+import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
 import type { Decision } from '#lib/alerting/routing/decision.ts';
 import { createResolutions } from '#lib/alerting/routing/resolutions.ts';
 import type { Resolution } from '#lib/alerting/routing/resolutions.ts';

@@ -1,6 +1,6 @@
 import { zstdCompressSync } from 'node:zlib';
 
-import type { Notification } from '#lib/alerting/routing/dispatch.ts';
+import type { Notification } from '#lib/alerting/routing/alert-group.ts';
 import type { InhibitRule } from '#lib/alerting/routing/inhibit.ts';
 import { webhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Rotation } from '#lib/alerting/routing/rotation.ts';

@@ -3,7 +3,7 @@ import { zstdDecompressSync } from 'node:zlib';
 import type { EventDraft } from '#lib/events/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import type { Receipt } from '#lib/alerting/routing/dispatch.ts';
+import type { Receipt } from '#lib/alerting/routing/notification-log.ts';
 import type { IncidentMessage } from '#lib/alerting/routing/incident-message.ts';
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Receiver } from '#lib/alerting/routing/route.ts';

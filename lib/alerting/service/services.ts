@@ -4,7 +4,7 @@ import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { AlertmanagerView, Place } from '#lib/alerting/routing/alertmanager.ts';
-import type { RoutedAlert } from '#lib/alerting/routing/dispatch.ts';
+import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
 import type { Band } from '#lib/alerting/rules/backtest.ts';
 import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';

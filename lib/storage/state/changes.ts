@@ -4,7 +4,7 @@ import type { Kysely, Selectable, Transaction } from 'kysely';
 import { z } from 'zod';
 
 import type { Event, NewEvent } from '#lib/events/event.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/dispatch.ts';
+import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { PingRecord } from '#lib/alerting/watchdogs/pings.ts';
 import { refusal } from '#lib/model/refusal.ts';

@@ -3,7 +3,7 @@ import type { ProjectionJson } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
 import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/dispatch.ts';
+import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
 import type { Rotation } from '#lib/alerting/routing/rotation.ts';
 import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
 import type { Alert, GroupSettings, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';

@@ -1,0 +1,177 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
+import type { ResponseChecks } from './escalation.ts';
+import { latestDelivery, rangAt } from './notification-log.ts';
+import type { NotificationLogEntry } from './notification-log.ts';
+import type { Resolution, Resolutions } from './resolutions.ts';
+import { isMutedAt } from './route.ts';
+import type { Route } from './route.ts';
+import type { RoutedAlert } from './routed-alert.ts';
+
+/** The alerts that one integration of a receiver gets in the same messages. */
+export interface Group {
+  memory: NotificationLogEntry;
+  /** Whether another receiver was on call at the last flush. */
+  isOffDuty: boolean;
+  readonly route: Route;
+  readonly alerts: Map<string, RoutedAlert>;
+  /** The list that contains only this group, shared by the alerts that are in no other. */
+  readonly alone: readonly Group[];
+}
+
+/** A group without alerts. */
+export const groupOf = (memory: NotificationLogEntry, route: Route): Group => {
+  const alone: Group[] = [];
+  const group = { memory, isOffDuty: false, route, alerts: new Map(), alone };
+  alone.push(group);
+  return group;
+};
+
+/** A message that is due. The same state change always has the same key. */
+export interface Notification {
+  readonly key: string;
+  readonly group: NotificationLogEntry;
+  readonly at: Ms;
+  /** Firing alerts, and resolved ones if the integration has `sendResolved`. */
+  readonly alerts: readonly RoutedAlert[];
+}
+
+/** What decides about the messages of an alert besides its routes. */
+export interface AlertChecks extends ResponseChecks {
+  /** Whether it is silenced or inhibited. Such alerts stay in their groups, but messages leave them out. */
+  readonly isMuted: (alert: RoutedAlert, at: Ms) => boolean;
+  /** Records what becomes of resolved alerts. */
+  readonly resolutions?: Resolutions;
+}
+
+/** How long after its first alert a group is due. */
+export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
+  Math.max(groupWaitMs, escalateAfterMs);
+
+/**
+ * Also due when the shift of its receiver starts, or if the remaining wait exceeds the route's intervals: the clock went
+ * back, or the interval was shortened.
+ */
+export const isDue = (
+  { memory: { nextFlushAt }, isOffDuty, route }: Group,
+  { isOnCall }: ResponseChecks,
+  now: Ms,
+): boolean =>
+  nextFlushAt <= now ||
+  nextFlushAt - now > Math.max(firstWaitMs(route), route.groupIntervalMs) ||
+  (isOffDuty && isOnCall(route.receiver, now) !== false);
+
+/**
+ * The alerts of the message that is due for a group; null: none. As in Alertmanager's notification log, nothing is
+ * repeated before `repeat_interval`. Messages whose firing alerts are all acknowledged aren't repeated at all.
+ * @param alerts those that aren't silenced
+ */
+export const owed = (
+  group: Group,
+  alerts: readonly RoutedAlert[],
+  sendResolved: boolean,
+  { acknowledgedUntil, isOnCall }: AlertChecks,
+  at: Ms,
+): readonly RoutedAlert[] | null => {
+  const lastDelivery = latestDelivery(group.memory);
+  const firing = alerts.filter((alert) => alert.endsAt === null);
+  const resolved = alerts.filter((alert) => alert.endsAt !== null);
+  const message = sendResolved ? alerts : firing;
+  if (lastDelivery === null) return firing.length > 0 ? message : null;
+  const wasFiring = new Set(lastDelivery.firing);
+  if (firing.some((alert) => !wasFiring.has(alert.id))) return message;
+  if (firing.length === 0)
+    return sendResolved && lastDelivery.firing.length > 0 && resolved.length > 0 ? message : null;
+  const wasResolved = new Set(lastDelivery.resolved);
+  if (sendResolved && resolved.some((alert) => !wasResolved.has(alert.id))) return message;
+  const { receiver, repeatIntervalMs } = group.route;
+  const isDueAgain = at - rangAt(lastDelivery) >= repeatIntervalMs && isOnCall(receiver, at) !== false;
+  return isDueAgain && firing.some(({ id }) => acknowledgedUntil(id) <= at) ? message : null;
+};
+
+/** The alerts of a group that the next message reports, as far as it is due. */
+export const audibleIn = (
+  { route, alerts, memory }: Group,
+  checks: AlertChecks,
+  at: Ms,
+): readonly RoutedAlert[] => {
+  if (isMutedAt(route, at)) return [];
+  const known = new Set(latestDelivery(memory)?.firing);
+  return [...alerts.values()].filter(
+    (alert) => !checks.isMuted(alert, at) && (!isWithheld(route, alert, checks, at) || known.has(alert.id)),
+  );
+};
+
+/** When a group is due after a flush: at its next `group_interval`, or when the first of its alerts escalates. */
+export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
+  const { route, alerts, memory } = group;
+  const missed = Math.floor((at - memory.nextFlushAt) / route.groupIntervalMs);
+  const regular = memory.nextFlushAt + (missed + 1) * route.groupIntervalMs;
+  if (route.escalateAfterMs === undefined || latestDelivery(memory) !== null) return regular;
+  const escalations = Array.from(alerts.values(), (alert) => escalatesAt(route, alert, checks));
+  return escalations.reduce((first, each) => (each > at ? Math.min(first, each) : first), regular);
+};
+
+/** Whether a firing alert is the first with its `alertname` in the group. */
+const isNewIn = (group: Group, { endsAt, labels }: RoutedAlert): boolean =>
+  endsAt === null && !group.alerts.values().some((other) => other.labels.alertname === labels.alertname);
+
+/**
+ * Makes a group due earlier if an alert must not wait for the next `group_interval`: a new kind of alert in an incident,
+ * or one whose receiver hasn't been notified of anything, because it wasn't on call or nothing escalated.
+ */
+export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
+  const { route, memory } = group;
+  const isFirst =
+    alert.endsAt === null && latestDelivery(memory) === null && isConditional(route, checks, at);
+  if (!isFirst && (route.byIncident !== true || !isNewIn(group, alert))) return;
+  const dueAt = Math.max(at, alert.startsAt + firstWaitMs(route));
+  group.memory = { ...memory, nextFlushAt: Math.min(memory.nextFlushAt, dueAt) };
+};
+
+/** Whether the integration still has to be notified that an alert fires. */
+export const owes = (
+  { memory, route, alerts }: Group,
+  alertId: string,
+  checks: AlertChecks,
+  at: Ms,
+): boolean => {
+  const alert = alerts.get(alertId);
+  const isKnown = latestDelivery(memory)?.firing.includes(alertId) === true;
+  return alert !== undefined && !isKnown && !isWithheld(route, alert, checks, at);
+};
+
+/** What is known of a resolution before its group is due. An escalation that never took place needs no end. */
+export const resolutionIn = (
+  { route, memory }: Group,
+  alert: RoutedAlert,
+  checks: AlertChecks,
+  at: Ms,
+): Resolution => {
+  const { receiver, webhook, nextFlushAt } = memory;
+  return isWithheld(route, alert, checks, at) && latestDelivery(memory)?.firing.includes(alert.id) !== true
+    ? { receiver, webhook, reason: 'unheard', at }
+    : { receiver, webhook, reason: 'waits', at: nextFlushAt };
+};
+
+/** Notes for each resolved alert of a group whether its flush reports it, or why not. */
+export const noteResolutions = (
+  { route, alerts, memory: { id, receiver, webhook } }: Group,
+  notification: Notification | undefined,
+  sendResolved: boolean,
+  checks: AlertChecks,
+  at: Ms,
+): void => {
+  const reported = new Set(notification?.alerts);
+  const outcomeOf = (alert: RoutedAlert): Pick<Resolution, 'reason' | 'key'> => {
+    if (notification !== undefined && reported.has(alert))
+      return { reason: 'sending', key: notification.key };
+    if (!sendResolved) return { reason: 'unwanted' };
+    if (isMutedAt(route, at)) return { reason: 'interval' };
+    return { reason: checks.isMuted(alert, at) ? 'muted' : 'unheard' };
+  };
+  for (const alert of alerts.values())
+    if (alert.endsAt !== null)
+      checks.resolutions?.note(alert.id, id, { receiver, webhook, at, ...outcomeOf(alert) });
+};

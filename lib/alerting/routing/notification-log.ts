@@ -1,0 +1,144 @@
+import { hashParts } from '#lib/model/fingerprint.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { GroupPlace } from './group-ids.ts';
+import type { Route } from './route.ts';
+import type { RoutedAlert } from './routed-alert.ts';
+
+/** A message as a chat shows it. */
+interface Post {
+  readonly id: string;
+  /** Whether it was there before the last message. */
+  readonly isUpdate: boolean;
+}
+
+/** The alerts that one message reports to an integration, by id. */
+export interface Delivery {
+  /** When it was due. */
+  readonly at: Ms;
+  /** When the integration accepted it; absent while it is in flight, and in entries of earlier versions. */
+  readonly sentAt?: Ms;
+  readonly firing: readonly string[];
+  readonly resolved: readonly string[];
+  /** The post in a chat that shows it, if that can be updated, and when the message that created the post was due. */
+  readonly post?: Post & { readonly at: Ms };
+}
+
+/** What is known of a message once the integration has accepted it. */
+export interface Receipt {
+  readonly sentAt: Ms;
+  /** The post that it created or updated; absent: it can't be updated. */
+  readonly post?: Post | undefined;
+}
+
+/** A message that the integration hasn't accepted yet and that wasn't given up. */
+interface InFlight {
+  readonly key: string;
+  readonly lastDelivery: Delivery;
+}
+
+/** The state of an alert group for one integration of a receiver. It is stored, so that it survives restarts. */
+export interface NotificationLogEntry {
+  readonly id: string;
+  readonly receiver: string;
+  /** The index of the integration of the receiver. All were webhooks once, and databases keep the name. */
+  readonly webhook: number;
+  readonly key: string;
+  readonly labels: Labels;
+  readonly nextFlushAt: Ms;
+  /** The last delivery that the integration accepted. */
+  readonly lastDelivery: Delivery | null;
+  /** Oldest first. */
+  readonly inFlight: readonly InFlight[];
+  /**
+   * Set if all alerts of the group resolved while they were silenced, which the receiver isn't notified of. If they
+   * fire again before this time, the group continues from what the receiver was last sent.
+   */
+  readonly keptUntil?: Ms | undefined;
+}
+
+/**
+ * The log entry of a group that gets its first alert.
+ * @param kept what the integration was notified of before, if the group's alerts resolved while they were silenced
+ */
+export const newEntry = (
+  { id, route, webhook, labels, key }: GroupPlace,
+  kept: NotificationLogEntry | undefined,
+  nextFlushAt: Ms,
+): NotificationLogEntry => ({
+  id,
+  receiver: route.receiver,
+  webhook,
+  key,
+  labels,
+  nextFlushAt,
+  lastDelivery: kept?.lastDelivery ?? null,
+  inFlight: [],
+});
+
+/** Alertmanager's log entries expire after two repeat intervals, and it removes them this often. */
+const LOG_CLEANUP_MS = 900_000;
+
+/** Whether the log entry of a group without alerts is no longer needed. */
+export const isOrphan =
+  (now: Ms) =>
+  ({ keptUntil = 0 }: NotificationLogEntry): boolean =>
+    keptUntil <= now;
+
+/** The state that the integration will have after all messages in flight. */
+export const latestDelivery = ({ lastDelivery, inFlight }: NotificationLogEntry): Delivery | null =>
+  inFlight.at(-1)?.lastDelivery ?? lastDelivery;
+
+/** The ids of the alerts that integrations were last notified of as firing. */
+export const reportedIn = (entries: readonly NotificationLogEntry[]): ReadonlySet<string> =>
+  new Set(
+    entries
+      .flatMap(({ lastDelivery, inFlight }) => [lastDelivery, ...inFlight.map((each) => each.lastDelivery)])
+      .flatMap((delivery) => delivery?.firing ?? []),
+  );
+
+/** Whether the last message that the integration accepted was sent after the alert had resolved. */
+export const knowsEnd = (lastDelivery: Delivery | null, { id, endsAt, changedAt }: RoutedAlert): boolean => {
+  if (endsAt === null || lastDelivery === null || changedAt > lastDelivery.at) return false;
+  return (
+    lastDelivery.resolved.includes(id) || (changedAt < lastDelivery.at && !lastDelivery.firing.includes(id))
+  );
+};
+
+export const notificationKey = (memory: NotificationLogEntry, alerts: readonly RoutedAlert[]): string => {
+  const changedAt = Math.max(latestDelivery(memory)?.at ?? 0, ...alerts.map((alert) => alert.changedAt));
+  const states = alerts.map((alert) => `${alert.id} ${alert.endsAt === null ? 'firing' : 'resolved'}`).sort();
+  return `${hashParts([memory.receiver, String(memory.webhook), memory.key, ...states])}-${changedAt.toString(36)}`;
+};
+
+/**
+ * Whether all alerts that an integration without `send_resolved` knows of have ended. Alertmanager logs this although it
+ * sends nothing, so that the next one to fire is news again, even if muted alerts keep the group alive.
+ */
+export const endsSilently = (
+  { lastDelivery, inFlight }: NotificationLogEntry,
+  audible: readonly RoutedAlert[],
+): boolean =>
+  inFlight.length === 0 &&
+  (lastDelivery?.firing.length ?? 0) > 0 &&
+  audible.length > 0 &&
+  audible.every(({ endsAt }) => endsAt !== null);
+
+/** When the last message that rang was due. Updates don't count, or a busy incident would never be repeated. */
+export const rangAt = ({ at, post }: Delivery): Ms => post?.at ?? at;
+
+/** The log of a message that the integration accepted. */
+export const accepted = (delivery: Delivery, before: Delivery | null, receipt?: Receipt): Delivery => {
+  if (receipt === undefined) return delivery;
+  const { sentAt, post } = receipt;
+  if (post === undefined) return { ...delivery, sentAt };
+  return {
+    ...delivery,
+    sentAt,
+    post: { ...post, at: rangAt(post.isUpdate ? (before ?? delivery) : delivery) },
+  };
+};
+
+export const expiryOf = ({ at }: Delivery, { repeatIntervalMs }: Route): Ms =>
+  at + 2 * repeatIntervalMs + LOG_CLEANUP_MS;

@@ -84,3 +84,15 @@ for (const [theme, lang, width] of [
     }
     expect(errors).toEqual([]);
   });
+
+test('the top bar fits every width, now and in the past', async ({ page, sample }) => {
+  for (const path of ['/', `/?${PAST}`]) {
+    await openPage(page, sample.url + path);
+    await expect(page.getByTestId('snapshot-age')).toBeVisible();
+    for (const width of [1280, 1100, 900, 721]) {
+      await page.setViewportSize({ width, height: 900 });
+      const overflow = await page.locator('.strip').evaluate((bar) => bar.scrollWidth - bar.clientWidth);
+      expect(overflow, `${path} at ${width} px`).toBe(0);
+    }
+  }
+});

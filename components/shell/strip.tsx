@@ -37,8 +37,10 @@ const SnapshotAge = () => {
           t('ui.loading')
         ) : (
           <>
-            <span className="wide">{t('ui.time.as-of', { clock: clockTime(at, lang, now), agoMs })}</span>
-            <span className="phone">{t('ui.time.ago', { spanMs: agoMs })}</span>
+            <span className="max-xl:hidden">
+              {t('ui.time.as-of', { clock: clockTime(at, lang, now), agoMs })}
+            </span>
+            <span className="xl:hidden">{t('ui.time.ago', { spanMs: agoMs })}</span>
           </>
         )}
       </span>
@@ -56,7 +58,7 @@ const SnapshotAge = () => {
   const isStale = ageMs > STALE_MS || (!connected && ageMs > 3000);
   return (
     <span role="status" aria-live="off" data-testid="snapshot-age">
-      <span className="text-ink-3 wide">{t('ui.updated')} </span>
+      <span className="text-ink-3 max-xl:hidden">{t('ui.updated')} </span>
       {isStale ? (
         <b className="text-suspect-ink">{t('ui.stale', { sinceAt: new Date(receivedAt).toISOString() })}</b>
       ) : (
@@ -81,7 +83,7 @@ const ClusterPicker = () => {
     id === '' ? '/' : consensusOf === '' ? topologyHref(id) : clusterHref(id);
   return (
     <select
-      className="select"
+      className="select min-w-0"
       aria-label={t('ui.pick-cluster')}
       value={consensusOf === '' ? (path === '/topology' ? named : '') : consensusOf}
       onChange={(event) => {
@@ -139,17 +141,17 @@ export const Strip = ({
       <span className="flex-1" />
       <SnapshotAge />
       {status !== null && !isPast && status.scrapers.total > 0 && (
-        <span className="wide text-ink-3">{t('ui.scrapers', { count: status.scrapers.total })}</span>
+        <span className="text-ink-3 max-xl:hidden">{t('ui.scrapers', { count: status.scrapers.total })}</span>
       )}
       <Button onClick={onSearch}>
         <Search size={14} strokeWidth={1.5} aria-hidden="true" />
         <span className="sr-only">{t('palette.title')}</span>
-        <span className="kbd wide">Ctrl K</span>
+        <span className="kbd max-xl:hidden">Ctrl K</span>
       </Button>
       {status?.demo === true && !isPast && isEditor && (
         <Button aria-label={t('ui.faults')} onClick={onFaults}>
           <Zap size={14} strokeWidth={1.5} aria-hidden="true" />
-          <span className="wide">{t('ui.faults')}</span>
+          <span className="max-xl:hidden">{t('ui.faults')}</span>
         </Button>
       )}
       <Button className="ghost wide" aria-label={t('ui.help')} title={t('ui.help')} onClick={onHelp}>

@@ -154,7 +154,7 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
               collisionPadding={12}
               aria-label={t('ui.time')}
             >
-              <div className="phone">
+              <div className="min-[1100px]:hidden">
                 <Scrubber />
                 <div className="mt-1 flex justify-end">
                   <RangePicker />
@@ -177,10 +177,10 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
             </Popover.Content>
           </Popover.Portal>
         </Popover.Root>
-        <div className="wide">
+        <div className="max-[1100px]:hidden">
           <Scrubber />
         </div>
-        <div className="wide">
+        <div className="max-[1100px]:hidden">
           <RangePicker />
         </div>
       </div>

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, constants, setPriority } from 'node:os';
 import path from 'node:path';
 
 const root = path.join(import.meta.dirname, '..');
@@ -19,6 +19,14 @@ interface Result {
   readonly output: string;
 }
 
+interface RunOptions {
+  readonly env?: NodeJS.ProcessEnv;
+  readonly timeoutMs?: number;
+  readonly print?: (text: string) => void;
+  /** Gets only the CPU time that other processes leave. */
+  readonly isBackground?: boolean;
+}
+
 /** How long output may still come after its process has ended. */
 const LEFT_OPEN_MS = 2_000;
 
@@ -29,7 +37,8 @@ const run = (
     env = process.env,
     timeoutMs,
     print = (text) => void process.stdout.write(text),
-  }: { env?: NodeJS.ProcessEnv; timeoutMs?: number; print?: (text: string) => void } = {},
+    isBackground = false,
+  }: RunOptions = {},
 ): Promise<Result> =>
   new Promise((resolve) => {
     const child = spawn(command, [...args], {
@@ -38,6 +47,7 @@ const run = (
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...env, NEXT_TELEMETRY_DISABLED: '1', FORCE_COLOR: '0', NODE_COMPILE_CACHE: COMPILE_CACHE },
     });
+    if (isBackground && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     let output = '';
     child.stdout.on('data', (chunk: Buffer) => {
       output += chunk.toString();
@@ -119,8 +129,8 @@ let passed = 0;
 let failed = 0;
 /** Checks that failed, repeated at the end, where everyone looks first. */
 const failures: string[] = [];
-const check = async (name: string, args: readonly string[]): Promise<boolean> => {
-  const { code, output } = await run(node, args, { print: () => undefined });
+const check = async (name: string, args: readonly string[], options: RunOptions = {}): Promise<boolean> => {
+  const { code, output } = await run(node, args, { ...options, print: () => undefined });
   console.log(`\n— ${name}\n${output.trimEnd()}`); // at once, because others may run at the same time
   if (code === 0) passed += 1;
   else {
@@ -143,8 +153,9 @@ await check('dead code', [bin('knip/bin/knip.js')]);
 const [browser] = await installed;
 if (browser !== null) process.env.PLAYWRIGHT_CHROMIUM_PATH = browser;
 
-/** What tests need a process of their own for: servers, files, timers, and settings that a process has only once. */
-const OWN_PROCESS = /from 'node:(?!assert|test)|(?:api|engine|quorate|servers)\.ts'|mock|process\.|feature/i;
+/** What tests need a process of their own for: other programs and threads, hooks, and what a process has only once. */
+const OWN_PROCESS =
+  /node:child_process|node:worker_threads|(?:api|engine|quorate|servers)\.ts'|^(?:before|after)|mock|process\.|feature/im;
 const tests = globSync(['{lib,demo,bench}/**/*.test.ts', 'lint/*.test.ts'], { cwd: root });
 const needsProcess = (file: string): boolean =>
   file.startsWith('bench') || OWN_PROCESS.test(readFileSync(path.join(root, file), 'utf8'));
@@ -155,11 +166,20 @@ const TEST_MS = 300_000;
 /** For many files. It ends a process that hangs outside of a test. */
 const ALL_TESTS_MS = 1_200_000;
 
+const EXIT = path.join(root, 'bin/exit-after-tests.ts');
+
 /** Runs unit tests. @returns their output */
 const runTests = async (files: readonly string[], ...how: string[]): Promise<string> => {
   const { code, output } = await run(
     node,
-    ['--test', '--conditions=react-server', `--test-timeout=${TEST_MS}`, ...how, ...files],
+    [
+      '--test',
+      '--conditions=react-server',
+      `--test-timeout=${TEST_MS}`,
+      `--import=${EXIT}`,
+      ...how,
+      ...files,
+    ],
     { timeoutMs: ALL_TESTS_MS },
   );
   passed += count(output, /^ℹ pass (\d+)$/gm);
@@ -181,15 +201,11 @@ const outputs = await Promise.all(
   ),
 );
 await typed;
-outputs.push(
-  await runTests(
-    own,
-    `--test-concurrency=${cores + 1}`, // many wait for other programs
-    `--import=${path.join(root, 'bin/exit-after-tests.ts')}`,
-  ),
-);
+/** Runs while tests wait for other programs, which many do. */
+const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
+outputs.push(await runTests(own, `--test-concurrency=${cores + 1}`));
 
-if (await check('build', [bin('next/dist/bin/next'), 'build'])) {
+if (await built) {
   console.log('\n— end to end');
   const e2e = await run(node, [bin('@playwright/test/cli.js'), 'test']);
   const won = count(e2e.output, /^\s*(\d+) passed/gm);

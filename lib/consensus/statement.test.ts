@@ -168,11 +168,12 @@ test('without lists, the roles tell who votes; a member that is silent keeps its
   );
 });
 
-test('the roster is always the known one, or one that a majority of its voters reported', () => {
+test('if a member has a list, the roster is the known one, or one that a majority of its voters reported', () => {
   const nodes = [...'abcde'];
   const statements = fc
     .array(fc.option(fc.subarray(nodes), { nil: null }), { minLength: 5, maxLength: 5 })
-    .map((lists) => lists.map((voters, i) => says(nodes[i] ?? '', voters === null ? null : voters.join(''))));
+    .map((lists) => lists.map((voters, i) => says(nodes[i] ?? '', voters === null ? null : voters.join(''))))
+    .filter((stated) => stated.some(({ voters }) => voters !== null)); // without any list, the roles decide
   const nameOf = (voters: readonly string[] | null): string => voters?.toSorted().join('') ?? '-';
   fc.assert(
     fc.property(statements, (stated) => {

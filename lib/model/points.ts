@@ -105,6 +105,8 @@ export class PointColumns {
 export interface LookbackSteps {
   readonly from: Ms;
   readonly stepMs: Ms;
+  /** Only with a single step: a series may be left out if this rejects its value there. A histogram counts as NaN. */
+  readonly wants?: (value: number) => boolean;
 }
 
 /** The requested samples: those in `[from, to]`. With `steps`, samples that no step sees may be left out. */
@@ -226,14 +228,24 @@ export class SampleBuffer {
     this.#values[index] = typeof value === 'object' ? Number.NaN : value;
   }
 
+  /** Whether a test accepts the value of any sample. */
+  some(accepts: (value: number) => boolean): boolean {
+    for (let i = 0; i < this.#length; i += 1) if (accepts(this.#values[i] ?? Number.NaN)) return true;
+    return false;
+  }
+
+  clear(): void {
+    this.#length = 0;
+    this.#stale = null;
+    this.#histograms = null;
+  }
+
   /** Ends a series. */
   take(): SampleColumns {
     const instants = this.#instants.slice(0, this.#length);
     const values = this.#values.slice(0, this.#length);
     const samples = new SampleColumns(new PointColumns(instants, values, this.#histograms), this.#stale);
-    this.#length = 0;
-    this.#stale = null;
-    this.#histograms = null;
+    this.clear();
     return samples;
   }
 }

@@ -9,6 +9,7 @@ import fc from 'fast-check';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import { evalInstant, evalRange, parsePromql } from '#lib/query/promql/promql.ts';
+import type { Queryable } from '#lib/query/promql/value.ts';
 import { runSync } from '#lib/model/task.ts';
 import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
@@ -211,6 +212,73 @@ test('doesn’t read sealed blocks for steps that see a newer sample', async (t)
   };
   assert.deepEqual(seenAt(4), ['up 3:3']);
   assert.deepEqual(seenAt(2), ['up 1:1']);
+});
+
+test('a late sample in memory doesn’t hide a newer one that is sealed', async (t) => {
+  const { disk, open } = setUp(t);
+  const samples = open();
+  const up = { __name__: 'up' };
+  put(samples, 3, [up, 3]);
+  await samples.sealWhenDue(disk, 60 * MINUTE);
+  put(samples, 2, [up, 2]);
+  for (const isValueOnly of [false, true]) {
+    const { value } = evalInstant(parsePromql('up > 2'), samples.selection, 4 * MINUTE, { isValueOnly });
+    assert.ok(value.type === 'vector');
+    assert.equal(value.samples[0]?.value, 3);
+  }
+});
+
+test('a comparison of a rule has the same result as over all samples, and reads fewer series', async (t) => {
+  const step = fc.record({
+    what: fc.constantFrom('own', 'own', 'late', 'end', 'scrape', 'scrape', 'missing', 'seal', 'restart'),
+    value: fc.constantFrom(0, 1, 2, Number.NaN),
+    node: fc.constantFrom('own', 'scraped'),
+  });
+  const { open, disk, clear } = setUp(t);
+  let omitted = 0;
+  const check = ({ selection }: Samples, minute: number): void => {
+    const plain: Queryable = { select: (matchers, from, to) => selection.select(matchers, from, to, null) };
+    for (const text of [
+      'm == 1',
+      'm != 1',
+      'm > 0 < 2',
+      'm offset 2m <= 1',
+      'm == bool 1',
+      'm - 1',
+      '1 < m',
+    ]) {
+      const all = evalInstant(parsePromql(text), plain, minute * MINUTE);
+      const rule = evalInstant(parsePromql(text), selection, minute * MINUTE, { isValueOnly: true });
+      assert.deepEqual(rule.value, all.value, text);
+      omitted += all.work.series - rule.work.series;
+    }
+  };
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async (steps) => {
+      clear();
+      let samples = open();
+      let target = samples.scrapeAppender();
+      for (const [i, { what, value, node }] of steps.entries()) {
+        const [minute, labels] = [10 + i, { __name__: 'm', node }];
+        const at = minute * MINUTE;
+        if (what === 'own') put(samples, minute, [labels, value]);
+        else if (what === 'late') put(samples, minute - 2.5, [labels, value]);
+        else if (what === 'end') samples.appender().append({ at, values: [], stale: [labels] });
+        else if (what === 'missing') target.commit(at, null);
+        else if (what === 'scrape')
+          target.commit(at, changes([target.series({ ...labels, node: 'scraped' })], [value]));
+        else if (what === 'seal') await samples.sealWhenDue(disk, at + 60 * MINUTE);
+        else {
+          await samples.commit(disk);
+          samples = open();
+          target = samples.scrapeAppender();
+        }
+        check(samples, minute);
+      }
+    }),
+    { numRuns: 60 },
+  );
+  assert.ok(omitted > 0);
 });
 
 test('lists every series with a sample in a time range, wherever its samples are', async (t) => {

@@ -84,45 +84,66 @@ const joined = (given: readonly SampleColumns[]): Iterable<Sample> => {
   return first ?? [];
 };
 
-/** Whether every step sees a sample of this run or of a later one, so that nothing older is needed. */
-const coversSteps = (run: SampleColumns | undefined, steps: LookbackSteps | null): boolean =>
+/**
+ * Whether every step sees a sample of this run or of a later one, so that no block is needed. A sample that came late
+ * may be older than those in a block.
+ */
+const coversSteps = (run: SampleColumns | undefined, steps: LookbackSteps | null, sealedUntil: Ms): boolean =>
   run !== undefined &&
   steps !== null &&
   run.isRising &&
-  (run.points.instants[0] ?? Number.POSITIVE_INFINITY) <= steps.from;
+  (run.points.instants[run.points.countUntil(steps.from) - 1] ?? sealedUntil) > sealedUntil;
 
-/** Whether there are blocks in a range. Asks the disk again only after another one was sealed. */
+/** The end of the blocks in a range; null: there are none. Asks the disk again only after another one was sealed. */
 const blocksIn = (
   head: Head,
   readerOf: () => SampleReader | null,
   { from, to }: SampleSpan,
-): (() => boolean) => {
+): (() => Ms | null) => {
   let dropped: number | null = null;
-  let found = false;
+  let until: Ms | null = null;
   return () => {
-    if (head.dropped !== dropped) found = readerOf()?.hasBlocks(from, to) ?? false;
+    if (head.dropped !== dropped) until = readerOf()?.sealedUntil(from, to) ?? null;
     ({ dropped } = head);
-    return found;
+    return until;
   };
 };
 
+/** Leaves out series whose newest sample is in memory and isn't wanted, before anything is created for them. */
+const wantedOf = (
+  head: Head,
+  batch: (readonly SeriesInfo[])[],
+  { from, to, steps }: SampleSpan,
+  sealedUntil: Ms | null,
+): (readonly SeriesInfo[])[] => {
+  const wants = steps?.wants;
+  if (wants === undefined) return batch;
+  const since = sealedUntil === null ? from : Math.max(from, sealedUntil + 1);
+  return batch.filter(
+    (infos) => infos.length > 1 || infos[0] === undefined || !head.endsUnwanted(infos[0], since, to, wants),
+  );
+};
+
+/** Reads the samples of sealed blocks for those series whose samples in memory aren't enough. */
+function* olderOf(
+  reader: SampleReader | null,
+  batch: readonly (readonly SeriesInfo[])[],
+  recent: readonly (readonly SampleColumns[])[],
+  span: SampleSpan,
+  sealedUntil: Ms,
+  damaged: Damaged,
+): Generator<null, ReadonlyMap<number, SampleColumns> | null> {
+  if (reader === null) return null;
+  const refs = batch.flatMap((infos, n) =>
+    infos
+      .filter((_info, run) => !coversSteps(recent[n]?.[run], span.steps, sealedUntil))
+      .map(({ ref }) => ref),
+  );
+  return refs.length === 0 ? null : yield* reader.samples(refs, span, damaged, MAX_SAMPLES);
+}
+
 /** Reads the head and the sealed blocks together. */
 export const createSelection = (head: Head, readerOf: () => SampleReader | null) => {
-  /** Reads the samples of sealed blocks for those series whose samples in memory aren't enough. */
-  function* olderOf(
-    batch: readonly (readonly SeriesInfo[])[],
-    recent: readonly (readonly SampleColumns[])[],
-    span: SampleSpan,
-    damaged: Damaged,
-  ): Generator<null, ReadonlyMap<number, SampleColumns> | null> {
-    const reader = readerOf();
-    if (reader === null) return null;
-    const refs = batch.flatMap((infos, n) =>
-      infos.filter((_info, run) => !coversSteps(recent[n]?.[run], span.steps)).map(({ ref }) => ref),
-    );
-    return refs.length === 0 ? null : yield* reader.samples(refs, span, damaged, MAX_SAMPLES);
-  }
-
   function* of(
     infos: Iterable<SeriesInfo | null>,
     wanted: SampleSpan,
@@ -134,14 +155,15 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
     const deletedOf = compileTombs(tombs.filter((tomb) => tomb.from <= to && tomb.to >= from));
     const deleted =
       tombs.length === 0 ? [] : all.map(([info]) => (info === undefined ? null : deletedOf(info.labels)));
-    // A step sees an older sample if the newest one was deleted.
+    // A step sees an older sample if the newest one was deleted. Then no sample and no series is left out.
     const span = deleted.some((each) => each !== null) ? { ...wanted, steps: null } : wanted;
     const { steps } = span;
     const isLastOnly = steps !== null && to < steps.from + steps.stepMs;
-    const hasBlocks = blocksIn(head, readerOf, span);
+    const sealedUntil = blocksIn(head, readerOf, span);
     for (let i = 0, size = 0; i < all.length; i += size) {
-      size = hasBlocks() ? BATCH : BATCH_IN_MEMORY;
-      const batch = all.slice(i, i + size);
+      size = sealedUntil() === null ? BATCH_IN_MEMORY : BATCH;
+      const batch = wantedOf(head, all.slice(i, i + size), span, sealedUntil());
+      if (batch.length < size) yield null;
       // The head is read before the blocks, so that samples sealed in the meantime are found twice instead of never.
       const recent: SampleColumns[][] = [];
       for (const infos of batch) {
@@ -153,7 +175,8 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
         );
         if (recent.length % SERIES_BETWEEN_RESTS === 0) yield null;
       }
-      const older = hasBlocks() ? yield* olderOf(batch, recent, span, damaged) : null;
+      const until = sealedUntil();
+      const older = until === null ? null : yield* olderOf(readerOf(), batch, recent, span, until, damaged);
       for (let n = 0; n < batch.length; n += 1) {
         const infos = batch[n] ?? [];
         let runs = recent[n] ?? [];

@@ -30,6 +30,8 @@ export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'r
    * @param isLastOnly only the last one is needed; others may be omitted
    */
   samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly?: boolean): SampleColumns;
+  /** Whether it is certain that a series has a sample in `[from, to]`, and that `wants` rejects the newest one. */
+  endsUnwanted(info: SeriesInfo, from: Ms, to: Ms, wants: (value: number) => boolean): boolean;
   readonly seriesCount: number;
   /** When the oldest sample was added that isn't in the journal yet; null if there is none. */
   readonly changedSince: Ms | null;
@@ -79,6 +81,7 @@ export const createHead = (
     },
     mark: (from, to, held) => segments.mark(from, to, held),
     samples: (info, from, to, isLastOnly = false) => segments.samples(info, from, to, isLastOnly),
+    endsUnwanted: (info, from, to, wants) => segments.endsUnwanted(info, from, to, wants),
     get seriesCount() {
       return index.size;
     },

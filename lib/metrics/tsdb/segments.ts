@@ -174,10 +174,21 @@ export class Segments {
           for (const ref of refs.keys()) held.add(ref);
   }
 
-  samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly: boolean): SampleColumns {
+  #expand(info: SeriesInfo, from: Ms, to: Ms, isLastOnly: boolean): void {
     for (const segment of this.#closed) expand(segment, info, from, to, isLastOnly);
     expand(this.open, info, from, to, isLastOnly);
+  }
+
+  samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly: boolean): SampleColumns {
+    this.#expand(info, from, to, isLastOnly);
     return buffer.take();
+  }
+
+  endsUnwanted(info: SeriesInfo, from: Ms, to: Ms, wants: (value: number) => boolean): boolean {
+    this.#expand(info, from, to, true);
+    const isUnwanted = buffer.length > 0 && !buffer.some(wants);
+    buffer.clear();
+    return isUnwanted;
   }
 
   take(): Taken | null {

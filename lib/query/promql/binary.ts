@@ -42,7 +42,7 @@ const ARITHMETIC: Readonly<Record<ArithmeticOp, (left: number, right: number) =>
   atan2: Math.atan2,
 };
 
-const COMPARE: Readonly<Record<ComparisonOp, (left: number, right: number) => boolean>> = {
+export const COMPARE: Readonly<Record<ComparisonOp, (left: number, right: number) => boolean>> = {
   '==': (left, right) => left === right,
   '!=': (left, right) => left !== right,
   '>': (left, right) => left > right,

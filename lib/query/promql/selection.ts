@@ -5,12 +5,15 @@ import type { Ms } from '#lib/model/time.ts';
 
 import {
   chainOf,
+  isComparison,
+  type Binary,
   type Call,
   type DurationExpr,
   type Expr,
   type TimeShift,
   type VectorSelector,
 } from './ast.ts';
+import { COMPARE } from './binary.ts';
 import { durationMs } from './duration.ts';
 import { PromqlEvalError } from './error.ts';
 import { infoSelector } from './info.ts';
@@ -164,6 +167,18 @@ export class Selection {
     return [started];
   }
 
+  /** Lets the store leave out the series that a comparison with a number removes. Of most rules, that is nearly all. */
+  #narrow(operation: Binary | undefined): void {
+    if (operation === undefined) return;
+    const { op, left, right, bool } = operation;
+    if (!isComparison(op) || bool || left.kind !== 'selector' || right.kind !== 'number') return;
+    const reach = this.reaches.get(left);
+    if (reach?.steps == null) return;
+    const compare = COMPARE[op];
+    const wants = (value: number): boolean => compare(value, right.value);
+    this.reaches.set(left, { ...reach, steps: { ...reach.steps, wants } });
+  }
+
   /**
    * Notes what the selectors of an expression read if it is evaluated in a time range.
    * @param stepMs interval of these evaluations, or null if they may be at any time
@@ -204,6 +219,7 @@ export class Selection {
       case 'binary': {
         const { first, operations } = chainOf(node);
         this.#prepare(first, span, stepMs);
+        if (this.options.isValueOnly && span.from === span.to) this.#narrow(operations[0]);
         for (const { right } of operations) this.#prepare(right, span, stepMs);
         return;
       }

@@ -69,8 +69,8 @@ export interface SampleReader {
   ): Generator<null, ReadonlyMap<number, SampleColumns>>;
   /** The blocks that queries read, oldest first. */
   blocks(): BlockStatus[];
-  /** Whether any sealed block overlaps a range. */
-  hasBlocks(from: Ms, to: Ms): boolean;
+  /** The newest timestamp of the sealed blocks that overlap a range; null: there is none. */
+  sealedUntil(from: Ms, to: Ms): Ms | null;
   /** Adds every series in the sealed blocks of a range to `held`. Yields after each block. */
   mark(from: Ms, to: Ms, held: RefSet): Generator<null, void>;
   /** The oldest timestamp of any sealed block; null: there is none. */
@@ -254,7 +254,7 @@ export const openSampleReader = (folder: string): SampleReader => {
   };
   const endedSince = head.prepare(endedLists(''));
   const endedWithName = head.prepare(endedLists('first_name <= ? AND last_name >= ? AND'));
-  const overlapping = head.prepare('SELECT 1 FROM block WHERE max_ms >= ? AND min_ms <= ? LIMIT 1');
+  const overlapping = head.prepare('SELECT max(max_ms) AS at FROM block WHERE max_ms >= ? AND min_ms <= ?');
   return {
     recover: () => recover(head),
     *ended(from, test) {
@@ -315,7 +315,10 @@ export const openSampleReader = (folder: string): SampleReader => {
         close();
       }
     },
-    hasBlocks: (from, to) => overlapping.get(sqlMs(from), sqlMs(to)) !== undefined,
+    sealedUntil: (from, to) => {
+      const at = overlapping.get(sqlMs(from), sqlMs(to))?.at ?? null;
+      return at === null ? null : Number(at);
+    },
     *mark(from, to, held) {
       const ignored = (): void => undefined; // queries over these samples report it
       const { blocks, close } = openBlocks(from, to, ignored);

@@ -7,12 +7,7 @@ import { maskQuery } from '#lib/model/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { RequestWriter } from '#lib/runtime/network/request-writer.ts';
-import {
-  LargeResponse,
-  MalformedResponse,
-  ResponseReader,
-  startsWith,
-} from '#lib/runtime/network/response-reader.ts';
+import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
 
@@ -100,19 +95,30 @@ const MAX_REPEATED_BYTES = 512;
 const MAX_REPEATED = 3;
 
 /** The latest short responses that came in one piece. The nodes of a fleet mostly send the same bytes within a second. */
-let repeated: readonly { readonly bytes: Buffer; readonly response: Response }[] = [];
+let repeated: readonly { readonly count: number; readonly words: Int32Array; readonly response: Response }[] =
+  [];
 
-/** The response that was just read, if it is one of those. */
+/** For comparing four bytes at once. */
+const SHARED_WORDS = new Int32Array(SHARED.buffer);
+
+const startsWithWords = (words: Int32Array): boolean => {
+  for (let i = 0; i < words.length; i += 1) if (SHARED_WORDS[i] !== words[i]) return false;
+  return true;
+};
+
+/** The response that was just read, if it is one of those. Fills its last word with zeros. */
 const recall = (count: number): Response | null => {
-  for (const { bytes, response } of repeated)
-    if (bytes.length === count && startsWith(SHARED, count, bytes)) return response;
+  if (count > MAX_REPEATED_BYTES) return null;
+  SHARED[count] = SHARED[count + 1] = SHARED[count + 2] = 0;
+  for (const each of repeated) if (each.count === count && startsWithWords(each.words)) return each.response;
   return null;
 };
 
+/** Call it after `recall`. */
 const remember = (count: number, response: Response): void => {
   if (count > MAX_REPEATED_BYTES) return;
-  const bytes = Buffer.from(SHARED.subarray(0, count));
-  repeated = [{ bytes, response }, ...repeated.slice(0, MAX_REPEATED - 1)];
+  const words = SHARED_WORDS.slice(0, Math.ceil(count / 4));
+  repeated = [{ count, words, response }, ...repeated.slice(0, MAX_REPEATED - 1)];
 };
 
 /** A probe that waits for its response. */

@@ -107,6 +107,18 @@ export const createConfirmation = (connect: () => Socket) => {
   };
 };
 
+/** Reading the wall clock takes long, and it only counts whole milliseconds. */
+const SAME_WALL_MS = 0.25;
+const lastRead: { clock: Clock | null; monoAt: Ms; at: Ms } = { clock: null, monoAt: 0, at: 0 };
+
+/** The wall clock now. Responses that are read right after each other share one reading. */
+const wallAt = (clock: Clock, monoAt: Ms): Ms => {
+  if (lastRead.clock === clock && monoAt - lastRead.monoAt < SAME_WALL_MS) return lastRead.at;
+  lastRead.clock = clock;
+  lastRead.monoAt = monoAt;
+  return (lastRead.at = clock.wall());
+};
+
 /** Calls `done` once, with the outcome that comes first. */
 export class Landing {
   hasLanded = false;
@@ -128,7 +140,7 @@ export class Landing {
     if (this.hasLanded) return;
     this.hasLanded = true;
     const monoAt = this.#clock.mono();
-    const at = this.#clock.wall();
+    const at = wallAt(this.#clock, monoAt);
     this.#done({
       sentAt: at - Math.ceil(monoAt - this.#sentMono),
       at,

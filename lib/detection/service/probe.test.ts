@@ -88,6 +88,21 @@ void test('a response that repeats the last one is judged by its own target, and
   close();
 });
 
+void test('responses of any length that differ only in their last byte are told apart', async () => {
+  const bodies = [1, 2, 3, 4].flatMap((length) => [...'aab'].map((last) => last.padStart(length, '-')));
+  const left = [...bodies];
+  const { port, close } = await serve((_request, response) => {
+    response.sendDate = false;
+    response.end(left.shift());
+  });
+  const prober = proberOf(http(port));
+  const read: string[] = [];
+  while (left.length > 0) read.push(Buffer.from((await request(prober)).body ?? []).toString());
+  assert.deepEqual(read, bodies);
+  prober.close();
+  close();
+});
+
 void test('distinguishes a refused connection, a wrong status and a missing response', async () => {
   const closedPort = await serve(() => undefined);
   closedPort.close();

@@ -59,7 +59,7 @@ const parseHead = (text: string): Head => {
 };
 
 /** Whether the first `length` bytes of a chunk begin with these. */
-export const startsWith = (chunk: Buffer, length: number, start: Buffer): boolean => {
+const startsWith = (chunk: Buffer, length: number, start: Buffer): boolean => {
   if (length < start.length) return false;
   for (let i = 0; i < start.length; i += 1) if (chunk[i] !== start[i]) return false;
   return true;

@@ -85,7 +85,10 @@ for (const [theme, lang, width] of [
     expect(errors).toEqual([]);
   });
 
-test('the top bar fits every width, now and in the past', async ({ page, sample }) => {
+test('the top bar fits every width and the headline keeps its room, now and in the past', async ({
+  page,
+  sample,
+}) => {
   for (const path of ['/', `/?${PAST}`]) {
     await openPage(page, sample.url + path);
     await expect(page.getByTestId('snapshot-age')).toBeVisible();
@@ -93,6 +96,8 @@ test('the top bar fits every width, now and in the past', async ({ page, sample 
       await page.setViewportSize({ width, height: 900 });
       const overflow = await page.locator('.strip').evaluate((bar) => bar.scrollWidth - bar.clientWidth);
       expect(overflow, `${path} at ${width} px`).toBe(0);
+      const headline = await page.getByTestId('verdict').boundingBox();
+      expect(headline?.width, `${path} at ${width} px`).toBeGreaterThan(400);
     }
   }
 });

@@ -149,9 +149,11 @@ const Row = ({ cluster, hasConsensus }: { cluster: ClusterRowDto; hasConsensus: 
       </tr>
       {hasWhy && (
         <tr className="why">
-          <td colSpan={hasConsensus ? 8 : 6}>
+          <td colSpan={hasConsensus ? 7 : 5}>
             <Why cluster={cluster} />
           </td>
+          {/* A span over the hidden column would keep it, and halve the room for names. */}
+          <td aria-hidden="true" className="max-[1400px]:hidden" />
         </tr>
       )}
     </>

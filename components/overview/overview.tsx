@@ -48,9 +48,9 @@ const Verdict = ({
   const incident = openIncidentOf(useIncidents(), worstFirst(clusters)[0]?.id);
   if (headline === null)
     return at === null ? (
-      <div className="skeleton h-14 flex-1" />
+      <div className="skeleton h-14 grow basis-110" />
     ) : (
-      <Headline className="flex-1">{t('ui.heading.nothing')}</Headline>
+      <Headline className="min-w-0 grow basis-110">{t('ui.heading.nothing')}</Headline>
     );
   const { level, sentence, lede } = headline;
   const trouble = services === undefined ? '' : troubleText(services, 1);
@@ -59,7 +59,7 @@ const Verdict = ({
     <Lead
       glyph={LEVEL_GLYPH[isFirst ? 'degraded' : level]}
       headline={isFirst ? `${trouble}${between}${sentence}` : sentence}
-      className="flex-1"
+      className="min-w-0 grow basis-110"
     >
       <p className="lede col-start-2 mt-1">
         {lede} {!isFirst && trouble}{' '}
@@ -185,7 +185,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
     <>
       <OwnTrouble status={status} />
       <Notices status={status} />
-      <div className="mb-5 flex items-start gap-10">
+      <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Verdict clusters={clusters} services={services} />
         {!isFleetAlone && <Totals clusters={clusters} />}
         <span className="wide">

@@ -144,8 +144,7 @@ const check = async (name: string, args: readonly string[], options: RunOptions 
 const installed = Promise.all([installPackages().then(findBrowser), installKafka()]);
 
 await check('route types', [bin('next/dist/bin/next'), 'typegen']);
-/** Takes one core for a minute, in which the others check the rest and begin the tests. */
-const typed = check('types', [bin('typescript/bin/tsc'), '--noEmit']);
+await check('types', [bin('@typescript/native/bin/tsc'), '--noEmit']);
 await check('format', [bin('oxfmt/bin/oxfmt'), '--check', '.']);
 await check('lint', [bin('oxlint/bin/oxlint')]);
 await check('dead code', [bin('knip/bin/knip.js')]);
@@ -200,7 +199,6 @@ const outputs = await Promise.all(
     ),
   ),
 );
-await typed;
 /** Runs while tests wait for other programs, which many do. */
 const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
 outputs.push(await runTests(own, `--test-concurrency=${cores + 1}`));

@@ -1,13 +1,23 @@
-import AxeBuilder from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 
-const violations = async (page: Page, within: string | null) => {
-  // Our pages have no frames, so axe doesn't need an extra page to merge the results of several.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  return (await (within === null ? axe : axe.include(within)).analyze()).violations;
+import type { Page } from '@playwright/test';
+import type Axe from 'axe-core';
+
+/** In the page, once `SOURCE` has run there. */
+declare const axe: typeof Axe;
+
+/** Hundreds of pages load it, and the minified file takes them half the time. */
+const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+const violations = async (page: Page, within: string | null): Promise<Axe.Result[]> => {
+  if (await page.evaluate(() => typeof axe === 'undefined')) await page.evaluate(SOURCE);
+  return page.evaluate(
+    async (part) => (await axe.run(part ?? document, { resultTypes: ['violations'] })).violations,
+    within,
+  );
 };
-type Violation = Awaited<ReturnType<typeof violations>>[number];
-const summary = ({ id, nodes }: Violation): string => `${id}: ${nodes.map(({ html }) => html).join(' ')}`;
+const summary = ({ id, nodes }: Axe.Result): string => `${id}: ${nodes.map(({ html }) => html).join(' ')}`;
 
 /**
  * Returns every accessibility violation that axe finds, with the affected elements.

@@ -88,7 +88,7 @@ void test('a response that repeats the last one is judged by its own target, and
   close();
 });
 
-void test('responses of any length that differ only in their last byte are told apart', async () => {
+void test('distinguishes responses of any length that differ only in their last byte', async () => {
   const bodies = [1, 2, 3, 4].flatMap((length) => [...'aab'].map((last) => last.padStart(length, '-')));
   const left = [...bodies];
   const { port, close } = await serve((_request, response) => {

@@ -163,7 +163,7 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
     for (let i = 0, size = 0; i < all.length; i += size) {
       size = sealedUntil() === null ? BATCH_IN_MEMORY : BATCH;
       const batch = wantedOf(head, all.slice(i, i + size), span, sealedUntil());
-      if (batch.length < size) yield null;
+      if (batch.length < size) yield null; // a batch that was all left out has no other pause
       // The head is read before the blocks, so that samples sealed in the meantime are found twice instead of never.
       const recent: SampleColumns[][] = [];
       for (const infos of batch) {

@@ -83,7 +83,7 @@ export interface NotificationOptions extends IncidentJoinOptions {
 }
 
 const TURN_MS = 100;
-/** Without alerts, nothing becomes due. */
+/** Without alerts or without routes, nothing becomes due. */
 const REST_MS = 1000;
 const REFUSED_MS = 1000;
 const REMEMBERED_ROWS = 5000;
@@ -342,7 +342,8 @@ export const createNotifications = (options: NotificationOptions): Notifications
           await store((at) => ({ ...flushNow(at), alerts: { put: [], remove: release() } }), signal);
         await canary.route(log);
         outbox.turn();
-        await pause(alerts.size === 0 && outbox.isEmpty() ? REST_MS : TURN_MS, signal);
+        const isQuiet = alerts.size === 0 || routing.routes.length === 0;
+        await pause(isQuiet && outbox.isEmpty() ? REST_MS : TURN_MS, signal);
       }
       await outbox.idle();
       await sender.close();

@@ -164,7 +164,7 @@ export const createWatch = (
     startup.planWhenReady();
     for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
-    void delivery.deliver();
+    if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
   const ticks = createTicks(options.loopCounters, clock.mono, (wasIdle) =>

@@ -3,10 +3,25 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import type { NewEvent } from '#lib/events/event.ts';
+import { message } from '#lib/messages/message.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 
 import { createInbox, createOutbox } from './outbox.ts';
 import type { Delivery } from './outbox.ts';
+
+const EVENT: NewEvent = {
+  key: 'b-1',
+  at: 0,
+  kind: 'monitor.started',
+  severity: 'info',
+  monitor: 'm',
+  actor: null,
+  cluster: null,
+  node: null,
+  title: message('monitor.started'),
+  detail: {},
+};
 
 const batchOf = (node: number, values: number): SeriesBatch => ({
   at: node,
@@ -31,6 +46,28 @@ test('delivers a round over many nodes completely, in several parts', () => {
     Array.from({ length: 10_001 }, (_, node) => node),
   );
   assert.deepEqual(outbox.pending(), { events: 0, series: 0, dropped: 0 });
+});
+
+test('collects the series of a large fleet for a moment, but not events, a few series or a full delivery', () => {
+  const outbox = createOutbox('b');
+  /** Adds batches in a tick. @returns how many are delivered in it */
+  const tick = (at: number, batches: number, events: readonly NewEvent[] = []): number => {
+    outbox.add(
+      events,
+      Array.from({ length: batches }, (_, node) => batchOf(node, 1)),
+    );
+    const delivery = outbox.isDue(at) ? outbox.next() : null;
+    if (delivery !== null) outbox.delivered(delivery);
+    return delivery?.series.lists.length ?? 0;
+  };
+  assert.deepEqual([tick(0, 5), tick(50, 5)], [5, 5]);
+  assert.deepEqual(
+    [100, 150, 200, 250, 300, 350].map((at) => tick(at, 100)),
+    [100, 0, 0, 0, 0, 500],
+  );
+  assert.deepEqual([tick(400, 100), tick(450, 1, [EVENT])], [0, 101]);
+  assert.deepEqual([tick(500, 500), tick(550, 500)], [0, 1000]);
+  assert.deepEqual([tick(600, 1), tick(800, 0)], [0, 1]);
 });
 
 test('drops the oldest values while deliveries fail, including those already handed out', () => {

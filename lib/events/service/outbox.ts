@@ -1,5 +1,6 @@
 import type { NewEvent } from '#lib/events/event.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { createPacking, createUnpacking } from './packed-series.ts';
 import type { PackedSeries } from './packed-series.ts';
@@ -21,6 +22,9 @@ const EVENT_BOUND = 10_000;
 const VALUE_BOUND = 250_000;
 const DELIVERY_EVENTS = 500;
 const DELIVERY_BATCHES = 1000;
+/** A large fleet adds series with every tick, and each delivery wakes two threads. So they are collected for a while. */
+const MANY_BATCHES = 50;
+const COLLECT_MS = 240;
 
 const valuesOf = ({ values, stale }: SeriesBatch): number => values.length + stale.length;
 
@@ -37,6 +41,7 @@ export const createOutbox = (boot: string) => {
   let madeSeries = 0;
   let heldValues = 0;
   let dropped = 0;
+  let collectsUntil = Number.NEGATIVE_INFINITY;
   return {
     add: (madeEvents: readonly NewEvent[], madeBatches: readonly SeriesBatch[]): void => {
       if (madeEvents.length + madeBatches.length === 0) return;
@@ -56,6 +61,15 @@ export const createOutbox = (boot: string) => {
         heldValues -= valuesOf(oldest);
         dropped += 1;
       }
+    },
+    /**
+     * Whether to deliver now. Events never wait, and series only after a delivery of many.
+     * @param at monotonic
+     */
+    isDue: (at: Ms): boolean => {
+      if (events.length === 0 && series.length < (at < collectsUntil ? DELIVERY_BATCHES : 1)) return false;
+      if (series.length >= MANY_BATCHES) collectsUntil = at + COLLECT_MS;
+      return true;
     },
     /** The oldest events and batches that aren't delivered yet; null if there are none. */
     next: (): Delivery | null => {

@@ -13,7 +13,7 @@ import {
   nodeLabelSets,
   nodeSeries,
 } from './series.ts';
-import type { MonitorReadout } from './series.ts';
+import type { MonitorReadout, Written } from './series.ts';
 import { judgedNodeOf } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
@@ -31,28 +31,32 @@ const isSame = (known: Labels, name: string, more: Labels): boolean => {
 
 /** Writes derived metrics as series, and marks those without a current value as stale. */
 export const createDerivedMetrics = (monitor: string, output: Output) => {
-  /** The series last written for each node, for each cluster and for the monitor. Most write the same ones again. */
-  const written = new Map<string, readonly Labels[]>();
-  const put = (subject: string, values: readonly { labels: Labels; value: number }[]): void => {
-    const before = written.get(subject) ?? [];
+  const written = new Map<string, Written>();
+  const writtenOf = (subject: string): Written => {
+    const last = written.get(subject) ?? { labelSets: [] };
+    written.set(subject, last);
+    return last;
+  };
+  const put = (last: Written, values: readonly { labels: Labels; value: number }[]): void => {
+    const before = last.labelSets;
     let stale: Labels[] = [];
     if (values.length !== before.length || values.some(({ labels }, i) => labels !== before[i])) {
       const now = values.map(({ labels }) => labels);
       const keys = new Set(before.length === 0 ? [] : now.map(labelsKey));
       stale = before.filter((labels) => !keys.has(labelsKey(labels)));
-      written.set(subject, now);
+      last.labelSets = now;
     }
     output.addSeries({ at: output.instant(), values, stale });
   };
   const batch = (subject: string, write: Write): void => {
-    const before = written.get(subject) ?? [];
+    const last = writtenOf(subject);
     const values: { labels: Labels; value: number }[] = [];
     write((name, more, value) => {
-      const known = before[values.length];
+      const known = last.labelSets[values.length];
       const labels = known !== undefined && isSame(known, name, more) ? known : { __name__: name, ...more };
       values.push({ labels, value });
     });
-    put(subject, values);
+    put(last, values);
   };
   const end = (subject: string): void => {
     if (written.has(subject)) batch(subject, () => undefined);
@@ -69,7 +73,7 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
       if (entry.series?.of !== status.labels)
         entry.series = {
           of: status.labels,
-          subject: `n:${status.id}`,
+          written: writtenOf(`n:${status.id}`),
           labelSets: nodeLabelSets(status, monitor),
         };
       const readout = {
@@ -81,7 +85,7 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
         lastRttMs: last?.rttMs ?? null,
         isSecondary: entry.runtime.plan.isSecondary === true,
       };
-      put(entry.series.subject, nodeSeries(readout, entry.series.labelSets));
+      put(entry.series.written, nodeSeries(readout, entry.series.labelSets));
       entry.peakPhi = null;
       entry.seriesAt = at;
       entry.seriesPhi = phi;

@@ -9,6 +9,7 @@ import { SILENCE_STANDS_OUT_PHI } from './live.ts';
 import type { JudgedNode } from './live.ts';
 import type { NodeRuntime } from './node-runtime.ts';
 import { RemoteClock } from './remote-clock.ts';
+import type { Written } from './series.ts';
 import type { Decision } from './verdict.ts';
 import { Vitals } from './vitals.ts';
 
@@ -36,7 +37,7 @@ export class MonitoredNode {
   /** The largest φ since the last point of the history. */
   peakHistory: number | null = null;
   /** What identifies its series, as long as the node has the labels `of`; null: none were written yet. */
-  series: { readonly of: Labels; readonly subject: string; readonly labelSets: readonly Labels[] } | null =
+  series: { readonly of: Labels; readonly written: Written; readonly labelSets: readonly Labels[] } | null =
     null;
   /** When φ was last written as a series, and its value. */
   seriesAt: Ms = -Infinity;

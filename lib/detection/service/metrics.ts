@@ -13,12 +13,12 @@ const RTT_BOUNDS = [0.001, 0.005, 0.02, 0.1, 0.5, 1, 5, Number.POSITIVE_INFINITY
 /** The histogram of round trips. With that of prom-client, each observation takes as long as reading the response. */
 const createRtts = () => {
   const counts = new Float64Array(RTT_BOUNDS.length);
-  let sum = 0;
+  const total = { seconds: 0 }; // unlike a variable, a field is changed in place
   return {
     observe: (seconds: number): void => {
       const bucket = RTT_BOUNDS.findIndex((bound) => seconds <= bound);
       counts[bucket] = (counts[bucket] ?? 0) + 1;
-      sum += seconds;
+      total.seconds += seconds;
     },
     text: (): string => {
       let count = 0;
@@ -27,7 +27,7 @@ const createRtts = () => {
         return `${RTT}_bucket{le="${Number.isFinite(bound) ? bound : '+Inf'}"} ${count}\n`;
       });
       const head = `# HELP ${RTT} Round trips of probes.\n# TYPE ${RTT} histogram\n`;
-      return `${head}${buckets.join('')}${RTT}_sum ${sum}\n${RTT}_count ${count}\n`;
+      return `${head}${buckets.join('')}${RTT}_sum ${total.seconds}\n${RTT}_count ${count}\n`;
     },
   };
 };
@@ -57,11 +57,12 @@ export const createWatchMetrics = () => {
     'Seconds this monitor did not run when it should have.',
   );
   const evaluated = gauge('quorate_detector_evaluations', 'Node evaluations.');
-  /** Since the last text. A counter with labels takes too long for each of thousands of probes. */
-  const counts = new Map<ProbeOutcome, number>();
+  /** Successful probes since the last text. A counter with labels takes too long for each of thousands. */
+  let succeeded = 0;
   return {
     probe: (outcome: ProbeOutcome, rttMs: Ms | null): void => {
-      counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
+      if (outcome === 'ok') succeeded += 1;
+      else outcomes.inc({ outcome });
       if (rttMs !== null) rtts.observe(rttMs / 1000);
     },
     text: async (
@@ -69,8 +70,8 @@ export const createWatchMetrics = () => {
       waiting: ReturnType<Outbox['pending']>,
       state: MonitorState,
     ): Promise<string> => {
-      for (const [outcome, count] of counts) outcomes.inc({ outcome }, count);
-      counts.clear();
+      if (succeeded > 0) outcomes.inc({ outcome: 'ok' }, succeeded);
+      succeeded = 0;
       skipped.set(probes.skipped);
       late.set(probes.late);
       nodes.set(state.nodes.size);

@@ -90,6 +90,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       random,
       proberOf: connect(run),
       afterReads: (work) => work(),
+      sleep: () => undefined,
       onAnswer: (key, answer) => step({ kind: 'answer', key, answer }),
       onReset: ({ key }) => step({ kind: 'reset', key }),
     });

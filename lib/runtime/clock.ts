@@ -31,6 +31,11 @@ export const pause = (ms: Ms, signal: AbortSignal): Promise<void> => {
   return ended;
 };
 
+const NEVER_NOTIFIED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+
+/** Blocks the calling thread. Unlike a timer, it can take less than a millisecond, and I/O doesn't end it. */
+export const sleepSync = (ms: Ms): void => void Atomics.wait(NEVER_NOTIFIED, 0, 0, ms);
+
 /** Does some work again and again until the signal aborts, with a pause after each time. */
 export const repeat = async (
   pauseMs: Ms,

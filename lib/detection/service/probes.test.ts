@@ -33,6 +33,7 @@ const start = (
   let now = 0;
   let responses: { readonly at: Ms; readonly respond: () => void }[] = [];
   const log: string[] = [];
+  const afterReads: (() => void)[] = [];
   const clock = { wall: () => now, mono: () => now };
   const answer = (outcome: ProbeAnswer['outcome']): ProbeAnswer => ({
     ...{ sentAt: now, at: now, monoAt: now, outcome, rttMs: 1, error: null, body: null, status: null },
@@ -41,11 +42,8 @@ const start = (
     clock,
     connector: createConnector(),
     random: () => 0,
-    afterReads: (work) => {
-      log.push(`${now} reads`);
-      now += readingMs;
-      work();
-    },
+    afterReads: (work) => afterReads.push(work),
+    sleep: (ms) => log.push(`${now} sleeps ${ms}`),
     onAnswer: (key, { outcome }) => log.push(`${now} ${key} ${outcome}`),
     onReset: ({ key }) => {
       log.push(`${now} ${key} reset`);
@@ -70,6 +68,11 @@ const start = (
       };
     },
   });
+  const read = (): void => {
+    const landing = responses.filter(({ at }) => at <= now + 9);
+    responses = responses.filter(({ at }) => at > now + 9);
+    for (const { respond } of landing) respond();
+  };
   probes.sync(specs);
   return {
     probes,
@@ -82,9 +85,13 @@ const start = (
     run: (ms: Ms): void => {
       for (const end = now + ms; now < end; now += 10) {
         probes.turn();
-        const landing = responses.filter(({ at }) => at <= now + 9);
-        responses = responses.filter(({ at }) => at > now + 9);
-        for (const { respond } of landing) respond();
+        read();
+        for (let work = afterReads.shift(); work !== undefined; work = afterReads.shift()) {
+          now += readingMs;
+          work();
+          log.push(`${now} reads`);
+          read();
+        }
       }
     },
   };
@@ -157,14 +164,13 @@ test('a server that closes idle connections isn’t probed more often for it', (
   ]);
 });
 
-test('of thousands of new endpoints, some wait for their first probe, and the others keep their interval', () => {
-  const { run, log, probes } = start(Array.from({ length: 250 }, (_, i) => specOf(`n${i}`)));
+test('of many new endpoints, some wait for their first probe, and the others keep their interval', () => {
+  const { run, log, probes } = start(Array.from({ length: 180 }, (_, i) => specOf(`n${i}`)));
   const probed = (): number => log().filter((line) => / n\d+$/.test(line)).length;
   for (const [count, isBehind] of [
     [100, true],
-    [200, true],
-    [250, false],
-    [250, false],
+    [180, false],
+    [180, false],
   ]) {
     run(1000);
     assert.deepEqual([probed(), probes.isBehind()], [count, isBehind]);
@@ -173,7 +179,7 @@ test('of thousands of new endpoints, some wait for their first probe, and the ot
 });
 
 test('endpoints that can’t be probed at all don’t wait for their first probe forever', () => {
-  const { run, probes } = start(Array.from({ length: 250 }, (_, i) => specOf(`no host ${i}`)));
+  const { run, probes } = start(Array.from({ length: 180 }, (_, i) => specOf(`no host ${i}`)));
   run(4000);
   assert.equal(probes.counters.failed, probes.counters.probes);
   assert.equal(probes.isBehind(), false);
@@ -199,11 +205,40 @@ test('responses are read between the probes of many endpoints, unless that delay
     [1, 3],
     [30, 1],
   ]) {
-    const { run, log, probes } = start(specs, undefined, false, readingMs);
+    const { run, log, probes } = start(specs, () => null, false, readingMs);
     probes.sync([...specs, ...specs.map(({ key }) => specOf(`other-${key}`))]);
     run(950);
     log();
     run(500);
     assert.equal(log().filter((line) => line.endsWith('reads')).length, reads);
+  }
+});
+
+test('thousands of endpoints are spread evenly over their interval', () => {
+  const { run, log } = start(Array.from({ length: 4000 }, (_, i) => specOf(`n${i}`)));
+  run(1010);
+  log();
+  for (let turn = 0; turn < 100; turn += 1) {
+    run(10);
+    const probed = log().filter((line) => / n\d+$/.test(line)).length;
+    assert.ok(probed >= 20 && probed <= 60, `${probed} probes in turn ${turn}`);
+  }
+});
+
+test('after the probes of a busy turn, the thread sleeps once for all responses that came together', () => {
+  for (const [count, afterMs, sleeps] of [
+    [150, 5, 1],
+    [150, null, 0],
+    [99, 5, 0],
+  ] as const) {
+    const specs = Array.from({ length: count }, (_, i) => specOf(`n${i}`));
+    const { run, log, probes } = start(specs, () => afterMs);
+    run(1500);
+    log();
+    run(1000);
+    const lines = log();
+    assert.equal(lines.filter((line) => line.includes('sleeps')).length, sleeps);
+    assert.equal(lines.filter((line) => / (ok|timeout)$/.test(line)).length, count);
+    assert.equal(probes.counters.skipped, 0);
   }
 });

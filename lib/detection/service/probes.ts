@@ -10,6 +10,8 @@ export interface ProbesOptions extends SendOptions {
   readonly random: () => number;
   /** Continues some work when the responses that have arrived are read. */
   readonly afterReads: (work: () => void) => void;
+  /** Blocks this thread. */
+  readonly sleep: (ms: Ms) => void;
 }
 
 /** Runs all probes of this monitor. */
@@ -36,6 +38,13 @@ const MAX_OFFSETS = 200;
 const MAX_TOGETHER = 50;
 /** Probes that have waited this long for other work of this thread are all sent at once. */
 const SENDING_MS = 25;
+/**
+ * From this many probes in a turn on, the thread sleeps for a moment after each read, and then reads all responses that
+ * have arrived, like interrupt coalescing in a network card. Being woken for a response takes longer than reading it.
+ * Round trips look longer by up to this time.
+ */
+const COALESCED_PROBES = 100;
+const COALESCING_MS = 0.5;
 
 /** Endpoints that are probed at the same times, so that thousands of them need few timers. */
 interface Cohort {
@@ -57,11 +66,24 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const running = new Map<string, Running>();
   const cohorts = new WeakMap<Running, Cohort>();
   const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0 };
-  const send = createSend(options, wheel, counters);
   let due: readonly Timer[] = [];
   let hurryAt: Ms = 0;
   let opened = 0;
   let postponedUntil = Number.NEGATIVE_INFINITY;
+  let probesBeforeTurn = 0;
+  let willSleep = false;
+
+  const coalesce = (): void => {
+    willSleep = false;
+    if (due.length === 0) options.sleep(COALESCING_MS);
+  };
+  const onAnswer: SendOptions['onAnswer'] = (key, answer, index) => {
+    options.onAnswer(key, answer, index);
+    if (willSleep || due.length > 0 || counters.probes - probesBeforeTurn < COALESCED_PROBES) return;
+    willSleep = true;
+    options.afterReads(coalesce);
+  };
+  const send = createSend({ ...options, onAnswer }, wheel, counters);
 
   const tick = (cohort: Cohort): void => {
     const { entries, intervalMs, isNew } = cohort;
@@ -142,7 +164,10 @@ export const createProbes = (options: ProbesOptions): Probes => {
       }
       const added = [...wanted.values()].filter(({ key }) => !running.has(key));
       const together = Math.min(MAX_TOGETHER, Math.ceil(added.length / MAX_OFFSETS));
-      for (let i = 0; i < added.length; i += together) add(added.slice(i, i + together), options.random());
+      // Cohorts follow each other evenly, so that every turn has the same load.
+      const first = together > 1 ? options.random() : null;
+      for (let i = 0; i < added.length; i += together)
+        add(added.slice(i, i + together), first === null ? options.random() : (first + i / added.length) % 1);
       for (const [index, { key }] of specs.entries()) {
         const entry = running.get(key);
         if (entry !== undefined) entry.index = index;
@@ -161,6 +186,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     isBehind: () => clock.mono() <= postponedUntil,
     turn: () => {
       opened = 0;
+      probesBeforeTurn = counters.probes;
       if (due.length === 0) hurryAt = clock.mono() + SENDING_MS;
       due = due.concat(wheel.due(clock.mono()));
       runDue();

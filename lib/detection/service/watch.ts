@@ -9,6 +9,7 @@ import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/det
 import type { EventDraft } from '#lib/events/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Clock, Instant } from '#lib/model/time.ts';
+import { sleepSync } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from './probe.ts';
 
@@ -128,6 +129,7 @@ export const createWatch = (
     random,
     proberOf,
     afterReads: (work) => void setImmediate(contain, null, work),
+    sleep: sleepSync,
     onAnswer: (key, answer, index) => {
       metrics.probe(answer.outcome, answer.rttMs);
       step({ kind: 'answer', key, index, answer }, { wall: answer.at, mono: answer.monoAt });

@@ -1,5 +1,6 @@
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { WholeNames } from '#components/shell/whole-names.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/api/schema-incidents.ts';
 
@@ -15,7 +16,7 @@ export const News = ({
   const t = useTranslations();
   const write = useText();
   const text = news.map(write).join(useBetween());
-  return <>{state === 'open' || partOf !== null ? text : t('incidents.resolved', { text })}</>;
+  return <WholeNames text={state === 'open' || partOf !== null ? text : t('incidents.resolved', { text })} />;
 };
 
 /** A link to the page of an incident, for use next to its summary. */

@@ -1,3 +1,5 @@
+import { Children } from 'react';
+
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -5,6 +7,7 @@ import { useTranslations } from '#components/translations.tsx';
 import { useInstant } from './instant.tsx';
 import { useIsolated } from './lost-connection.tsx';
 import { useStoppedAt } from './use-now.ts';
+import { WholeNames } from './whole-names.tsx';
 
 /**
  * The first sentence of a page. While the connection is lost, or Quorate itself has no network, it is introduced as
@@ -18,7 +21,7 @@ export const Headline = ({ className = '', children }: { className?: string; chi
   return (
     <h1 className={`verdict ${className}`} data-testid="verdict">
       {isLastKnown && t('ui.last-known-state')}
-      {children}
+      {Children.map(children, (child) => (typeof child === 'string' ? <WholeNames text={child} /> : child))}
     </h1>
   );
 };

@@ -49,6 +49,7 @@ const PROOFS: Readonly<
   house: { args: ['bench/house.ts'], isUnbuilt: true },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
+  browsers: { args: ['node_modules/@playwright/test/cli.js', 'test', '--grep=@long'] },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],
     env: { QUORATE_KILLS: '20' },

@@ -155,31 +155,32 @@ if (browser !== null) process.env.PLAYWRIGHT_CHROMIUM_PATH = browser;
 /** What tests need a process of their own for: other programs and threads, hooks, and what a process has only once. */
 const OWN_PROCESS =
   /node:child_process|node:worker_threads|(?:api|engine|quorate|servers)\.ts'|^(?:before|after)|mock|process\.|feature/im;
+/** What shows that a test depends on time, and so may fail if it gets little of the CPU. */
+const TIMED = /\basync\b|Promise|timeout:|performance|Date\.now|cpuUsage|CpuMs/;
+const kindOf = (file: string): 'own' | 'shared' | 'untimed' => {
+  const text = readFileSync(path.join(root, file), 'utf8');
+  if (OWN_PROCESS.test(text)) return 'own';
+  if (!TIMED.test(text)) return 'untimed';
+  return file.startsWith('bench') ? 'own' : 'shared';
+};
 const tests = globSync(['{lib,demo,bench}/**/*.test.ts', 'lint/*.test.ts'], { cwd: root });
-const needsProcess = (file: string): boolean =>
-  file.startsWith('bench') || OWN_PROCESS.test(readFileSync(path.join(root, file), 'utf8'));
-const { own = [], shared = [] } = Object.groupBy(tests, (file) => (needsProcess(file) ? 'own' : 'shared'));
+const { own = [], shared = [], untimed = [] } = Object.groupBy(tests, kindOf);
 
 /** For one test, and for all tests of a file that has its own process. */
 const TEST_MS = 300_000;
 /** For many files. It ends a process that hangs outside of a test. */
 const ALL_TESTS_MS = 1_200_000;
 
+/** Starting a process takes longer than most tests. */
+const ONE_PROCESS = '--test-isolation=none';
 const EXIT = path.join(root, 'bin/exit-after-tests.ts');
 
 /** Runs unit tests. @returns their output */
-const runTests = async (files: readonly string[], ...how: string[]): Promise<string> => {
+const runTests = async (files: readonly string[], how: string, options: RunOptions = {}): Promise<string> => {
   const { code, output } = await run(
     node,
-    [
-      '--test',
-      '--conditions=react-server',
-      `--test-timeout=${TEST_MS}`,
-      `--import=${EXIT}`,
-      ...how,
-      ...files,
-    ],
-    { timeoutMs: ALL_TESTS_MS },
+    ['--test', '--conditions=react-server', `--test-timeout=${TEST_MS}`, `--import=${EXIT}`, how, ...files],
+    { timeoutMs: ALL_TESTS_MS, ...options },
   );
   passed += count(output, /^ℹ pass (\d+)$/gm);
   failed += Math.max(count(output, /^ℹ fail (\d+)$/gm), code === 0 ? 0 : 1);
@@ -195,7 +196,7 @@ const outputs = await Promise.all(
   Array.from({ length: cores }, (_, core) =>
     runTests(
       shared.filter((_file, i) => i % cores === core),
-      '--test-isolation=none', // starting a process takes longer than most tests
+      ONE_PROCESS,
     ),
   ),
 );
@@ -203,9 +204,17 @@ const outputs = await Promise.all(
 const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
 outputs.push(await runTests(own, `--test-concurrency=${cores + 1}`));
 
-if (await built) {
+const isBuilt = await built;
+/** Runs while the browser tests wait. */
+const rest = runTests(untimed, ONE_PROCESS, {
+  isBackground: true,
+  timeoutMs: 3 * ALL_TESTS_MS,
+  print: () => undefined,
+});
+
+if (isBuilt) {
   console.log('\n— end to end');
-  const e2e = await run(node, [bin('@playwright/test/cli.js'), 'test']);
+  const e2e = await run(node, [bin('@playwright/test/cli.js'), 'test', '--grep-invert=@long']);
   const won = count(e2e.output, /^\s*(\d+) passed/gm);
   const lost = count(e2e.output, /^\s*(\d+) failed/gm);
   const late = count(e2e.output, /^\s*(\d+) flaky/gm);
@@ -213,6 +222,9 @@ if (await built) {
   passed += won + late;
   failed += Math.max(lost, e2e.code === 0 ? 0 : 1);
 }
+
+outputs.push(await rest);
+console.log(`\n— unit tests that don't depend on time\n${outputs.at(-1)}`);
 
 const skipped = [...outputs.join('').matchAll(/^\s*﹣ (.+?) \([\d.]+ms\) # (.+)$/gm)];
 for (const [, test, reason] of skipped) console.log(`Skipped: ${test} (${reason})`);

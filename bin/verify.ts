@@ -154,7 +154,7 @@ if (browser !== null) process.env.PLAYWRIGHT_CHROMIUM_PATH = browser;
 
 /** What tests need a process of their own for: other programs and threads, hooks, and what a process has only once. */
 const OWN_PROCESS =
-  /node:child_process|node:worker_threads|(?:api|engine|quorate|servers)\.ts'|^(?:before|after)|mock|process\.|feature/im;
+  /node:child_process|node:worker_threads|(?:api|engine|quorate|servers)\.ts'|^(?:before|after)|mock|superviseHttp|process\.|feature/im;
 /** What shows that a test depends on time, and so may fail if it gets little of the CPU. */
 const TIMED = /\basync\b|Promise|timeout:|performance|Date\.now|cpuUsage|CpuMs/;
 const kindOf = (file: string): 'own' | 'shared' | 'untimed' => {
@@ -190,6 +190,9 @@ const runTests = async (files: readonly string[], how: string, options: RunOptio
   return output;
 };
 
+/** Runs while tests wait for other programs, which many do. */
+const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
+
 console.log('\n— unit tests');
 const cores = availableParallelism(); // the default of `--test-concurrency` leaves one free
 const outputs = await Promise.all(
@@ -200,8 +203,6 @@ const outputs = await Promise.all(
     ),
   ),
 );
-/** Runs while tests wait for other programs, which many do. */
-const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
 outputs.push(await runTests(own, `--test-concurrency=${cores + 1}`));
 
 const isBuilt = await built;

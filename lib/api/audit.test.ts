@@ -6,7 +6,7 @@ import type { AuditDto } from './schema-accounts.ts';
 import { NewSnippetSchema } from './schema-embed.ts';
 import { ReceiverSchema } from './schema-alerts.ts';
 import { RuleSchema } from './schema-rules.ts';
-import { read, send, startQuorate } from './testdata/quorate.ts';
+import { eventually, read, send, startQuorate } from './testdata/quorate.ts';
 
 const quorate = await startQuorate();
 after(quorate.stop);
@@ -93,7 +93,10 @@ test('silences of amtool, imports and notes are recorded, and pages follow each 
     const yaml = 'groups: [{ name: g, rules: [{ alert: Imported, expr: up }] }]';
     await send('POST /api/rules/yaml', { body: { yaml } });
     assert.equal((await send('POST /-/reload')).status, 204);
-    await send('POST /api/senders', { body: { name: 'web', node: null } });
+    await eventually(
+      'the thread of senders has started',
+      async () => (await send('POST /api/senders', { body: { name: 'web', node: null } })).ok,
+    );
   });
   assert.deepEqual(changes.map(summary), [
     'local created silences night',

@@ -1,4 +1,5 @@
-const HYPHENATED = /(\w+(?:-\w+)+)/;
+/** Starts only at the beginning of a word, because trying each letter of a very long one would take quadratic time. */
+const HYPHENATED = /\b(\w+(?:-\w+)+)/;
 /** Longer names may not fit on the line of a phone. */
 const MAX_UNBROKEN = 16;
 

@@ -32,24 +32,6 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     return isOther;
   };
 
-  /** Updates the role and membership of the group's nodes from its current status. */
-  const refreshMemberships = (group: Group): void => {
-    const { id, members } = group.plan;
-    const said = new Map(group.status()?.members.map((member) => [member.node, member]));
-    for (const { node } of members) {
-      const entry = registry.nodes.get(node);
-      const member = said.get(node);
-      const known = entry?.clusters.find((cluster) => cluster.id === id);
-      const isSame = known?.role === member?.role && known?.membership === member?.membership;
-      if (entry === undefined || isSame) continue;
-      entry.clusters = entry.groups.flatMap((each) => {
-        if (each !== group) return entry.clusters.filter((cluster) => cluster.id === each.plan.id);
-        return member === undefined ? [] : [{ id, membership: member.membership, role: member.role }];
-      });
-      versions.touch(`n:${node}`);
-    }
-  };
-
   /** Publishes the member list if it changed, even without a status event: a known member may start serving. */
   const follow = (group: Group): void => {
     const listed = group.listed();
@@ -79,7 +61,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       if (isHeardOtherwise) derivedMetrics.writeGroup(group);
       return false;
     }
-    refreshMemberships(group);
+    registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
     return drafts.some((draft) => draft.kind === 'leader.elected');
   };

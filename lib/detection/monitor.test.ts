@@ -10,6 +10,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 import type { Effects, Input, Past } from './machine.ts';
 import { createMonitor } from './monitor.ts';
 import { TICK_MS } from './self-monitoring.ts';
+import { changesSince } from './snapshots.ts';
 
 /** A three-member etcd cluster, led by n1. */
 const CONFIG = `clusters:
@@ -100,6 +101,16 @@ const begin = (
           { node, labels, incarnation: null, seq: null, intervalMs: null, arrivedAt: EPOCH + now },
         ],
       }),
+    configure: (text: string): void => {
+      const next = loadConfig(text, 'q.yml');
+      assert.ok(next.ok);
+      step({ kind: 'configured', config: next.config, discovered: new Map() });
+    },
+    /** The clusters of a node and its role in each, as pages get them. */
+    rolesOf: (node: string): string[] | undefined =>
+      changesSince(monitor.state, 0, instant())
+        .nodes.find(({ status }) => status.id === node)
+        ?.clusters.map(({ id, role }) => `${role} of ${id}`),
     past: (): Past => ({
       projection: projectionToJson(monitor.state.projection()),
       pools: monitor.state.learned(),
@@ -218,6 +229,40 @@ test('after our restart, a node that was down stays down without a new event unt
     '90.0 node.recovering: n3 is responding again.',
     '91.0 node.up: n3 is up.',
   ]);
+});
+
+const FLEET =
+  'heartbeats: [{ name: web, pull: { path: / }, static_configs: [{ targets: ["10.0.1.1:1"] }] }]\n';
+
+test('nodes keep their clusters and roles after our restart, although no status changes', () => {
+  const config = CONFIG + FLEET;
+  const first = begin(() => 'ok', { config });
+  first.run(10_000);
+  const second = begin(() => 'ok', { config, past: first.past(), from: 20_000 });
+  second.run(10_000);
+  assert.deepEqual(['n1', 'n2', '10.0.1.1:1'].map(second.rolesOf), [
+    ['leader of kv'],
+    ['follower of kv'],
+    ['peer of web'],
+  ]);
+});
+
+test('nodes keep their clusters and roles when the detection settings change', () => {
+  const monitor = begin(() => 'ok', { config: CONFIG + FLEET });
+  monitor.run(10_000);
+  monitor.configure(`${CONFIG}${FLEET}detection: { max_silence: 45s }\n`);
+  monitor.run(10_000);
+  assert.deepEqual(['n1', '10.0.1.1:1'].map(monitor.rolesOf), [['leader of kv'], ['peer of web']]);
+});
+
+test('a node that stays monitored no longer belongs to a cluster that was removed', () => {
+  const other = CONFIG.replace('clusters:\n', '').replace('kv', 'old');
+  const monitor = begin(() => 'ok', { config: CONFIG + other });
+  monitor.run(10_000);
+  assert.deepEqual(monitor.rolesOf('n1'), ['leader of kv', 'leader of old']);
+  monitor.configure(CONFIG);
+  monitor.run(10_000);
+  assert.deepEqual(monitor.rolesOf('n1'), ['leader of kv']);
 });
 
 test('reports isolation when all nodes fall silent at once, and detects a real failure afterwards', () => {

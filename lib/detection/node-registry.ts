@@ -38,6 +38,8 @@ export interface NodeRegistry {
   onHost(host: string): readonly MonitoredNode[];
   /** Groups that changed since their last evaluation. */
   readonly changed: Set<Group>;
+  /** Updates the role and membership of a group's nodes from its current status. */
+  refreshMemberships(group: Group): void;
   /** Applies a plan, and emits events for added and removed nodes. Unchanged nodes keep what they learned. */
   sync(plan: Plan, detection: DetectionConfig, at: Instant): void;
 }
@@ -122,6 +124,23 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     nodes.set(id, new MonitoredNode(runtime, known));
   };
 
+  const refreshMemberships = (group: Group): void => {
+    const { id, members } = group.plan;
+    const said = new Map(group.status()?.members.map((member) => [member.node, member]));
+    for (const { node } of members) {
+      const entry = nodes.get(node);
+      const member = said.get(node);
+      const known = entry?.clusters.find((cluster) => cluster.id === id);
+      const isSame = known?.role === member?.role && known?.membership === member?.membership;
+      if (entry === undefined || isSame) continue;
+      entry.clusters = entry.groups.flatMap((each) => {
+        if (each !== group) return entry.clusters.filter((cluster) => cluster.id === each.plan.id);
+        return member === undefined ? [] : [{ id, membership: member.membership, role: member.role }];
+      });
+      versions.touch(`n:${node}`);
+    }
+  };
+
   return {
     nodes,
     groups,
@@ -134,6 +153,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       return probed?.spec.key === key ? probed : byProbe.get(key);
     },
     onHost: (host) => byHost.get(host) ?? [],
+    refreshMemberships,
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
       detection = by;
@@ -152,6 +172,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       );
       for (const [id, entry] of nodes) {
         entry.groups = groupsOf.get(id)?.map(({ group }) => group) ?? [];
+        entry.clusters = [];
         entry.isCalm = false;
         entry.catchUp(); // before it gets another index
         entry.backlog = null;
@@ -162,7 +183,10 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       byProbe = new Map(inPlanOrder.map((probed) => [probed.spec.key, probed]));
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
-      for (const group of groups.values()) changed.add(group);
+      for (const group of groups.values()) {
+        refreshMemberships(group);
+        changed.add(group);
+      }
     },
   };
 };

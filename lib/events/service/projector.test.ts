@@ -71,6 +71,18 @@ test('continues from a checkpoint with the same projection', async () => {
   assert.equal(second.lastEventId(), '1203');
 });
 
+test('checkpoints are rarer with thousands of nodes, since each has all of them', async () => {
+  const [added = assert.fail()] = logOf(1);
+  const log = Array.from({ length: 10_000 }, (_, i) => ({ ...added, id: String(i + 1), node: `n${i}` }));
+  const projector = createEventProjector(readerOf(log));
+  const taken: string[] = [];
+  for (const event of log) {
+    const { checkpoint } = await projector.follow([event]);
+    if (checkpoint !== null) taken.push(checkpoint.eventId);
+  }
+  assert.deepEqual(taken, ['500', '1000', '2000', '4000', '8000']);
+});
+
 test('a checkpoint is never older than its events, right after a restart or after the clock was set back', async () => {
   const log = logOf(1300).map((event, i) => ({ ...event, at: i < 1200 ? 10_000 + i : i }));
   const projector = createEventProjector(readerOf(log.slice(0, 1200)));

@@ -57,8 +57,10 @@ export const createEventProjector = (reader: Pick<StateReader, 'checkpointBefore
         lastAt = Math.max(lastAt, event.at);
       }
       sinceCheckpoint += events.length;
-      // A checkpoint has every alert. With very many, it would cost more than the events that it saves reading.
-      if (sinceCheckpoint < Math.max(CHECKPOINT_EVENTS, projection.alerts.size / 5))
+      // A checkpoint has every node and alert. With very many, it would cost more than the events that it saves reading.
+      if (
+        sinceCheckpoint < Math.max(CHECKPOINT_EVENTS, projection.alerts.size / 5 + projection.nodes.size / 2)
+      )
         return { events, checkpoint: null };
       sinceCheckpoint = 0;
       return {

@@ -204,8 +204,8 @@ const plainMembers = (
   liveness: (node: NodeId) => NodeLiveness,
 ): readonly PlainMember[] =>
   members.map(({ node, labels, readError }) => {
-    const found = liveness(node);
-    return { node, labels, ...found, state: found.withheld ? 'up' : found.state, readError };
+    const { state, withheld, silentSince = null } = liveness(node);
+    return { node, labels, state: withheld ? 'up' : state, silentSince, readError };
   });
 
 /** How long a report about the whole cluster counts as current, even if the next one fails. */
@@ -231,6 +231,8 @@ const createMemory = (cluster: string, adapter: Adapter | null): GroupMemory => 
 
 const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group => {
   let status = restored;
+  /** They only depend on the plan. Thousands of them are compared quickly if they stay the same object. */
+  let members: ClusterStatus['members'] | null = null;
   return {
     plan,
     memory: createMemory(plan.id, null),
@@ -244,7 +246,8 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     peersHear: () => false,
     isReady: () => true,
     evaluate: ({ wall }, liveness) => {
-      const next = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall);
+      const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall);
+      const next = { ...judged, members: (members ??= judged.members) };
       const drafts = transitions(status, next);
       status = next;
       return drafts;

@@ -7,7 +7,7 @@ export interface NodeLiveness {
   readonly withheld: boolean;
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;
-  /** When it entered its state, by the wall clock. */
+  /** When it entered its state, by the wall clock. Absent if it is up. */
   readonly since?: Ms | undefined;
 }
 

@@ -16,25 +16,17 @@ const termText = (term: Term | null): string | null => (term === null ? null : `
 
 const linkKey = (link: BrokenLink): string => `${link.from}\u0000${link.to}`;
 
-/** Serialized status, cached because each snapshot is compared with both the previous and the next one. */
-const texts = new WeakMap<ClusterStatus, string>();
-const textOf = (status: ClusterStatus): string => {
-  const text = texts.get(status) ?? JSON.stringify(status);
-  texts.set(status, text);
+/** Serialized members, cached because each snapshot is compared with both the previous and the next one. */
+const texts = new WeakMap<ClusterStatus['members'], string>();
+const textOf = ({ members }: ClusterStatus): string => {
+  const text = texts.get(members) ?? JSON.stringify(members);
+  texts.set(members, text);
   return text;
 };
-const sameStatus = (a: ClusterStatus | null, b: ClusterStatus): boolean =>
-  a !== null && textOf(a) === textOf(b);
+const sameMembers = (a: ClusterStatus, b: ClusterStatus): boolean =>
+  a.members === b.members || textOf(a) === textOf(b);
 
-/**
- * The new status as plain data. Unchanged members are left out: a group may have ten thousand, and they rarely
- * change.
- */
-const changedStatus = (before: ClusterStatus | null, after: ClusterStatus): JsonObject => {
-  const { members, ...rest } = after;
-  const isSame = before !== null && JSON.stringify(before.members) === JSON.stringify(members);
-  return JSON.parse(JSON.stringify(isSame ? rest : after)) as JsonObject; // already plain data
-};
+const textWithoutMembers = ({ members: _members, ...rest }: ClusterStatus): string => JSON.stringify(rest);
 
 /** The state of a node, as decided by the failure detector. */
 type StateOf = (node: NodeId) => NodeState;
@@ -70,7 +62,8 @@ export const transitions = (
   stateOf: StateOf = () => 'up',
   known: ClusterStatus['leader'] = before?.leader ?? null,
 ): EventDraft[] => {
-  if (sameStatus(before, after)) return [];
+  const hasSameMembers = before !== null && sameMembers(before, after);
+  if (hasSameMembers && textWithoutMembers(before) === textWithoutMembers(after)) return [];
   const drafts: EventDraft[] = [];
   const emit = (
     kind: EventKind,
@@ -91,7 +84,7 @@ export const transitions = (
       detail: { ...params, ...detail },
     });
 
-  memberChanges(before, after, emit);
+  if (!hasSameMembers) memberChanges(before, after, emit);
   if (!isLeaderUnread(known, after, stateOf)) leaderChanges(known, after.leader, emit);
   quorumChanges(before, after, emit);
   linkChanges(before, after, stateOf, emit);
@@ -100,12 +93,10 @@ export const transitions = (
       level: after.level,
       before: before?.level ?? null,
     });
+  // Unchanged members are left out: a group may have ten thousand, and they rarely change.
+  const status = JSON.parse(hasSameMembers ? textWithoutMembers(after) : JSON.stringify(after)) as JsonObject; // already plain data
   const last = drafts.at(-1);
-  if (last !== undefined)
-    drafts[drafts.length - 1] = {
-      ...last,
-      detail: { ...last.detail, status: changedStatus(before, after) },
-    };
+  if (last !== undefined) drafts[drafts.length - 1] = { ...last, detail: { ...last.detail, status } };
   return drafts;
 };
 

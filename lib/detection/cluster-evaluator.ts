@@ -42,16 +42,15 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
 
   /** @returns whether the group has a new leader */
   const evaluate = (group: Group, at: Instant): boolean => {
+    const members = group.status()?.members;
     const drafts = group.evaluate(at, (node) => {
       const entry = registry.nodes.get(node);
-      return entry === undefined
-        ? { state: 'unknown', withheld: false }
-        : {
-            state: entry.decision.state,
-            withheld: entry.decision.flags.includes('withheld'),
-            since: output.projection().nodes.get(node)?.since,
-            silentSince: entry.decision.state === 'up' ? null : silentSince(entry, at.mono, at.wall),
-          };
+      if (entry === undefined) return { state: 'unknown', withheld: false };
+      const { state, flags } = entry.decision;
+      const withheld = flags.includes('withheld');
+      if (state === 'up') return { state, withheld };
+      const since = output.projection().nodes.get(node)?.since;
+      return { state, withheld, since, silentSince: silentSince(entry, at.mono, at.wall) };
     });
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
@@ -61,6 +60,8 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       if (isHeardOtherwise) derivedMetrics.writeGroup(group);
       return false;
     }
+    // The roles and series of a plain group only depend on its members.
+    if (group.plan.adapter === null && group.status()?.members === members) return false;
     registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
     return drafts.some((draft) => draft.kind === 'leader.elected');

@@ -47,6 +47,11 @@ export class DueNodes {
     return this.#unchangedMs[index] !== NEVER && sinceMs <= ABOUT * (this.#onTimeMs[index] ?? 0);
   }
 
+  /** Whether a node is known to be up with a φ of 0, so that nothing else of it has to be loaded. */
+  isUnchanged({ index }: MonitoredNode, at: Ms): boolean {
+    return at < (this.#heardAt[index] ?? NEVER) + (this.#unchangedMs[index] ?? NEVER);
+  }
+
   /** Leaves a steady node out for as long again. */
   heard(index: number, at: Ms): void {
     this.#heardAt[index] = at;

@@ -39,6 +39,8 @@ const begin = (
   assert.ok(loaded.ok);
   const monitor = createMonitor({ name: 'm', boot: `b${from}` });
   const lines: string[] = [];
+  /** How often each metric was written. */
+  const written = new Map<string | undefined, number>();
   const requested = new Map<string, { readonly spec: ProbeSpec; at: Ms }>();
   let landing: { readonly at: Ms; readonly input: Input }[] = [];
   let now = from;
@@ -72,6 +74,8 @@ const begin = (
             .replaceAll('\u00a0', ' ')
             .replace(/\d\d:\d\d:\d\d/, 'then')}`,
         );
+    for (const { labels } of effects.series.flatMap(({ values }) => values))
+      written.set(labels.__name__, (written.get(labels.__name__) ?? 0) + 1);
     for (const spec of effects.probes ?? []) requested.set(spec.key, { spec, at: now });
     for (const { key, afterMs } of effects.requests) {
       const probe = requested.get(key);
@@ -82,6 +86,8 @@ const begin = (
   step({ kind: 'configured', config: loaded.config, discovered: new Map() });
   return {
     state: monitor.state,
+    written,
+    snapshot: () => changesSince(monitor.state, 0, instant()),
     /** Blocks the monitor's thread for some time while the others run. */
     block: (ms: Ms): void => {
       now += ms;
@@ -425,4 +431,29 @@ test('nodes that are on time aren’t evaluated, but have their history, and one
   );
   assert.deepEqual(silent.slice(0, 59), punctual.slice(0, 59));
   assert.ok(silent.slice(62).every((phi) => phi !== null && phi > 0));
+});
+
+const THREE = `heartbeats:
+  - { name: web, interval: 1s, pull: { path: / }, static_configs: [{ targets: ["10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1"] }] }\n`;
+const lastFallsSilent = (node: string, at: Ms): Said =>
+  node === '10.0.0.3:1' && at >= 61_000 ? 'nothing' : 'ok';
+
+test('the series of the members of a plain group aren’t written again when only its status changes', () => {
+  const { run, written } = begin(lastFallsSilent, { config: THREE });
+  run(61_000); // the periodic write comes every 15 s
+  written.clear();
+  assert.match(run(13_000).join('\n'), /node\.suspect/);
+  assert.ok(written.has('quorate_node_state'));
+  assert.ok(!written.has('quorate_member_info'));
+  run(2000);
+  assert.equal(written.get('quorate_member_info'), 3);
+});
+
+test('the most suspect member is the first one while all are on time, and then the one that is late', () => {
+  const { run, snapshot } = begin(lastFallsSilent, { config: THREE });
+  const mostSuspect = () => snapshot().clusters[0]?.mostSuspect;
+  run(60_500);
+  assert.deepEqual([mostSuspect()?.node, mostSuspect()?.phi], ['10.0.0.1:1', 0]);
+  run(1000);
+  assert.equal(mostSuspect()?.node, '10.0.0.3:1');
 });

@@ -27,6 +27,7 @@ const EVALUATION_MS = 100;
 const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */
 const NO_ANSWER: readonly ProbeAnswer['outcome'][] = ['timeout', 'unreachable'];
+const isAnswered = ({ outcome }: ProbeAnswer): boolean => !NO_ANSWER.includes(outcome);
 
 const emitStart = (output: Output, past: Past | null, boot: string): void => {
   output.restore(past === null ? emptyProjection : projectionFromJson(past.projection));
@@ -123,11 +124,10 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const read = ({ key, index, answer }: Extract<Input, { kind: 'answer' }>, at: Instant): void => {
     const { spec, entry } = registry.probed(key, index) ?? {};
     if (spec === undefined) return;
-    const isAnswered = !NO_ANSWER.includes(answer.outcome);
-    if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered, at.mono);
+    if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered(answer), at.mono);
     planning.read(spec, answer);
     if (entry === undefined) return;
-    if (isAnswered) isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
+    if (isAnswered(answer)) isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
     if (memberReports.take(entry, spec, answer)) planning.outdate();
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
   };
@@ -180,6 +180,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       boot,
       config: planning.config,
       nodes,
+      due: registry.due,
       groups,
       machine: machines.of,
       symptoms: symptoms.of,

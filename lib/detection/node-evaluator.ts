@@ -91,9 +91,10 @@ const requestFromOthers = (
   endpointsOf: (group: Group) => readonly string[],
 ): void => {
   for (const group of entry.groups)
-    for (const { node } of group.plan.members)
-      if (node !== entry.runtime.plan.id)
-        for (const endpoint of endpointsOf(group)) output.request(probeKey(group.plan.id, node, endpoint));
+    // Endpoints first: a plain group has none, but may have thousands of members that all fail together.
+    for (const endpoint of endpointsOf(group))
+      for (const { node } of group.plan.members)
+        if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint));
 };
 
 const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {

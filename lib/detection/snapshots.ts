@@ -9,13 +9,15 @@ import type { NodeRuntime } from './node-runtime.ts';
 import type { MonitorState } from './state.ts';
 import { judgedNodeOf, silentSince } from './monitored-node.ts';
 
-const mostSuspectOf = ({ nodes }: MonitorState, group: Group, at: Ms): LiveCluster['mostSuspect'] => {
+const mostSuspectOf = ({ nodes, due }: MonitorState, group: Group, at: Ms): LiveCluster['mostSuspect'] => {
   let mostSuspect: { readonly runtime: NodeRuntime; readonly phi: number } | null = null;
   let most = -1;
   for (const { node } of group.plan.members) {
-    const runtime = nodes.get(node)?.runtime;
-    const phi = runtime?.phi(at) ?? null;
-    if (runtime === undefined || phi === null || phi / runtime.downLimit() <= most) continue;
+    const entry = nodes.get(node);
+    if (entry === undefined || (mostSuspect !== null && due().isUnchanged(entry, at))) continue;
+    const { runtime } = entry;
+    const phi = runtime.phi(at);
+    if (phi === null || phi / runtime.downLimit() <= most) continue;
     most = phi / runtime.downLimit();
     mostSuspect = { runtime, phi };
   }

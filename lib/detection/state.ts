@@ -7,6 +7,7 @@ import type { Symptom } from '#lib/model/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MonitorConfig } from './config.ts';
+import type { DueNodes } from './due-nodes.ts';
 import type { ProbeRecord } from './live.ts';
 import type { Versions } from './versions.ts';
 import type { MonitoredNode } from './monitored-node.ts';
@@ -18,6 +19,7 @@ export interface MonitorState {
   readonly boot: string;
   readonly config: () => MonitorConfig | null;
   readonly nodes: ReadonlyMap<NodeId, MonitoredNode>;
+  readonly due: () => Pick<DueNodes, 'isUnchanged'>;
   readonly groups: ReadonlyMap<ClusterId, Group>;
   /** The latest exporter reading of a host; undefined: no recent one. */
   readonly machine: (host: string, at: Ms) => MachineReading | undefined;

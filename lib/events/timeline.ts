@@ -70,26 +70,31 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
 const stateKey = (node: string): string => `state\u0000${node}`;
 const alertKey = (id: string): string => `alert\u0000${id}`;
 
-const nodeMarks = (projection: Projection, id: string, query: TimelineQuery): Marks => {
-  const node = projection.nodes.get(id);
-  if (node === undefined || !query.kinds.includes('state')) return new Map();
-  if (query.node !== null && id !== query.node) return new Map();
-  if (
-    query.cluster !== null &&
-    !projection.clusters.get(query.cluster)?.members.some((member) => member.node === id)
-  )
-    return new Map();
-  return new Map([[stateKey(id), { value: node.state, detail: { flags: [...node.flags] } }]]);
-};
-
 const NO_MEMBERS: readonly MemberStatus[] = [];
 const membersOf = ({ clusters }: Projection, cluster: string | null): readonly MemberStatus[] =>
   clusters.get(cluster ?? '')?.members ?? NO_MEMBERS;
 
+/** The nodes in each list of members, which may have thousands of them and outlasts most events. */
+const memberIds = new WeakMap<readonly MemberStatus[], ReadonlySet<string>>();
+const isMember = (projection: Projection, cluster: string, id: string): boolean => {
+  const members = membersOf(projection, cluster);
+  const ids = memberIds.get(members) ?? new Set(members.map(({ node }) => node));
+  memberIds.set(members, ids);
+  return ids.has(id);
+};
+
+const nodeMarks = (projection: Projection, id: string, query: TimelineQuery): Marks => {
+  const node = projection.nodes.get(id);
+  if (node === undefined || !query.kinds.includes('state')) return new Map();
+  if (query.node !== null && id !== query.node) return new Map();
+  if (query.cluster !== null && !isMember(projection, query.cluster, id)) return new Map();
+  return new Map([[stateKey(id), { value: node.state, detail: { flags: [...node.flags] } }]]);
+};
+
 /** Whether an alert concerns a cluster: it names the cluster or, if it names none, one of its members. */
 const isAbout = ({ labels }: AlertStatus, cluster: string, projection: Projection): boolean =>
   labels.cluster === undefined
-    ? membersOf(projection, cluster).some(({ node }) => node === labels.node)
+    ? labels.node !== undefined && isMember(projection, cluster, labels.node)
     : labels.cluster === cluster;
 
 const alertMarks = (projection: Projection, id: string, query: TimelineQuery): Marks => {

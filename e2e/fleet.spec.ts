@@ -147,6 +147,17 @@ test('the topology page and its embed draw the same hexagons', async ({ page }) 
   await expect(legend(page, 'phi-4')).toHaveText('25');
 });
 
+test('the page of the group has one lane for all nodes, and the worst ones instead of a row for each', async ({
+  page,
+}) => {
+  await openPage(page, `${product.url}/clusters/edge`);
+  await expect(worstRows(page).first()).toHaveAttribute('data-node', /^e-07-/);
+  await expect(page.locator('tr[data-node]')).toHaveCount(20);
+  const lanes = page.getByRole('img', { name: 'State', exact: true });
+  await expect(lanes).toContainText('Nodes');
+  await expect(lanes.locator('rect[data-word]').last()).toHaveAttribute('data-word', 'down');
+});
+
 for (const [theme, lang, width] of [
   ['light', 'en', 1440],
   ['dark', 'zh', 390],
@@ -165,6 +176,7 @@ for (const [theme, lang, width] of [
       for (const address of [
         '/',
         '/?view=table',
+        '/clusters/edge',
         '/topology?cluster=edge',
         '/topology?cluster=edge&view=table',
       ]) {
@@ -186,13 +198,15 @@ for (const [theme, lang, width] of [
   );
 
 test('nothing on the page shifts when the nodes load', async ({ page }) => {
+  // A font that arrives late moves text too, and so does the age of the canary when it gets another digit.
+  await page.route('**/*.woff2', (route) => route.abort());
   await page.addInitScript(() => {
     const moved: string[] = [];
     Reflect.set(globalThis, 'moved', moved);
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries())
         for (const { node } of Reflect.get(entry, 'sources') as { node: Node | null }[])
-          if (node instanceof Element && node.closest('main') !== null)
+          if (node instanceof Element && node.matches('main *:not([data-testid="canary-age"])'))
             moved.push(node.outerHTML.slice(0, 200));
     }).observe({ type: 'layout-shift', buffered: true });
   });

@@ -19,8 +19,8 @@ export const StateLanes = ({
   of,
   spanMs,
 }: {
-  /** One node, or all members of a cluster. */
-  of: { readonly node: string } | { readonly cluster: string };
+  /** One node, or all members of a cluster, which share one lane with `merge`. */
+  of: { readonly node: string } | { readonly cluster: string; readonly merge?: 'worst' };
   spanMs: Ms;
 }) => {
   const t = useTranslations();
@@ -41,7 +41,8 @@ export const StateLanes = ({
   );
   if (data === undefined) return <div className="skeleton" style={{ height: ROW * 3 }} />;
   const { lanes } = data;
-  if (lanes.length === 0) return <p className="text-ink-3">{t('ui.no-data')}</p>;
+  if (lanes.every(({ segments }) => segments.length === 0))
+    return <p className="text-ink-3">{t('ui.no-data')}</p>;
   const height = lanes.length * ROW;
   const scale = timeScale(now - spanMs, now, LABEL, Math.max(LABEL + 1, width - 1));
   return (
@@ -52,7 +53,7 @@ export const StateLanes = ({
           {lanes.map((lane, row) => (
             <g key={lane.subject} transform={`translate(0 ${row * ROW})`}>
               <text x="0" y="22" fontSize="12" fill="var(--ink-2)">
-                {lane.subject.slice(0, 16)}
+                {lane.subject === '' ? t('ui.nodes') : lane.subject.slice(0, 16)}
               </text>
               <path d={`M${LABEL} ${ROW - 3.5}H${width}`} stroke="var(--line)" />
               {lane.segments.map((segment, i) => {

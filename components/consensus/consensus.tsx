@@ -7,6 +7,7 @@ import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/state-lanes.tsx';
 import { RangePicker, useRange } from '#components/charts/range.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Lead } from '#components/shell/headline.tsx';
@@ -19,6 +20,7 @@ import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { ClusterDto } from '#lib/api/schema.ts';
+import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { ConsumerGroups } from './consumer-groups.tsx';
 import { KeyFacts } from './key-facts.tsx';
@@ -115,6 +117,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const text = useText();
   const { nodes } = useSnapshot();
   const { name, spanMs } = useRange(RANGES);
+  const isLarge = cluster.protocol === 'none' && isFleet(cluster.members.length);
   return (
     <>
       <Lead
@@ -138,9 +141,13 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
             <RangePicker names={RANGES} chosen={name} />
           </span>
         </SectionHead>
-        <StateLanes of={{ cluster: cluster.id }} spanMs={spanMs} />
+        <StateLanes of={{ cluster: cluster.id, ...(isLarge ? { merge: 'worst' } : {}) }} spanMs={spanMs} />
         <div className="mt-5">
-          <MemberTable cluster={cluster} nodes={nodes} />
+          {isLarge ? (
+            <FleetSection cluster={cluster} isAlone />
+          ) : (
+            <MemberTable cluster={cluster} nodes={nodes} />
+          )}
         </div>
       </section>
     </>

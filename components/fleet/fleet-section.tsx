@@ -26,7 +26,13 @@ const note = (name: string, value: string): void => {
 };
 
 /** One large group: all nodes as a map or a table, with a list of the worst ones. */
-export const FleetSection = ({ cluster, isAlone }: { cluster: ClusterRowDto; isAlone: boolean }) => {
+export const FleetSection = ({
+  cluster,
+  isAlone,
+}: {
+  cluster: Pick<ClusterRowDto, 'id' | 'name'>;
+  isAlone: boolean;
+}) => {
   const t = useTranslations();
   const router = useRouter();
   const toHref = useHref();

@@ -31,7 +31,8 @@ export const Silent = ({ node }: { node: NodeRowDto }) => {
 
 interface RowProps {
   readonly node: NodeRowDto;
-  readonly place: string;
+  /** Null: there is no such column. */
+  readonly place: string | null;
   readonly isSelected: boolean;
   readonly onPoint: (node: string | null) => void;
 }
@@ -57,7 +58,7 @@ const Row = memo(({ node, place, isSelected, onPoint }: RowProps) => (
         </Link>
       </span>
     </td>
-    <td className="max-w-0 truncate text-ink-3">{place}</td>
+    {place !== null && <td className="max-w-0 truncate text-ink-3">{place}</td>}
     <td>
       <span className="flex items-center gap-2">
         <PhiBar node={node} />
@@ -101,6 +102,8 @@ export const WorstList = ({
       ),
     [fleet],
   );
+  // A run is named after its first node, which would only take room from the names.
+  const hasPlaces = fleet.kind !== 'run';
   return (
     <section aria-labelledby="worst-first">
       <div className="head">
@@ -112,7 +115,7 @@ export const WorstList = ({
       <table className="grid-table table-fixed" data-testid="worst" ref={table}>
         <colgroup>
           <col />
-          <col className="w-13" />
+          {hasPlaces && <col className="w-13" />}
           <col className="w-25" />
           <col className="w-18" />
         </colgroup>
@@ -121,7 +124,7 @@ export const WorstList = ({
             <th scope="col" className="pl-2.5">
               {t('ui.node')}
             </th>
-            <th scope="col">{t(`fleet.${fleet.kind}`)}</th>
+            {hasPlaces && <th scope="col">{t(`fleet.${fleet.kind}`)}</th>}
             <th scope="col">{t('fleet.phi-down', { limit: limit === null ? 'Φ*' : phiText(limit) })}</th>
             <th scope="col" className="num">
               {t('ui.silent')}
@@ -133,7 +136,7 @@ export const WorstList = ({
             <Row
               key={node.id}
               node={node}
-              place={placeOf.get(node.id) ?? ''}
+              place={hasPlaces ? (placeOf.get(node.id) ?? '') : null}
               isSelected={node.id === selected}
               onPoint={onPoint}
             />

@@ -6,6 +6,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/api/schema.ts';
 import type { Succession } from '#lib/consensus/successions.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
@@ -213,7 +214,7 @@ export const LogRulers = ({ cluster, successions }: LogProps) => {
 const Rulers = ({ cluster, successions, commit, width }: LogProps & { commit: string; width: number }) => {
   const t = useTranslations();
   const lang = useLang();
-  const members = cluster.members.toSorted((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+  const members = cluster.members.toSorted((a, b) => compareNaturally(a.node, b.node));
   const longest = Math.max(...members.map((member) => textWidth(member.node, 12)));
   const height = TOP + ROW * members.length;
   const scale = scaleOf(members, commit, Math.min(120, longest + 14), Math.max(180, width - BEHIND_WIDTH));

@@ -2,6 +2,7 @@ import { Table } from '#components/marks/table.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -18,7 +19,7 @@ export const RoleTable = ({ history, spanMs }: { history: RoleHistory; spanMs: M
   const rows = history.members
     .flatMap((member) => member.segments.map((segments) => ({ node: member.node, ...segments })))
     .filter((row) => row.to > from && row.from < end)
-    .toSorted((a, b) => b.from - a.from || a.node.localeCompare(b.node, 'en', { numeric: true }))
+    .toSorted((a, b) => b.from - a.from || compareNaturally(a.node, b.node))
     .slice(0, MAX_ROWS);
   return (
     <Table

@@ -7,6 +7,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/api/schema.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
@@ -82,9 +83,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
   const lang = useLang();
   const why = useWhy(cluster);
   const { isPast } = useInstant(); // read times aren't stored
-  const rows = cluster.members.toSorted(
-    (a, b) => rank(a) - rank(b) || a.node.localeCompare(b.node, 'en', { numeric: true }),
-  );
+  const rows = cluster.members.toSorted((a, b) => rank(a) - rank(b) || compareNaturally(a.node, b.node));
   return (
     <section>
       <SectionHead title={t('consensus.says')} note={t('consensus.says-note', { time: clock(cluster.at) })} />

@@ -5,6 +5,7 @@ import type { Log } from '#components/charts/use-event-log.ts';
 import type { MemberHistory } from '#lib/consensus/role-history.ts';
 import { successions } from '#lib/consensus/successions.ts';
 import type { LeaderChange, Succession } from '#lib/consensus/successions.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { ROLES } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -31,7 +32,7 @@ const membersOf = ({ timeline, to }: Log): MemberHistory[] =>
         leader: text(segment.detail.leader),
       })),
     }))
-    .toSorted((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+    .toSorted((a, b) => compareNaturally(a.node, b.node));
 
 const changesOf = ({ events }: Log): LeaderChange[] =>
   events.events.toReversed().flatMap(({ at, kind, node, detail }): LeaderChange[] => {

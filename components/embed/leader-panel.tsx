@@ -3,6 +3,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
 import type { ClusterDto } from '#lib/api/schema.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 
 import { consensusPage, pastOf } from './addresses.ts';
 import { Leader } from './cluster-facts.tsx';
@@ -63,7 +64,7 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
   const { leader } = cluster;
   const sentence = useSentence(cluster);
   const agreeing = cluster.members.filter((member) => member.agrees === true).length;
-  const byName = lanes.toSorted((a, b) => a.subject.localeCompare(b.subject, 'en', { numeric: true }));
+  const byName = lanes.toSorted((a, b) => compareNaturally(a.subject, b.subject));
   return (
     <PanelFrame
       title={cluster.name}

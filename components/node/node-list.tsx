@@ -16,6 +16,7 @@ import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { NodeRowDto } from '#lib/api/schema.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
@@ -43,9 +44,7 @@ export const NodeList = () => {
         ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
       ]),
     )
-    .toSorted(
-      (a, b) => RANK[a.state] - RANK[b.state] || a.name.localeCompare(b.name, 'en', { numeric: true }),
-    );
+    .toSorted((a, b) => RANK[a.state] - RANK[b.state] || compareNaturally(a.name, b.name));
   // The clusters arrive with the page, the nodes with the first update.
   const isLoading = at === null || (nodes.size === 0 && clusters.some((each) => sizeOf(each) > 0));
   if (isLoading) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;

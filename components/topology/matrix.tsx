@@ -2,6 +2,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/api/schema.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 /** Which members hear each other. Each row is a listener. */
@@ -9,9 +10,7 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
   const lang = useLang();
   const t = useTranslations();
   const { isPast } = useInstant();
-  const ids = cluster.members
-    .map((member) => member.node)
-    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const ids = cluster.members.map((member) => member.node).toSorted(compareNaturally);
   const said = new Map(cluster.peers.map((peer) => [`${peer.from} ${peer.to}`, peer]));
   return (
     <div className="scroll-x" role="group" aria-label={t('ui.matrix')} tabIndex={0}>

@@ -6,6 +6,7 @@ import type { Engine } from '#lib/engine/handle.ts';
 import { EVENT_KINDS } from '#lib/events/event.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level, NodeState } from '#lib/model/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/replication-group.ts';
@@ -172,9 +173,7 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
       (query.zone == null || status.labels.zone === query.zone) &&
       (word == null || status.name.toLowerCase().includes(word) || status.id.toLowerCase().includes(word)),
   );
-  matching.sort(
-    (a, b) => compare(a, b) || a.status.name.localeCompare(b.status.name, 'en', { numeric: true }),
-  );
+  matching.sort((a, b) => compare(a, b) || compareNaturally(a.status.name, b.status.name));
   const end = start + (query.limit ?? 200);
   return {
     at: iso(shown.at),

@@ -1,5 +1,6 @@
 import type { EventDraft } from '#lib/events/event.ts';
 import { message } from '#lib/messages/message.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { FieldValue, GroupSeen, Reading } from '#lib/model/reading.ts';
 import { GROUP_STATES } from '#lib/model/replication-group.ts';
@@ -99,10 +100,9 @@ const stateOf = ({ leader, replicas, inSync, minInSync }: GroupSeen): GroupState
         ? 'under-replicated'
         : 'healthy';
 
-const byName = new Intl.Collator('en', { numeric: true }).compare;
 const rankOf = ({ state }: ReplicationGroup): number => GROUP_STATES.indexOf(state);
 const worstFirst = (a: ReplicationGroup, b: ReplicationGroup): number =>
-  rankOf(a) - rankOf(b) || a.inSync - a.replicas - (b.inSync - b.replicas) || byName(a.id, b.id);
+  rankOf(a) - rankOf(b) || a.inSync - a.replicas - (b.inSync - b.replicas) || compareNaturally(a.id, b.id);
 
 interface Report {
   readonly at: Ms;
@@ -284,7 +284,7 @@ export const createReplicationGroups = (
       const found = groups().filter(
         (group) => (state === null || group.state === state) && group.id.toLowerCase().includes(word),
       );
-      found.sort(sort === 'worst' ? worstFirst : (a, b) => byName(a.id, b.id));
+      found.sort(sort === 'worst' ? worstFirst : (a, b) => compareNaturally(a.id, b.id));
       return { observedAt: newest(), found: found.length, groups: found.slice(from, from + limit) };
     },
   };

@@ -1,3 +1,4 @@
+import { compareNaturally } from '#lib/model/natural.ts';
 import type { NodeId, Role } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -44,9 +45,6 @@ export interface ClaimSpan {
   readonly backed: boolean;
 }
 
-/** Compares terms as text, with numbers by value: `208.px-1` comes after `207.px-3`. */
-const compareTermText = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
-
 interface Slice {
   readonly from: Ms;
   readonly to: Ms;
@@ -92,7 +90,7 @@ export const termSpans = (members: readonly MemberHistory[]): TermSpan[] => {
   const spans: TermSpan[] = [];
   for (const { from, to, said } of slotsOf(members)) {
     const terms = [...said.values()].flatMap((segments) => (segments.term === null ? [] : [segments.term]));
-    const term = mostFrequent(terms, compareTermText)?.key;
+    const term = mostFrequent(terms, compareNaturally)?.key;
     const last = spans.at(-1);
     if (term === undefined) continue;
     if (last?.term === term && last.to === from) spans[spans.length - 1] = { ...last, to };
@@ -109,7 +107,7 @@ export const agreements = (members: readonly MemberHistory[], voters: ReadonlySe
     const named = [...said].flatMap(([node, { leader, term }]) =>
       leader !== null && voters.has(node) ? [`${leader}\u0000${term ?? ''}`] : [],
     );
-    const best = mostFrequent(named, (a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const best = mostFrequent(named, compareNaturally);
     const leader = best?.key.split('\u0000')[0] ?? null;
     const count = best?.count ?? 0;
     const last = spans.at(-1);
@@ -129,7 +127,7 @@ export const elections = (members: readonly MemberHistory[]): Election[] => {
   const beginning = segments[0]?.from;
   let newest: string | null = null;
   for (const { from, node, term } of segments) {
-    if (term === null || (newest !== null && compareTermText(term, newest) <= 0)) continue;
+    if (term === null || (newest !== null && compareNaturally(term, newest) <= 0)) continue;
     if (newest !== null && from !== beginning) found.push({ at: from, node, term });
     newest = term;
   }

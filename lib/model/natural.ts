@@ -11,3 +11,6 @@ export const naturally = <T>(items: readonly T[], nameOf: (item: T) => string): 
     .map((item) => ({ item, name: nameOf(item), key: naturalKey(nameOf(item)) }))
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
     .map(({ item }) => item);
+
+/** Compares names in natural order. With these options, `localeCompare` would create a collator for each comparison. */
+export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare;

@@ -42,6 +42,7 @@ import type { BlockStatus } from '#lib/storage/samples/reader.ts';
 import type { SeriesExemplars } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
 import type { Selection } from '#lib/metrics/service/selection.ts';
+import { compareNaturally } from '#lib/model/natural.ts';
 
 type Selectors = readonly (readonly Matcher[])[];
 
@@ -178,7 +179,6 @@ const limited = (value: QueryValue, limit: number): QueryValue => {
 const countOf = (value: QueryValue): number =>
   value.type === 'vector' ? value.samples.length : value.type === 'matrix' ? value.series.length : 0;
 
-const counting = new Intl.Collator('en', { numeric: true });
 const chartKey = (labels: Labels): string => JSON.stringify(Object.entries(labels).sort());
 
 /** The first series by labels. Only these few are kept in order. */
@@ -186,7 +186,7 @@ function* firstSeries(value: QueryValue, most: number): Task<Extract<ChartAnswer
   const first: { key: string; labels: Labels; points: Iterable<Point> }[] = [];
   for (const { labels, points } of value.type === 'matrix' ? value.series : []) {
     const key = chartKey(labels);
-    const place = first.findIndex((other) => counting.compare(key, other.key) < 0);
+    const place = first.findIndex((other) => compareNaturally(key, other.key) < 0);
     if (place >= 0 || first.length < most)
       first.splice(place < 0 ? first.length : place, 0, { key, labels, points });
     if (first.length > most) first.pop();

@@ -39,9 +39,10 @@ export const measureHeartbeats = async (): Promise<boolean> => {
     };
     await eventually('all nodes are up', async () => (await up()) === NODES);
     await pause(WARM_UP_MS);
-    const [skippedAtStart, lateAtStart] = [
+    const [skippedAtStart, lateAtStart, stalledAtStart] = [
       await counterOf(quorate, 'quorate_probes_skipped'),
       await counterOf(quorate, 'quorate_probes_late'),
+      await counterOf(quorate, 'quorate_monitor_stall_seconds'),
     ];
     const shares: number[] = [];
     for (let round = 0; round < ROUNDS; round += 1) shares.push(await shareOfCore(quorate, ROUND_MS));
@@ -49,10 +50,10 @@ export const measureHeartbeats = async (): Promise<boolean> => {
     const late = (await counterOf(quorate, 'quorate_probes_late')) - lateAtStart;
     const stillUp = await up();
     console.log(
-      '| Load | Share of a core | Median | Goal | Bare sockets | Skipped; while starting | Over 100 ms late | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |',
+      '| Load | Share of a core | Median | Goal | Bare sockets | Skipped; while starting | Over 100 ms late | Paused while starting, s | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |',
     );
     console.log(
-      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(2)} | ${GOAL} | ${bare.toFixed(2)} | ${skipped}; ${skippedAtStart} | ${late} | ${stillUp} |`,
+      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(3)} | ${GOAL} | ${bare.toFixed(2)} | ${skipped}; ${skippedAtStart} | ${late} | ${stalledAtStart.toFixed(1)} | ${stillUp} |`,
     );
     return median(shares) <= GOAL && skipped + skippedAtStart === 0 && stillUp === NODES;
   } finally {

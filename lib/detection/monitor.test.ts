@@ -457,3 +457,27 @@ test('the most suspect member is the first one while all are on time, and then t
   run(1000);
   assert.equal(mostSuspect()?.node, '10.0.0.3:1');
 });
+
+test('after our restart, the last heartbeat of a node that was down is still its real one', () => {
+  const first = begin(lastFallsSilent, { config: THREE });
+  first.run(120_000);
+  const second = begin(lastFallsSilent, { config: THREE, past: first.past(), from: 3_600_000 });
+  assert.deepEqual(second.run(500), ['3600.0 monitor.started: Quorate started.']);
+  const [before, after] = [first, second].map(({ snapshot }) => snapshot().nodes.at(-1) ?? assert.fail());
+  assert.equal(before?.silentSince, EPOCH + 60_010);
+  assert.deepEqual([after?.status.state, after?.silentSince], ['down', before.silentSince]);
+  assert.ok((after?.phi ?? 0) >= (after?.downLimit ?? Infinity));
+});
+
+test('after our restart, a node that has always refused connections still has no last heartbeat', () => {
+  const config = CONFIG.replace('host: c', 'host: a');
+  const refuses = (node: string): Said => (node === 'n3' ? 'refused' : 'ok');
+  const first = begin(refuses, { config });
+  first.run(20_000);
+  const second = begin(refuses, { config, past: first.past(), from: 60_000 });
+  second.run(20_000);
+  for (const { snapshot } of [first, second]) {
+    const { status, silentSince } = snapshot().nodes.at(-1) ?? assert.fail();
+    assert.deepEqual([status.id, status.state, silentSince], ['n3', 'down', null]);
+  }
+});

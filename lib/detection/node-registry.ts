@@ -119,7 +119,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       restored: known,
       silence: health.silence,
       history: new Trace(historySteps),
-      now: at.mono,
+      now: at,
     });
     nodes.set(id, new MonitoredNode(runtime, known));
   };

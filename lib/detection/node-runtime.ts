@@ -2,7 +2,7 @@ import type { NodeStatus } from '#lib/events/projection.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { DetectionConfig } from './config.ts';
 import { createCrashEvidence } from './crash-evidence.ts';
@@ -34,14 +34,24 @@ export interface RuntimeOptions {
   readonly silence: (last: Ms, now: Ms, node: NodePlan) => Ms;
   /** Its φ over time. */
   readonly history: Trace;
-  /** Monotonic. */
-  readonly now: Ms;
+  readonly now: Instant;
 }
 
 export interface Incarnation {
   readonly id: string | null;
   readonly startedAt: Ms | null;
 }
+
+/**
+ * When a node counts as last heard after our restart, monotonic; NaN: never. We weren't listening, so that time is no
+ * silence of the nodes, except of those that were down already.
+ */
+const lastHeardOf = (restored: NodeStatus | null, now: Instant): Ms => {
+  if (restored === null || restored.state === 'unknown') return Number.NaN;
+  if (restored.state !== 'down') return now.mono;
+  const { since, lastHeardAt = since } = restored;
+  return lastHeardAt === null ? Number.NaN : now.mono - Math.max(0, now.wall - lastHeardAt);
+};
 
 /** State of one node: its heartbeats, suspicion and verdict. Times are monotonic unless they end in `Wall`. */
 export class NodeRuntime {
@@ -76,8 +86,7 @@ export class NodeRuntime {
       restored ?? undefined,
     );
     this.#state = restored?.state ?? 'unknown';
-    // After our restart, known nodes count as heard at startup; a node that was down stays down until heard.
-    if (this.#state !== 'unknown') this.#lastHeard = now;
+    this.#lastHeard = lastHeardOf(restored, now);
     this.#isCrashed = this.#state === 'down' && restored?.certainty.kind === 'certain';
     this.#incarnation = restored?.incarnation ?? { id: null, startedAt: null };
   }

@@ -14,6 +14,8 @@ export interface NodeStatus {
   readonly state: NodeState;
   readonly flags: readonly NodeFlag[];
   readonly since: Ms;
+  /** Its last heartbeat, while it is down; null: there was none. Absent in older checkpoints. */
+  readonly lastHeardAt?: Ms | null;
   readonly certainty: { readonly kind: 'certain' | 'inferred'; readonly confidence: number };
   readonly incarnation: { readonly id: string | null; readonly startedAt: Ms | null };
 }

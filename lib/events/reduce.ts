@@ -35,6 +35,8 @@ const detail = z.object({
   flags: z.array(z.enum(NODE_FLAGS)).optional(),
   certainty: z.object({ kind: z.enum(['certain', 'inferred']), confidence: z.number() }).optional(),
   incarnation: incarnation.optional(),
+  /** `node.down`: how long the node was silent before; 0: it was never heard from. */
+  silentMs: z.number().optional().catch(undefined),
   degraded: z.boolean().optional(),
   reasons: z.array(StoredTextSchema).optional(),
   isolatedSince: z.number().nullable().optional(),
@@ -86,9 +88,21 @@ export const closedIncidentOf = (event: NewEvent): ClosedIncident | null => {
 export const alertOf = (event: NewEvent): AlertStatus | null =>
   event.kind.startsWith('alert.') ? (AlertStatusSchema.safeParse(event.detail.alert).data ?? null) : null;
 
+const lastHeardOf = (
+  before: NodeStatus | undefined,
+  { kind, at }: NewEvent,
+  { silentMs }: Detail,
+): NodeStatus['lastHeardAt'] =>
+  kind !== 'node.down' || silentMs === undefined
+    ? before?.lastHeardAt
+    : silentMs === 0
+      ? null
+      : at - silentMs;
+
 const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: Detail): NodeStatus => {
   const id = event.node ?? '';
   const state = change.state ?? before?.state ?? 'unknown';
+  const lastHeardAt = state === 'down' ? lastHeardOf(before, event, change) : undefined;
   return {
     id,
     name: change.name ?? before?.name ?? id,
@@ -96,6 +110,7 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
     state,
     flags: change.flags ?? before?.flags ?? [],
     since: before === undefined || state !== before.state ? event.at : before.since,
+    ...(lastHeardAt === undefined ? {} : { lastHeardAt }),
     certainty: change.certainty ?? before?.certainty ?? { kind: 'certain', confidence: 1 },
     incarnation: change.incarnation ?? before?.incarnation ?? { id: null, startedAt: null },
   };

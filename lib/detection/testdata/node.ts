@@ -29,6 +29,6 @@ export const startNode = (plan: Partial<NodePlan> = {}, config = ''): NodeRuntim
     restored: null,
     silence: (last, now) => now - last,
     history: new Trace(new TraceSteps(300)),
-    now: 0,
+    now: { wall: 0, mono: 0 },
   });
 };

@@ -42,7 +42,9 @@ test('a stopped member is down within max_silence; one that only the monitor can
   await sample.healthy();
   const { events } = await sample.get<EventsDto>(`/api/events?limit=500&from=${from.toISOString()}`);
   const kinds = events.filter((event) => event.node === stopped).map(({ kind }) => kind);
-  expect(kinds).toEqual(expect.arrayContaining(['node.suspect', 'node.down', 'node.recovering']));
+  expect(kinds).toEqual(expect.arrayContaining(['node.suspect', 'node.down']));
+  // On a busy machine, its peers may hear it again well before the monitor does. Then it is suspect in between.
+  expect(kinds.slice(0, kinds.indexOf('node.down')).join()).toMatch(/node\.(recovering|cleared)/);
   expect(kinds).not.toContain('node.restarted');
   expect((await node(stopped)).incarnation.id).toBe(incarnation);
 });

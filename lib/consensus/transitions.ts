@@ -94,7 +94,8 @@ export const transitions = (
       before: before?.level ?? null,
     });
   // Unchanged members are left out: a group may have ten thousand, and they rarely change.
-  const status = JSON.parse(hasSameMembers ? textWithoutMembers(after) : JSON.stringify(after)) as JsonObject; // already plain data
+  const text = hasSameMembers ? textWithoutMembers(after) : JSON.stringify(after);
+  const status = JSON.parse(text) as JsonObject; // already plain data
   const last = drafts.at(-1);
   if (last !== undefined) drafts[drafts.length - 1] = { ...last, detail: { ...last.detail, status } };
   return drafts;

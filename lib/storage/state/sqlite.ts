@@ -196,10 +196,13 @@ export const openStateReader = (
     },
     eventsUntil: async (id, to, kinds = []) => {
       const filter = { from: null, to, kinds, cluster: null, node: null };
-      const rows = await filtered(db.selectFrom('event').selectAll(), filter)
-        .where('id', '>', Number(id))
+      // Only the IDs are sorted: with whole events, SQLite would copy them all into a temporary file.
+      const ids = filtered(db.selectFrom('event').select('id'), filter).where('id', '>', Number(id));
+      const rows = await db
+        .selectFrom('event')
+        .selectAll()
+        .where('id', 'in', ids.orderBy('id').limit(READ_LIMIT))
         .orderBy('id')
-        .limit(READ_LIMIT)
         .execute();
       return rows.map(rowToEvent);
     },

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
@@ -16,6 +16,7 @@ const PROOFS: Readonly<
       readonly env?: Readonly<Record<string, string>>;
       /** Runs without a build of the pages. */
       readonly isUnbuilt?: true;
+      readonly needsKafka?: true;
       /** Prints Markdown. */
       readonly isMarkdown?: true;
     }
@@ -34,6 +35,11 @@ const PROOFS: Readonly<
   alertmanager: { args: ['bench/alertmanager.ts', '--built'], isMarkdown: true },
   etcd: { args: ['bench/etcd-leaders.ts', '20', '5'] },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
+  kafka: {
+    args: ['--test', '--conditions=react-server', 'lib/systems/kafka/real-kafka.test.ts'],
+    isUnbuilt: true,
+    needsKafka: true,
+  },
   overview: { args: ['bench/overview.ts'] },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
   load: { args: ['bench/load.ts', '600'] },
@@ -60,6 +66,16 @@ const PROOFS: Readonly<
   },
 };
 
+/** Downloads Kafka with Maven, because there is no Debian package of it. @returns the folder of its jars */
+const downloadKafka = (): string => {
+  const pom = path.join(root, 'lib/systems/kafka/testdata/pom.xml');
+  const jars = path.join(root, 'node_modules/.cache/kafka');
+  const copy = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
+  if (spawnSync('mvn', ['-q', '-B', '-f', pom, ...copy], { stdio: 'inherit' }).status === 0) return jars;
+  console.error('Kafka couldn’t be downloaded. Install Maven, or set KAFKA_JARS to a folder with its jars.');
+  process.exit(1);
+};
+
 const name = process.argv[2] ?? '';
 const proof = PROOFS[name];
 if (proof === undefined) {
@@ -67,6 +83,7 @@ if (proof === undefined) {
   process.exit(2);
 }
 if (proof.isUnbuilt !== true && !(await ensureBuild())) process.exit(1);
+if (proof.needsKafka === true) process.env.KAFKA_JARS ??= downloadKafka();
 const child = spawn(process.execPath, [...proof.args, ...process.argv.slice(3)], {
   cwd: root,
   stdio: ['ignore', 'pipe', 'inherit'],

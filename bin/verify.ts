@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { availableParallelism, constants, setPriority } from 'node:os';
 import path from 'node:path';
 
@@ -83,22 +83,6 @@ const installPackages = async (): Promise<void> => {
   await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...missing], { env: quiet });
 };
 
-/** Longer than any network that works. */
-const DOWNLOAD_MS = 300_000;
-
-/** Downloads Kafka, of which there is no Debian package, if Maven is here. */
-const installKafka = async (): Promise<void> => {
-  if (process.env.KAFKA_JARS !== undefined) return;
-  const pom = path.join(root, 'lib/systems/kafka/testdata/pom.xml');
-  const jars = path.join(root, 'node_modules/.cache/kafka');
-  const copy = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
-  const { code } = existsSync(jars)
-    ? { code: 0 }
-    : await run('mvn', ['-q', '-B', '-f', pom, ...copy], { timeoutMs: DOWNLOAD_MS });
-  if (code === 0) process.env.KAFKA_JARS = jars;
-  else rmSync(jars, { recursive: true, force: true });
-};
-
 /** Finds an installed browser, or installs Chromium. Null means that Playwright uses its own. */
 const findBrowser = async (): Promise<string | null> => {
   const named = process.env.PLAYWRIGHT_CHROMIUM_PATH;
@@ -141,7 +125,7 @@ const check = async (name: string, args: readonly string[], options: RunOptions 
 };
 
 /** Takes minutes of waiting for downloads, so the checks that need nothing of it run at the same time. */
-const installed = Promise.all([installPackages().then(findBrowser), installKafka()]);
+const installed = installPackages().then(findBrowser);
 
 await check('route types', [bin('next/dist/bin/next'), 'typegen']);
 await check('types', [bin('@typescript/native/bin/tsc'), '--noEmit']);
@@ -149,7 +133,7 @@ await check('format', [bin('oxfmt/bin/oxfmt'), '--check', '.']);
 await check('lint', [bin('oxlint/bin/oxlint')]);
 await check('dead code', [bin('knip/bin/knip.js')]);
 
-const [browser] = await installed;
+const browser = await installed;
 if (browser !== null) process.env.PLAYWRIGHT_CHROMIUM_PATH = browser;
 
 /** What tests need a process of their own for: other programs and threads, hooks, and what a process has only once. */

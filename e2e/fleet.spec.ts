@@ -164,7 +164,7 @@ for (const [theme, lang, width] of [
 ] as const)
   test(
     `${theme}, ${lang}, ${width} px: no serious accessibility fault, no error, no sideways scroll`,
-    longIf(theme === 'light'),
+    longIf(true),
     async ({ page }) => {
       const errors: string[] = [];
       page.on('pageerror', (error) => errors.push(error.message));

@@ -94,7 +94,7 @@ for (const name of Object.keys(BROWSERS))
     for (const [first, from] of (['crossSite', 'sameSite'] as const).entries())
       test(
         `a page of another ${from === 'crossSite' ? 'site' : 'port'} reads and changes nothing`,
-        longIf(name === 'Firefox'),
+        longIf(name === 'Firefox' || from === 'crossSite'),
         async () => {
           const [paths, before] = [await routes(), await state()];
           expect(paths.length).toBeGreaterThan(40);

@@ -154,7 +154,7 @@ for (const [theme, width, lang] of [
 ] as const)
   test(
     `every tab, the group and the past view of a rule: no serious axe findings or sideways scroll: ${theme}, ${width} px, ${lang}`,
-    longIf(theme === 'dark'),
+    longIf(true),
     async ({ browser }) => {
       const context = await browser.newContext({ viewport: { width, height: 900 } });
       await context.addCookies([

@@ -35,15 +35,13 @@ import { kafka as system } from './kafka.ts';
 import { createKafka, hasKafka } from './testdata/real-kafka.ts';
 
 /**
- * Needs Java, and the jars of `org.apache.kafka:kafka_2.13` in the folder `KAFKA_JARS`. Maven copies them there with
- * `dependency:copy-dependencies`.
+ * Needs Java, and the jars of `org.apache.kafka:kafka_2.13` in the folder `KAFKA_JARS`. `npm run prove -- kafka` downloads
+ * them.
  */
 const JARS = process.env.KAFKA_JARS ?? '';
 const WAIT_MS = 120_000;
 
-const skip = hasKafka(JARS)
-  ? false
-  : 'set KAFKA_JARS to a folder with the jars of org.apache.kafka:kafka_2.13';
+const skip = hasKafka(JARS) ? false : 'run by `npm run prove -- kafka`';
 
 test(
   'real controllers are found from one broker, and a new leader is shown after each failure',

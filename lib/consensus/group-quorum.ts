@@ -17,6 +17,8 @@ export interface GroupQuorumInput {
   readonly statedBy: ReadonlyMap<NodeId, Statement>;
   readonly leader: Leadership;
   readonly broken: readonly Pick<BrokenLink, 'from' | 'to'>[];
+  /** Links that were broken at their last report, and may have healed since. */
+  readonly unconfirmed: readonly Pick<BrokenLink, 'from' | 'to'>[];
   readonly stateOf: (node: NodeId) => NodeState;
 }
 
@@ -38,7 +40,7 @@ export const createGroupQuorum = (
   voterGroups: () => VoterGroups | null,
 ): ((input: GroupQuorumInput) => QuorumStatus) => {
   const quorumOf = createQuorum(voterGroups);
-  return ({ roster: { voters, learners }, dissent, statedBy, leader, broken, stateOf }) => {
+  return ({ roster: { voters, learners }, dissent, statedBy, leader, broken, unconfirmed, stateOf }) => {
     const livenessOf = (node: NodeId): VoterLiveness => ({
       node,
       zone: zones.get(node) ?? null,
@@ -58,11 +60,15 @@ export const createGroupQuorum = (
     if (rule === 'standby' || rule === 'lease')
       return { ...failoverQuorum({ sentinels: null, servers: voters.map(serverOf), leader, broken }), rule };
     if (isByView(rule)) return componentQuorum(rule, [...statedBy.values()], voters.map(livenessOf), leader);
-    const among = (some: readonly NodeId[]): QuorumStatus => quorumOf(some.map(livenessOf), broken);
-    const quorum = covering(
-      among(voters),
-      dissent.map((node) => among(statedBy.get(node)?.voters ?? voters)),
-    );
+    const atWorst = [...broken, ...unconfirmed];
+    // Without a leader, nothing shows that a link has healed, and a lost quorum must not look restored.
+    const atBest = leader.state === 'one' ? broken : atWorst;
+    const among = (some: readonly NodeId[], links = atBest): QuorumStatus =>
+      quorumOf(some.map(livenessOf), links);
+    const quorum = covering(among(voters), [
+      ...(unconfirmed.length === 0 ? [] : [among(voters, atWorst)]),
+      ...dissent.map((node) => among(statedBy.get(node)?.voters ?? voters)),
+    ]);
     return rule === 'majority' ? quorum : { ...quorum, rule };
   };
 };

@@ -23,6 +23,16 @@ interface Report {
   readonly lacks: (peer: NodeId) => boolean;
 }
 
+/** Directed links: messages from `from` don't reach `to`. */
+interface Links {
+  readonly broken: readonly BrokenLink[];
+  /** From members that we have only just heard again: `to` may not have noticed that yet. */
+  readonly unconfirmed: readonly BrokenLink[];
+}
+
+const downIn = ({ down }: Report): NodeId[] =>
+  [...down].flatMap(([peer, count]) => (count >= STATEMENTS ? peer : []));
+
 /**
  * Counts how many statements in a row report a peer as down. A single one doesn't make a broken link.
  * @param listsConnected whether members list only the peers that they are connected to
@@ -58,33 +68,39 @@ export const createLinkMemory = (listsConnected = false) => {
       reports.set(key, { node, at, down, lacks });
     },
     /**
-     * Directed broken links: messages from `from` don't reach `to`.
      * @param counts whether a member belongs to the group and isn't down
-     * @param isSilent whether we don't hear a member. Once we do, earlier reports were about its silence.
+     * @param isSilent whether we don't hear a member. Once we do, earlier reports may have been about its silence.
      */
-    brokenLinks: (
+    at: (
       now: Ms,
       counts: (node: NodeId) => boolean,
       isSilent: (node: NodeId) => boolean = () => false,
-    ): BrokenLink[] => {
+    ): Links => {
       for (const node of new Set([...reports.values()].flatMap(({ down }) => [...down.keys()])))
         if (isSilent(node)) silent.add(node);
         else if (silent.delete(node)) backAt.set(node, now);
       const recent = [...reports.values()].filter(({ node, at }) => now - at <= HELD_MS && counts(node));
-      return recent
-        .flatMap(({ node, at, down, lacks }) =>
-          [
-            ...[...down].flatMap(([peer, count]) =>
-              count >= STATEMENTS && at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS ? peer : [],
-            ),
-            ...(listsConnected
-              ? recent.flatMap((other) => (other.node !== node && lacks(other.node) ? other.node : []))
-              : []),
-          ]
-            .filter(counts)
-            .map((peer): BrokenLink => ({ from: peer, to: node, by: 'member' })),
-        )
-        .sort((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1));
+      const linksFrom = (peersOf: (report: Report) => readonly NodeId[]): BrokenLink[] =>
+        recent
+          .flatMap((report) =>
+            peersOf(report)
+              .filter(counts)
+              .map((peer): BrokenLink => ({ from: peer, to: report.node, by: 'member' })),
+          )
+          .sort((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1));
+      const isNoticed = ({ at }: Report, peer: NodeId): boolean =>
+        at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS;
+      const unlisted = ({ node, lacks }: Report): NodeId[] =>
+        listsConnected
+          ? recent.flatMap((other) => (other.node !== node && lacks(other.node) ? other.node : []))
+          : [];
+      return {
+        broken: linksFrom((report) => [
+          ...downIn(report).filter((peer) => isNoticed(report, peer)),
+          ...unlisted(report),
+        ]),
+        unconfirmed: linksFrom((report) => downIn(report).filter((peer) => !isNoticed(report, peer))),
+      };
     },
   };
 };

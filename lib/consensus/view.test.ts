@@ -246,6 +246,34 @@ void describe('cluster view', () => {
     assert.deepEqual([healed('down'), healed('up')], [0, 1]);
   });
 
+  void test('a member that is back with us doesn’t restore the quorum before a peer hears it', () => {
+    const view = make();
+    const round = (at: number, leader: string | null, deaf: readonly string[]): void => {
+      for (const node of ['n1', 'n2']) view.read(says(node, at, leader, 7, hears(deaf)(node)));
+    };
+    const marginAt = (at: number, n3: NodeState) =>
+      view.evaluate(at, livenessOf({ n3, n4: 'down', n5: 'down' })).status.quorum?.margin;
+    const lost = { optimistic: -1, pessimistic: -1 };
+    for (const at of [1000, 1500]) round(at, null, ['n3', 'n4', 'n5']);
+    assert.deepEqual(marginAt(1500, 'down'), lost);
+    assert.deepEqual(marginAt(1600, 'recovering'), lost);
+    round(2000, null, ['n4', 'n5']);
+    assert.deepEqual(marginAt(2000, 'recovering'), { optimistic: 0, pessimistic: 0 });
+  });
+
+  void test('a member that is back with us may or may not count until its peers have had time to notice', () => {
+    const view = make();
+    const statusAt = (at: number, n5: NodeState) => {
+      for (const node of IDS.slice(0, 4)) view.read(says(node, at, 'n1', 7, hears(['n5'])(node)));
+      const { quorum, brokenLinks } = view.evaluate(at, livenessOf({ n5 })).status;
+      return [quorum?.margin.pessimistic, quorum?.margin.optimistic, brokenLinks.length];
+    };
+    statusAt(1000, 'down');
+    assert.deepEqual(statusAt(1500, 'down'), [1, 1, 0]);
+    assert.deepEqual(statusAt(2000, 'recovering'), [1, 2, 0]);
+    assert.deepEqual(statusAt(4000, 'recovering'), [1, 1, 4]);
+  });
+
   void test('one peer that hears a member proves that it is alive, however many others are silent', () => {
     const view = make();
     view.read(says('n1', 1000, 'n1', 7));

@@ -225,6 +225,9 @@ const currentGroups = (
   { groupsMs = Infinity }: ViewOptions,
 ): GroupsSummary | null => (summary !== null && now - summary.observedAt <= groupsMs ? summary : null);
 
+const latestOf = (statements: readonly Statement[]): Ms | null =>
+  statements.length === 0 ? null : Math.max(...statements.map(({ observedAt }) => observedAt));
+
 const laterBy =
   (ms: Ms) =>
   <T extends { readonly observedAt: Ms | null }>(seen: T): T =>
@@ -282,7 +285,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const roster = membership.roster();
       const ids = [...new Set([...roster.voters, ...roster.learners])];
       const statedBy = new Map(fresh.map((statement) => [statement.node, statement]));
-      const reported = links.brokenLinks(
+      const { broken: reported, unconfirmed } = links.at(
         now,
         (node) => isAlive(node) && ids.includes(node) && !reports.isRejected(node),
         (node) => ['suspect', 'down'].includes(detected(node).state),
@@ -302,6 +305,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         statedBy,
         leader: found,
         broken,
+        unconfirmed,
         stateOf: (node) => (reports.isRejected(node) ? 'unknown' : stateOf(node)),
       });
       const leading = tenure.follow(found, now, wall);
@@ -354,8 +358,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           members,
           brokenLinks,
         },
-        observedAt:
-          fresh.length === 0 ? null : Math.max(...fresh.map(({ observedAt }) => observedAt)) + wall - now,
+        ...shown({ observedAt: latestOf(fresh) }),
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
         leaderless,

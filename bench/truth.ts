@@ -8,23 +8,24 @@ import type { Outcome } from './world/run.ts';
 
 /**
  * Compares everything the monitor reports with the truth, in simulated worlds under random faults. Ctrl-C prints a
- * report on the worlds simulated so far.
+ * report on the worlds simulated so far, and `--first SEED` continues from there.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seed: { type: 'string' }, threads: { type: 'string' } },
+  options: { seed: { type: 'string' }, first: { type: 'string' }, threads: { type: 'string' } },
 });
+const first = Number(values.first ?? 1);
 const last = Number(positionals[0] ?? 10_000);
 
 const playAll = async (): Promise<Outcome[]> => {
   const outcomes: Outcome[] = [];
   const next = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  next[0] = 1;
+  next[0] = first;
   process.once('SIGINT', () => Atomics.store(next, 0, last + 1));
   const take = (outcome: Outcome): void => {
     outcomes.push(outcome);
     for (const line of failuresOf(outcome).slice(0, 1)) console.error(line);
-    if (outcomes.length % 500 === 0) console.error(`${outcomes.length} of ${last}`);
+    if (outcomes.length % 500 === 0) console.error(`${outcomes.length} of ${last - first + 1}`);
   };
   const playSome = (): Promise<void> =>
     new Promise((resolve, reject) => {

@@ -16,6 +16,7 @@ const PROOFS: Readonly<
       readonly env?: Readonly<Record<string, string>>;
       /** Runs without a build of the pages. */
       readonly isUnbuilt?: true;
+      /** Downloads Kafka first, unless `KAFKA_JARS` names its jars. */
       readonly needsKafka?: true;
       /** Prints Markdown. */
       readonly isMarkdown?: true;

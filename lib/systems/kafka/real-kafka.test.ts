@@ -41,7 +41,9 @@ import { createKafka, hasKafka } from './testdata/real-kafka.ts';
 const JARS = process.env.KAFKA_JARS ?? '';
 const WAIT_MS = 120_000;
 
-const skip = hasKafka(JARS) ? false : 'run by `npm run prove -- kafka`';
+const skip = hasKafka(JARS)
+  ? false
+  : 'needs Java, and Kafka’s jars in KAFKA_JARS: `npm run prove -- kafka` downloads them';
 
 test(
   'real controllers are found from one broker, and a new leader is shown after each failure',

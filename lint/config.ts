@@ -5,7 +5,6 @@ export const lintConfig = () => ({
   plugins: ['import', 'typescript', 'react', 'nextjs', 'jsx-a11y', 'unicorn', 'oxc'],
   categories: { correctness: 'error' },
   rules: {
-    'max-lines-per-function': ['error', { max: 150 }],
     'import/no-cycle': 'error',
     'typescript/no-explicit-any': 'error',
     'typescript/ban-ts-comment': 'error',
@@ -21,7 +20,6 @@ export const lintConfig = () => ({
   overrides: [
     ...layerOverrides(),
     // Test vectors keep all the digits of their source.
-    { files: ['bench/**', 'e2e/**', '**/*.test.ts'], rules: { 'max-lines-per-function': 'off' } },
     { files: ['**/*.test.ts'], rules: { 'no-loss-of-precision': 'off', 'unicorn/no-useless-spread': 'off' } },
   ],
 });

@@ -5,9 +5,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import fc from 'fast-check';
 import { z } from 'zod';
 
 import { readJsonFile, writeJsonFile } from './json-file.ts';
+import { salvageJson } from './json-salvage.ts';
 
 /** Writes in a process whose files can't exceed 1 KiB, which cuts a write off like a full disk. */
 const writeLimited = (file: string, value: unknown): string =>
@@ -49,21 +51,66 @@ test('sets a damaged file aside without logging its content, and starts without 
   assert.deepEqual(readJsonFile(file, schema), { token: 'hunter2' });
   assert.equal(statSync(file).mode & 0o777, 0o600);
   assert.equal(logged.mock.callCount(), 0);
-  for (const damaged of ['{"token":"hunter2', '{"token":["hunter2"]}', '']) {
+  const damages = { damaged: '{"token":"hunter2', 'damaged-2': '{"token":["hunter2"]}', 'damaged-3': '' };
+  for (const damaged of Object.values(damages)) {
     writeFileSync(file, damaged);
     assert.equal(readJsonFile(file, schema), null, damaged);
-    assert.deepEqual(readdirSync(folder), ['embeds.json.damaged']);
-    assert.equal(readFileSync(`${file}.damaged`, 'utf8'), damaged);
   }
+  assert.equal(readdirSync(folder).length, 3);
+  for (const [suffix, text] of Object.entries(damages))
+    assert.equal(readFileSync(`${file}.${suffix}`, 'utf8'), text);
   const messages = logged.mock.calls.map((call) => call.arguments.join(' ')).join(' ');
-  assert.match(messages, /embeds.json is damaged and was set aside/);
+  assert.match(messages, /set aside as embeds.json.damaged/);
   assert.doesNotMatch(messages, /hunter2/);
 });
 
-test('a file that exists but cannot be read is an error: starting without it would overwrite it', (t) => {
+test('a file that can’t be read is reported, and never overwritten', (t) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'json-'));
   t.after(() => rmSync(folder, { recursive: true }));
+  const logged = t.mock.method(console, 'error', () => undefined);
   const file = path.join(folder, 'watched.json');
   mkdirSync(file);
-  assert.throws(() => readJsonFile(file, z.unknown()), { message: `${file} cannot be read` });
+  assert.equal(readJsonFile(file, z.unknown()), null);
+  assert.match(String(logged.mock.calls[0]?.arguments[0]), /watched.json: It can’t be read/);
+  rmSync(file, { recursive: true });
+  writeFileSync(file, '["readable again"]');
+  writeJsonFile(file, []);
+  assert.equal(readFileSync(`${file}.damaged`, 'utf8'), '["readable again"]');
+});
+
+test('an odd entry costs only itself, and a file saved by an editor reads like ours', (t) => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'json-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const logged = t.mock.method(console, 'error', () => undefined);
+  const schema = z.array(z.strictObject({ kind: z.enum(['a', 'b']) }));
+  const file = path.join(folder, 'watched.json');
+  writeFileSync(file, '\uFEFF[\r\n{"kind": "a"}]\r\n');
+  assert.deepEqual([readJsonFile(file, schema), logged.mock.callCount()], [[{ kind: 'a' }], 0]);
+  const written = [{ kind: 'a' }, { kind: 'later' }, null, { kind: 'b', extra: 1 }];
+  writeJsonFile(file, written);
+  for (const _start of [1, 2]) assert.deepEqual(readJsonFile(file, schema), [{ kind: 'a' }, { kind: 'b' }]);
+  assert.deepEqual(JSON.parse(readFileSync(`${file}.damaged`, 'utf8')), written);
+  assert.deepEqual(readdirSync(folder), ['watched.json', 'watched.json.damaged']);
+});
+
+test('a file that was cut keeps every entry before the cut, and gains none', () => {
+  const entry = fc.record({ name: fc.string(), parts: fc.array(fc.record({ text: fc.json() })) });
+  const list = z.array(z.object({ name: z.string(), parts: z.array(z.object({ text: z.string() })) }));
+  const property = fc.property(
+    fc.array(entry, { minLength: 2 }),
+    fc.nat(),
+    fc.nat(12),
+    (entries, n, more) => {
+      const kept = entries.slice(0, 1 + (n % (entries.length - 1)));
+      for (const [wrap, schema] of [
+        [(all: unknown) => all, list],
+        [(all: unknown) => ({ key: 'k', all }), z.object({ key: z.string(), all: list })],
+      ] as const) {
+        const before = JSON.stringify(wrap(kept), null, 2);
+        const cut = JSON.stringify(wrap(entries), null, 2).slice(0, before.length + more);
+        assert.deepEqual(salvageJson<unknown>(cut, schema), JSON.parse(before));
+      }
+    },
+  );
+  fc.assert(property, { seed: 1 });
 });

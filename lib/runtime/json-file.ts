@@ -1,29 +1,16 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 
 import type { z } from 'zod';
 
-/**
- * Reads a small file that we wrote ourselves.
- * @returns null if there is no file, or a damaged one, which is reported and renamed to `….damaged`
- */
-export const readJsonFile = <T>(file: string, schema: z.ZodType<T>): T | null => {
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch (cause) {
-    if (cause instanceof Error && 'code' in cause && cause.code === 'ENOENT') return null;
-    throw new Error(`${file} cannot be read`, { cause });
-  }
-  try {
-    return schema.parse(JSON.parse(text));
-  } catch {
-    const aside = `${file}.damaged`;
-    renameSync(file, aside);
-    // The parser's message isn't logged: it quotes the file, which may contain secrets.
-    console.error(`quorate: ${file} is damaged and was set aside as ${aside}`);
-    return null;
-  }
-};
+import { messageOf } from '#lib/model/message-of.ts';
+
+import { isExhausted, isMissing } from './file-errors.ts';
+import { salvageJson } from './json-salvage.ts';
+import { keepAside, setAside, tryAside } from './set-aside.ts';
+import { reportDamage } from './troubles.ts';
+
+/** Files that weren't read in full, and so must be set aside before they are replaced. */
+const unread = new Set<string>();
 
 /**
  * Replaces a file atomically: writes a new file next to it, syncs it, and renames it. If that fails, as on a full
@@ -31,12 +18,57 @@ export const readJsonFile = <T>(file: string, schema: z.ZodType<T>): T | null =>
  * @param mode the permissions of the file, before the umask
  */
 export const writeJsonFile = (file: string, value: unknown, mode = 0o666): void => {
-  const aside = `${file}.new`;
+  const next = `${file}.new`;
   try {
-    writeFileSync(aside, JSON.stringify(value, null, 2), { mode, flush: true });
-    renameSync(aside, file);
+    writeFileSync(next, JSON.stringify(value, null, 2), { mode, flush: true });
+    if (unread.has(file) && existsSync(file)) keepAside(file);
+    renameSync(next, file);
+    unread.delete(file);
   } catch (cause) {
-    rmSync(aside, { force: true });
+    if (existsSync(next)) rmSync(next);
     throw cause;
+  }
+};
+
+/** @returns the name of the damaged file afterwards */
+const replaceDamaged = (file: string, salvaged: unknown): string => {
+  if (salvaged === null) return setAside(file);
+  const aside = keepAside(file);
+  writeJsonFile(file, salvaged, statSync(file).mode);
+  return aside;
+};
+
+/**
+ * Reads a small file that we wrote ourselves. A damaged one is reported and set aside, and its intact entries are kept.
+ * @param isAllOrNothing whether a part of the file must not be used
+ * @returns null if there is no file, or nothing in it can be read
+ */
+export const readJsonFile = <T>(
+  file: string,
+  schema: z.ZodType<T>,
+  { isAllOrNothing = false } = {},
+): T | null => {
+  let text: string;
+  try {
+    text = new TextDecoder().decode(readFileSync(file)); // without the byte order mark of an editor
+  } catch (cause) {
+    if (isMissing(cause)) return null;
+    if (isExhausted(cause)) throw cause;
+    unread.add(file);
+    reportDamage(
+      file,
+      `It can’t be read (${messageOf(cause)}), so Quorate runs without it until the next start.`,
+    );
+    return null;
+  }
+  try {
+    return schema.parse(JSON.parse(text));
+  } catch {
+    // The parser's message isn't reported: it quotes the file, which may contain secrets.
+    const salvaged = isAllOrNothing ? null : salvageJson(text, schema);
+    unread.add(file);
+    const kept = salvaged === null ? 'Quorate runs without its content.' : 'Its intact entries were kept.';
+    reportDamage(file, `${kept} ${tryAside(() => replaceDamaged(file, salvaged))}`);
+    return salvaged;
   }
 };

@@ -1,6 +1,10 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
+import { isExhausted, isMissing } from './file-errors.ts';
+import { setAside, tryAside } from './set-aside.ts';
+import { reportDamage } from './troubles.ts';
+
 /** The body of a request with a number of spans or log lines. */
 interface Batch {
   readonly file: string;
@@ -36,8 +40,8 @@ export class Spool {
     for (const name of (await readdir(folder)).toSorted()) {
       const file = path.join(folder, name);
       const [, number, count] = NAME.exec(name) ?? [];
-      if (number === undefined) await rm(file, { force: true }); // wasn't written completely
-      else {
+      if (name.endsWith('.new')) await rm(file, { force: true }); // wasn't written completely
+      else if (number !== undefined) {
         spool.#last = Number(number);
         spool.#push({ file, count: Number(count), bytes: (await stat(file)).size });
       }
@@ -88,7 +92,14 @@ export class Spool {
     if (oldest === undefined) return false;
     this.#isSending = true;
     try {
-      const body = await readFile(oldest.file).catch(() => null);
+      let body: Uint8Array | null = null;
+      try {
+        body = await readFile(oldest.file);
+      } catch (cause) {
+        if (isExhausted(cause)) return false;
+        const aside = isMissing(cause) ? '' : ` ${tryAside(() => setAside(oldest.file))}`;
+        reportDamage(oldest.file, `It can’t be read, so it wasn’t forwarded.${aside}`);
+      }
       if (body === null) this.dropped += oldest.count;
       else if (!(await send(body, oldest.count))) return false;
       await this.#delete(oldest);

@@ -2,6 +2,7 @@ import { BroadcastChannel } from 'node:worker_threads';
 
 import { LRUCache } from 'lru-cache';
 
+import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TroubleReport } from '#lib/model/trouble.ts';
 
@@ -17,11 +18,11 @@ const reportedAt = new LRUCache<string, Ms>({ max: 1000 });
 /** Reports a trouble, or that it goes on. It is cheap to call often. */
 export const reportTrouble = (report: TroubleReport): void => {
   const { kind, subject, reason, lastsMs } = report;
-  const key = `${kind} ${subject} ${lastsMs === null ? reason : ''}`;
-  const [before, now] = [reportedAt.get(key), performance.now()];
-  if (before !== undefined && (lastsMs === null || now - before < REPEAT_MS)) return;
-  reportedAt.set(key, now);
-  if (before === undefined || now - before > (lastsMs ?? 0)) console.error(`quorate: ${subject}: ${reason}`);
+  const key = `${kind} ${subject}`;
+  const agoMs = performance.now() - (reportedAt.get(key) ?? Number.NEGATIVE_INFINITY);
+  if (lastsMs !== null && agoMs < REPEAT_MS) return;
+  reportedAt.set(key, performance.now());
+  if (agoMs >= (lastsMs ?? 0)) console.error(`quorate: ${subject}: ${reason}`);
   const channel = new BroadcastChannel(CHANNEL);
   channel.postMessage(report);
   channel.close();
@@ -35,7 +36,11 @@ export const reportTrouble = (report: TroubleReport): void => {
 export const limitReached = (subject: string, detail: string): void =>
   reportTrouble({ kind: 'limit', subject, reason: detail, lastsMs: LIMIT_MS });
 
-/** Reports stored data that is missing or can't be read, once. @param reason also says what became of the file */
+/** Reports that a file or folder couldn't be written. @param lastsMs longer than it takes until the next attempt */
+export const writeFailed = (place: string, cause: unknown, lastsMs: Ms = 60_000): void =>
+  reportTrouble({ kind: 'disk-failing', subject: place, reason: messageOf(cause), lastsMs });
+
+/** Reports stored data that is missing or can't be read; call it once. @param reason also says what became of the file */
 export const reportDamage = (file: string, reason: string): void =>
   reportTrouble({ kind: 'damage', subject: file, reason, lastsMs: null });
 

@@ -5,9 +5,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { Agent } from 'undici';
 
+import { assertKnownFormat } from '#lib/storage/folder/format.ts';
 import { lockFolder } from '#lib/runtime/folder-lock.ts';
 import { readArchive } from '#lib/storage/backup/archive.ts';
-import { finishRestore, syncFolder } from '#lib/storage/backup/replace.ts';
+import { syncToDisk } from '#lib/storage/files.ts';
+import { finishRestore } from '#lib/storage/backup/replace.ts';
 import { backupOf } from '#lib/storage/backup/send.ts';
 import { takeSnapshot } from '#lib/storage/backup/snapshot.ts';
 import { stageRestore } from '#lib/storage/backup/stage.ts';
@@ -32,6 +34,7 @@ const verify = (file: string): Promise<void> =>
 /** Locks a data folder until the command ends, and finishes a restore that was interrupted. */
 const takeOver = (folder: string): void => {
   process.umask(0o077);
+  assertKnownFormat(folder);
   lockFolder(folder);
   finishRestore(folder);
 };
@@ -53,7 +56,7 @@ export const backup = async (file: string, place: Place): Promise<number> => {
     await writeFile(partial, await archiveOf(place), { flag: 'wx', mode: 0o600, flush: true });
     await verify(partial);
     await rename(partial, file);
-    syncFolder(path.dirname(file));
+    syncToDisk(path.dirname(file));
   } finally {
     await rm(partial, { force: true });
   }

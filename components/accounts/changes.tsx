@@ -35,6 +35,7 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   reload: 'audit.configuration',
   delete_series: 'audit.samples',
   clean_tombstones: 'audit.samples',
+  troubles: 'audit.trouble',
   backup: 'audit.backup',
   restore: 'audit.restore',
   sessions: 'audit.session',

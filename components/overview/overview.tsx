@@ -24,7 +24,6 @@ import { useBetween, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/api/schema.ts';
 import type { InfrastructureDto } from '#lib/api/schema-infrastructure.ts';
-import { bytesText } from '#lib/view/format/number.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';
 import { ClusterTable } from './cluster-table.tsx';
@@ -136,11 +135,7 @@ const Notices = ({ status }: { status: StatusDto | null }) => {
   if (status === null) return null;
   const notices: string[] = [];
   if (status.config.error !== null) notices.push(status.config.error.text);
-  if (status.disk.error !== null)
-    notices.push(
-      `${t('ui.disk-behind', { behindMs: status.disk.behindMs, error: status.disk.error })} ${t('ui.disk-free', { free: bytesText(status.disk.freeBytes) })}`,
-    );
-  else if (status.disk.behindMs >= DISK_SLOW_MS)
+  if (status.disk.error === null && status.disk.behindMs >= DISK_SLOW_MS)
     notices.push(t('ui.disk-slow', { behindMs: status.disk.behindMs }));
   if (notices.length === 0) return null;
   return (
@@ -157,7 +152,11 @@ const Notices = ({ status }: { status: StatusDto | null }) => {
 /** Whether the monitor is degraded. This changes often, so the line is always there to keep the layout stable. */
 const OwnTrouble = ({ status }: { status: StatusDto | null }) => (
   <p role="status" className="-mt-4 h-4 truncate text-12 text-suspect-ink" data-testid="degraded">
-    {status?.monitor.degraded === true && status.monitor.reasons.map(({ text }) => text).join(' ')}
+    {status?.monitor.degraded === true &&
+      status.monitor.reasons
+        .filter(({ code }) => !code.startsWith('trouble.')) // those are on every page
+        .map(({ text }) => text)
+        .join(' ')}
   </p>
 );
 

@@ -27,6 +27,7 @@ import { Rail } from './rail.tsx';
 import { Strip } from './strip.tsx';
 import { TimeField } from './time-field.tsx';
 import { goTo, setWall, step } from './travel.ts';
+import { Troubles } from './troubles.tsx';
 import { isTyping } from './typing.ts';
 import { mayLeave } from './unsaved.ts';
 import { useStoppedAt } from './use-now.ts';
@@ -184,6 +185,7 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
       <main className={isOld ? 'main lost' : 'main'} id="main" tabIndex={-1}>
         <Failure />
         <Canary />
+        <Troubles />
         <Maintenance />
         {!isWall && <RightsNote />}
         {children}

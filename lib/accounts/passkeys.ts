@@ -40,10 +40,13 @@ export const createPasskeys = (store: Store, now: () => Ms) => {
       challenges.delete(challenge);
       return issued !== undefined && issued.user === user && issued.until > now();
     };
-  const replace = (user: User, passkeys: readonly Passkey[]): void =>
-    store.change({
-      users: store.read().users.map((each) => (each.id === user.id ? { ...each, passkeys } : each)),
-    });
+  const replace = (user: User, passkeys: readonly Passkey[], isLogin = false): void =>
+    store.change(
+      {
+        users: store.read().users.map((each) => (each.id === user.id ? { ...each, passkeys } : each)),
+      },
+      { isLogin },
+    );
   return {
     /** What the browser needs to create a passkey. */
     startRegistration: async (
@@ -141,6 +144,7 @@ export const createPasskeys = (store: Store, now: () => Ms) => {
       replace(
         user,
         user.passkeys.map((each) => (each === passkey ? { ...each, counter } : each)),
+        true,
       );
       return user;
     },

@@ -60,7 +60,7 @@ export const createSessions = (store: Store, now: () => Ms) => {
     const { sessions } = store.read();
     const own = sessions.filter((each) => each.user === user.id);
     const ended = new Set(own.slice(0, Math.max(0, own.length + 1 - MAX_SESSIONS)));
-    store.change({ sessions: [...sessions.filter((each) => !ended.has(each)), session] });
+    store.change({ sessions: [...sessions.filter((each) => !ended.has(each)), session] }, { isLogin: true });
     return secret;
   };
   return {

@@ -92,7 +92,8 @@ export const newId = (): string => randomUUID().slice(0, 8);
  */
 export const openStore = (folder: string, now: () => Ms) => {
   const file = path.join(folder, FILE);
-  let content: Content = readJsonFile(file, accountsFile) ?? {
+  // A part of the file could lack the very record that restricts somebody.
+  let content: Content = readJsonFile(file, accountsFile, { isAllOrNothing: true }) ?? {
     users: [],
     sessions: [],
     tokens: [],
@@ -114,15 +115,22 @@ export const openStore = (folder: string, now: () => Ms) => {
   return {
     read: (): Content => content,
     isCurrent,
-    /** Stores a change, without what has expired. Sessions and tokens that are gone end their streams. */
-    change: (change: Partial<Content>): void => {
+    /**
+     * Stores a change, without what has expired. Sessions and tokens that are gone end their streams.
+     * @param isLogin it takes effect even if the disk fails, which is when people must get in
+     */
+    change: (change: Partial<Content>, { isLogin = false } = {}): void => {
       const next = { ...content, ...change };
       const kept = {
         ...next,
         sessions: next.sessions.filter(isCurrent),
         invitations: next.invitations.filter(isCurrent),
       };
-      writeJsonFile(file, kept, OWNER_ONLY);
+      try {
+        writeJsonFile(file, kept, OWNER_ONLY);
+      } catch (cause) {
+        if (!isLogin) throw cause;
+      }
       content = kept;
       endOthers();
     },

@@ -204,12 +204,17 @@ export const readAlerts = async (
   const needsResolved = states.includes('resolved') || (only ?? cluster ?? incident) !== null;
   // This waits until the log has all events up to now, so it comes before any read of the log.
   const active = await now.alerts(needsResolved ? { ...asked, states: [] } : asked);
-  const listing = needsResolved ? await now.alerts(asked, await resolvedIn(engine, lastDay)) : active;
+  const readResolved = (): Promise<Listed[]> =>
+    states.includes('resolved') ? resolvedIn(engine, lastDay) : resolvedIn(engine, lastDay).catch(() => []);
+  const listing = needsResolved ? await now.alerts(asked, await readResolved()) : active;
   const shown = listing.alerts.slice(start);
   const ids = shown.map(({ status }) => status.id);
   const [{ fired, resolved }, silences] = await Promise.all([
-    engine.history.alertCounts(lastDay.from, lastDay.to, ids),
-    shown.some(({ status }) => status.state === 'suppressed') ? now.objects('silences') : [],
+    // What fires now is listed even if the disk can't be read.
+    engine.history
+      .alertCounts(lastDay.from, lastDay.to, ids)
+      .catch(() => ({ fired: new Map<string, number>(), resolved: 0 })),
+    shown.some(({ status }) => status.state === 'suppressed') ? now.objects('silences').catch(() => []) : [],
   ]);
   const silenceOf = new Map(silences.map((silence) => [silence.id, silence]));
   return {

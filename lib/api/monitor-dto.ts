@@ -6,6 +6,7 @@ import type { CanaryStatus } from '#lib/model/canary.ts';
 import type { NodeState } from '#lib/model/node.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Trouble } from '#lib/model/trouble.ts';
 
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from './dto.ts';
 import type { HeartbeatTargetsDto, StatusDto, TargetsDto } from './schema.ts';
@@ -48,9 +49,16 @@ export const scrapeTargetDto = (target: ShownScrapeTarget): TargetsDto['data']['
 });
 
 /** The monitor's self-monitoring status. */
-const monitorDto = ({ degraded, reasons, isolatedSince, stallSeconds }: ShownMonitor, lang: Lang) => ({
-  degraded,
-  reasons: reasons.map((reason) => textDto(reason, lang)),
+const monitorDto = (
+  { degraded, reasons, isolatedSince, stallSeconds }: ShownMonitor,
+  troubles: readonly Trouble[],
+  lang: Lang,
+) => ({
+  degraded: degraded || troubles.length > 0,
+  reasons: [
+    ...reasons,
+    ...troubles.map(({ kind, subject }) => message(`trouble.${kind}`, { subject: visible(subject) })),
+  ].map((reason) => textDto(reason, lang)),
   isolated:
     isolatedSince === null
       ? null
@@ -67,7 +75,7 @@ const canaryDto = ({ at, deliveredAt, stuck }: CanaryStatus, now: Ms): StatusDto
 });
 
 export const statusDto = (
-  { at, isReady, monitor, data }: Health,
+  { at, isReady, monitor, data, troubles = [] }: Health,
   engine: Pick<Engine, 'config' | 'threads' | 'demo' | 'monitorName' | 'version'>,
   lang: Lang,
 ): StatusDto => {
@@ -83,10 +91,18 @@ export const statusDto = (
       file: config.file,
       warnings: [...config.warnings],
     },
-    monitor: { name: engine.monitorName, ...monitorDto(monitor, lang) },
+    monitor: { name: engine.monitorName, ...monitorDto(monitor, troubles, lang) },
     scrapers: data.scrapers,
     canary: data.canary === null ? null : canaryDto(data.canary, at),
     disk: data.disk,
+    troubles: troubles.map(({ id, kind, subject, reason, since, isDismissed }) => ({
+      id,
+      kind,
+      subject: visible(subject),
+      reason: visible(reason),
+      since: iso(since),
+      dismissed: isDismissed,
+    })),
     recordedSince: data.recordedSince === null ? null : iso(data.recordedSince),
     demo: engine.demo.describe() !== null,
     configured: config.configured,

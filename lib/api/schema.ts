@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 import { CANARY_STAGES } from '#lib/model/canary.ts';
 import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
@@ -76,6 +77,19 @@ export const StatusSchema = z.object({
     })
     .nullable(),
   disk: z.object({ freeBytes: z.number(), behindMs: z.number(), error: z.string().nullable() }),
+  /** What is wrong with Quorate itself now, the worst first. Empty for past times. */
+  troubles: z.array(
+    z.object({
+      id: z.string(),
+      kind: z.enum(TROUBLE_KINDS),
+      /** The folder, thread, receiver, file or limit. */
+      subject: z.string(),
+      reason: z.string(),
+      since: instant,
+      /** It goes on, but pages no longer show it. */
+      dismissed: z.boolean(),
+    }),
+  ),
   /** When history begins. Null: storage is still loading. */
   recordedSince: instant.nullable(),
   demo: z.boolean(),

@@ -10,6 +10,7 @@ import { message } from '#lib/messages/message.ts';
 import type { ScrapeTargetStatus } from '#lib/metrics/service/scraping.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Trouble } from '#lib/model/trouble.ts';
 import type { Drafts, Version, VersionedKind } from '#lib/storage/state/state-store.ts';
 import type { AddedTarget } from '#lib/targets/added-targets.ts';
 
@@ -41,6 +42,8 @@ export interface Health {
   readonly isReady: boolean;
   readonly monitor: ShownMonitor;
   readonly data: DataStatus;
+  /** Absent for past times, where their alerts tell of them. */
+  readonly troubles?: readonly Trouble[];
 }
 
 /**
@@ -173,6 +176,7 @@ const liveSnapshot = (engine: Engine): Omit<Snapshot, 'objects'> => {
         isReady: data.ready && now !== null,
         monitor: { ...(now?.monitor ?? AWAY), configError: engine.config().error },
         data,
+        troubles: engine.troubles.list(),
       };
     },
     node: (id) => engine.detection.node(id),

@@ -27,13 +27,11 @@ import { openPushWarnings } from '#lib/config/open-pushes.ts';
 import { openDashboards } from '#lib/dashboards/service/dashboards.ts';
 import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
-import { lockFolder } from '#lib/runtime/folder-lock.ts';
 import { tuneGarbageCollection } from '#lib/runtime/garbage-collection.ts';
 import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
-import { makePrivate } from '#lib/runtime/private-folder.ts';
-import { finishRestore } from '#lib/storage/backup/replace.ts';
+import { openDataFolder } from '#lib/storage/folder/data-folder.ts';
 import { createSampleHost, withSample } from '#demo/host.ts';
 import { createRuleSandbox } from '#lib/alerting/service/sandbox.ts';
 import { createBackups } from './backups.ts';
@@ -92,16 +90,6 @@ export const boot = async (): Promise<void> => {
   const folder = path.resolve(
     /* turbopackIgnore: true */ process.env.QUORATE_DATA ?? first.config.storage.path ?? 'data',
   );
-  try {
-    lockFolder(folder); // held until the process exits
-    const aside = finishRestore(folder);
-    if (aside !== null)
-      console.warn(`quorate: a backup was restored; the data that it replaced is in ${aside}`);
-    const opened = makePrivate(folder);
-    if (opened !== null) console.warn(`quorate: ${opened}`);
-  } catch (cause) {
-    fail(messageOf(cause));
-  }
   for (const warning of first.warnings) console.warn(`quorate: ${problemText(warning)}`);
   const proxied = proxyWarning(first.config, START);
   for (const warning of [...openPushWarnings(first.config, LISTEN), ...(proxied === null ? [] : [proxied])])
@@ -157,11 +145,13 @@ export const startEngine = async (
   first: Extract<Loaded, { ok: true }>,
   requestMs: Ms = REQUEST_MS,
 ): Promise<RunningEngine> => {
+  const dataFolder = openDataFolder(folder, systemClock);
   const stopping = new AbortController();
   const monitor = first.config.self.name ?? hostname();
   const metrics = createThreadMetrics();
   const threads = createThreads({
     folder,
+    dataFolder,
     monitor,
     ownUrl: `http://${LISTEN}`,
     config: () => current(),
@@ -260,11 +250,13 @@ export const startEngine = async (
   });
 
   const ruleSandbox = createRuleSandbox(requestMs, REQUEST_WAIT_MS);
+  const audit = openAuditLog(folder);
   const restart = Promise.withResolvers<void>();
   setEngine({
     ...services,
     ruleSandbox,
     threads: threads.status,
+    troubles: dataFolder.troubles,
     config: () => configStatusOf(configManager, current(), { listen: LISTEN, dataFolder: folder }),
     externalUrl: () => configManager.current().self.externalUrl,
     externalLabels: () => configManager.current().externalLabels,
@@ -275,7 +267,7 @@ export const startEngine = async (
     targets,
     embeds,
     accounts,
-    audit: openAuditLog(folder),
+    audit,
     backups: createBackups(folder, () => services.admin.snapshot(false, stopping.signal), restart.resolve),
     oidc: createOidc(connector.agent(), () => configManager.current().auth.oidc, systemClock.wall),
     dashboards: openDashboards(folder, systemClock.wall),
@@ -291,12 +283,14 @@ export const startEngine = async (
   announce(first.config.self.externalUrl);
 
   return {
-    started: threads.startTelemetry(), // no request waits for it
+    started: threads.startTelemetry(),
     reload: configManager.reload,
     mustRestart: restart.promise,
     stop: async () => {
       stopping.abort(); // ends all live streams
       await Promise.all([sample.shutDown(), ruleSandbox.stop(), threads.stop()]);
+      audit.close();
+      dataFolder.close();
     },
   };
 };

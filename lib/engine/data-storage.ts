@@ -1,19 +1,25 @@
+import path from 'node:path';
+
 import type { NewEvent } from '#lib/events/event.ts';
 import { createEventLog } from '#lib/events/service/event-log.ts';
 import { createSampleStorage } from '#lib/metrics/service/sample-storage.ts';
 import type { SampleStorageOptions } from '#lib/metrics/service/sample-storage.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { pause } from '#lib/runtime/clock.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
+import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
+import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import { createDiskHealth } from '#lib/storage/disk-health.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 import type { StateLogOptions } from '#lib/storage/state-log.ts';
-import { openStateReader } from '#lib/storage/state/sqlite.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
+import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
+import type { StateReader } from '#lib/storage/state/state-store.ts';
+import type { StorePeer, StoreReaderPeer } from '#lib/storage/store.ts';
 
 import type { DataStatus } from './services.ts';
 
-const OPEN_AGAIN_MS = 25;
+/** A write is tried again every second. */
+const FAILING_MS: Ms = 10_000;
 
 export interface DataStorageOptions
   extends SampleStorageOptions, Pick<StateLogOptions, 'boot' | 'monitor' | 'signal'> {
@@ -26,9 +32,25 @@ export interface DataStorageOptions
 /** What thread `data` stores through thread `store`: events, state changes and samples. */
 export const createDataStorage = (options: DataStorageOptions) => {
   const { clock, samples, folder } = options;
-  const store = createPeerLink<StorePeer>('store', {}, { deadlineMs: 30_000 });
+  const suspect = (): void =>
+    void store
+      .remote()
+      .suspect()
+      .catch(() => undefined); // the next failure asks again
+  const { reader, moveTo, close } = createMovingReader(suspect);
+  const opened = Promise.withResolvers<void>();
+  let headPlace = '';
+  const served: StoreReaderPeer = {
+    readFrom: ({ state, head }) => {
+      moveTo(state);
+      if (head !== headPlace) samples.moveTo(head);
+      headPlace = head;
+      opened.resolve();
+    },
+  };
+  const store = createPeerLink<StorePeer>('store', served, { deadlineMs: 30_000 });
   const events = createEventLog(() => store.remote());
-  const health = createDiskHealth(clock);
+  const health = createDiskHealth(clock, (cause) => writeFailed(folder, cause, FAILING_MS));
   let damagedRecords = 0;
   let recordedSince: Ms | null = null;
 
@@ -36,6 +58,7 @@ export const createDataStorage = (options: DataStorageOptions) => {
   const sampleStorage = createSampleStorage(options, store.remote, timed);
   const log = createStateLog({
     ...options,
+    anticipated: (change, isStored) => events.anticipate(change.events ?? [], isStored),
     commit: async (change, until) => {
       // Write the samples behind an alert before the alert itself. Otherwise, after a restart, the rule would find
       // no data, resolve the alert and fire it again.
@@ -49,8 +72,11 @@ export const createDataStorage = (options: DataStorageOptions) => {
     events,
     log,
     connect: store.connect,
+    suspect,
+    close,
     append: async (added: readonly NewEvent[]): Promise<void> => {
-      if (added.length > 0) await events.commit(() => timed(store.remote().appendEvents(added)));
+      if (added.length > 0 && !events.isRecovered()) throw refusal('not-ready', 'storage is still loading');
+      await log.append(added);
     },
     /**
      * Waits until the files are open, then reads them.
@@ -59,24 +85,21 @@ export const createDataStorage = (options: DataStorageOptions) => {
     recover: async (
       signal: AbortSignal,
     ): Promise<{
-      readonly reader: ReturnType<typeof openStateReader>;
+      readonly reader: StateReader;
       /** When this monitor was last running; null if it never was. */
       readonly lastAliveAt: Ms | null;
     } | null> => {
-      while (!signal.aborted) {
-        try {
-          await health.track(store.remote().opened());
-          break;
-        } catch {
-          await pause(OPEN_AGAIN_MS, signal); // the status reports the error
-        }
-      }
+      await Promise.race([opened.promise, untilAborted(signal)]);
       if (signal.aborted) return null;
-      const reader = openStateReader(folder);
       await events.recover(reader);
-      damagedRecords = samples.open(folder);
-      if (damagedRecords > 0)
-        console.error(`quorate: ${damagedRecords} damaged journal records in ${folder} were left out`);
+      damagedRecords = samples.open(folder, headPlace, suspect);
+      if (damagedRecords > 0) {
+        reportDamage(
+          path.join(folder, 'head.db'),
+          `${damagedRecords} damaged records of recent samples were left out.`,
+        );
+        suspect();
+      }
       const [first, last] = await Promise.all(
         (['oldest', 'newest'] as const).map(async (order) => {
           const all = { from: null, to: null, kinds: [], cluster: null, node: null };

@@ -1,14 +1,15 @@
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createData } from './data.ts';
-import type { DataOptions } from './data.ts';
+import type { DataOptions, MainForData } from './data.ts';
 import { applyFlags } from '#lib/runtime/flags.ts';
 import { followLoop } from '#lib/runtime/loop-heartbeat.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
 applyFlags();
-runThread<DataOptions>((options, _signal, _main, loopCounters) =>
+runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
   createData(options, {
     clock: systemClock,
+    troubles: () => main().troubles(),
     random: Math.random,
     hasMainRun: followLoop(loopCounters, 'main'),
   }),

@@ -3,6 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { Clock } from '#lib/model/time.ts';
+import type { Trouble } from '#lib/model/trouble.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
@@ -25,6 +26,8 @@ import { createWatchLink } from '#lib/detection/service/watch-link.ts';
 import { createQueries } from '#lib/query/service/queries.ts';
 import { createRemotes } from '#lib/query/service/remotes.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';
+import { mendAlertLog } from '#lib/alerting/service/mend-alert-log.ts';
+import { runSelfAlerts } from '#lib/alerting/service/self-alerts.ts';
 import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
 import { openResponseLinks } from '#lib/alerting/service/response-links.ts';
 import { createRuleMetrics } from '#lib/alerting/service/rule-metrics.ts';
@@ -54,6 +57,11 @@ export interface DataOptions {
   readonly ownUrl: string;
 }
 
+/** What the main thread serves to `data`. */
+export interface MainForData {
+  troubles(): readonly Trouble[];
+}
+
 /** A quarter of this thread's heap, at about 1 KB per series. */
 const MAX_SERIES = Math.floor(getHeapStatistics().heap_size_limit / 4 / 1024);
 const QUEUED_EVENTS = 5000;
@@ -73,6 +81,7 @@ const createStore = ({ wall }: Clock, limits: () => Config['storage']): Samples 
 interface Surroundings {
   readonly clock: Clock;
   readonly random: () => number;
+  readonly troubles: () => Promise<readonly Trouble[]>;
   /** Whether the event loop of the main thread has run since the last call. */
   readonly hasMainRun: () => boolean;
 }
@@ -174,6 +183,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     recovered = await storage.recover(signal);
     if (recovered === null) return;
     const { reader, lastAliveAt } = recovered;
+    await mendAlertLog(log, events.projection(), await reader.alerts());
     await alerting.restore(reader, lastAliveAt === null ? 0 : Math.max(0, clock.wall() - lastAliveAt));
     ready = true;
     await watch.restore();
@@ -244,12 +254,23 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     run: async (signal) => {
       signal.addEventListener('abort', () => stopping.abort(), { once: true });
       const measured = storage.measure(signal);
-      await recover(signal);
+      await recover(signal).catch((cause: unknown) => {
+        storage.suspect();
+        throw cause;
+      });
+      const own = {
+        ...options,
+        ...around,
+        select,
+        appender: samples.appender(),
+        receivers: alerting.receivers.list,
+      };
       await Promise.all([
         measured,
         scraping.loop.run(signal),
         remotes.run(signal),
         watch.run(signal),
+        runSelfAlerts(own, signal),
         alerting.run(watch.firstSeries(signal), signal),
         storage.keepUp(() => {
           void incidents.evaluate();
@@ -257,7 +278,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         }, signal),
       ]);
       samples.close();
-      await recovered?.reader.close();
+      await storage.close();
     },
   };
 };

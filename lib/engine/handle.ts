@@ -10,6 +10,7 @@ import type { DemoControl } from '#demo/host.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { Sandbox } from '#lib/runtime/sandbox.ts';
+import type { DataFolder } from '#lib/storage/folder/data-folder.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
 import type { ConfigCheck } from '#lib/targets/config-check.ts';
 
@@ -21,6 +22,8 @@ export interface Engine extends RemoteServices {
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];
+  /** What is wrong with Quorate itself. */
+  readonly troubles: DataFolder['troubles'];
   readonly config: () => ConfigStatus;
   /** As in `config`, which is too much work for each request. */
   readonly externalUrl: () => string | null;

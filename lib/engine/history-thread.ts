@@ -1,5 +1,4 @@
 import { createHistory } from '#lib/events/service/history.ts';
-import type { StoreOptions } from '#lib/storage/store.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
@@ -7,4 +6,4 @@ import { runThread } from '#lib/runtime/thread.ts';
 const NICE = 5;
 
 lowerPriority(NICE);
-runThread<StoreOptions>((options) => createHistory(options));
+runThread(createHistory);

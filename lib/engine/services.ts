@@ -64,7 +64,11 @@ export interface HistoryServices {
 }
 
 export interface TelemetryServices {
-  readonly telemetry: { configure(config: Config): void };
+  readonly telemetry: {
+    configure(config: Config): void;
+    /** Whether the stored data was read, and the listeners for pushes were started. */
+    isReady(): boolean;
+  };
   readonly traces: StoredTraces;
   readonly tracingApis: TracingApis;
   readonly traceViews: TraceViews;

@@ -93,6 +93,7 @@ export const createTelemetry = (
     needsToken: () => accountSettings(config, options.start).isRequired,
     refusalOf: (authorization) => main().refusalOf(authorization),
   });
+  let isReady = false;
   const services: TelemetryServices = {
     traces: allTraces,
     tracingApis: createTracingApis(allTraces),
@@ -100,6 +101,7 @@ export const createTelemetry = (
     logs: allLogs,
     senders: senders.service,
     telemetry: {
+      isReady: () => isReady,
       configure: (next) => {
         config = next;
         connector.configure(config.unblockedAddresses);
@@ -119,7 +121,7 @@ export const createTelemetry = (
       else if (peer === 'data') traces.attach(port);
     },
     run: async (signal) => {
-      void sources.listen(config.listenPush);
+      void Promise.allSettled([sources.listen(config.listenPush), logs.opened]).then(() => (isReady = true));
       signal.addEventListener('abort', sources.close, { once: true });
       await Promise.all([traces, logs, spans, lines].map((each) => each.run(signal)));
     },

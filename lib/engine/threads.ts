@@ -13,9 +13,11 @@ import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
 import { startMemoryReturn } from '#lib/runtime/memory-return.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
+import type { FolderOwner } from '#lib/storage/database-keeper.ts';
+import type { DataFolder } from '#lib/storage/folder/data-folder.ts';
 import type { StoreOptions } from '#lib/storage/store.ts';
 
-import type { DataOptions } from './data.ts';
+import type { DataOptions, MainForData } from './data.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
 import type { SenderCheck, TelemetryOptions } from './telemetry.ts';
@@ -23,6 +25,7 @@ import { takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {
   readonly folder: string;
+  readonly dataFolder: DataFolder;
   readonly monitor: string;
   readonly ownUrl: string;
   /** The current configuration, also for threads that are started again. */
@@ -65,7 +68,21 @@ export const createThreads = (options: ThreadsOptions): Threads => {
 
   // A restarted thread creates new events, whose keys must differ from those of its previous run.
   const life = (): string => `${bootId}-${randomUUID().slice(0, 4)}`;
-  const storeOptions = (): StoreOptions => ({ folder });
+  let isSuspect = false;
+  const storeOptions = (): StoreOptions => ({ folder, isSuspect });
+  const forStore: FolderOwner = {
+    claim: async () => options.dataFolder.claim(),
+    // They start as they do with the process, so that nothing in their memory refers to what the repair has lost.
+    reopen: async () => {
+      isSuspect = true;
+      const ended = Promise.withResolvers<void>();
+      await Promise.all(
+        ['watch', 'data', 'history', 'store'].map(async (name) => threads.get(name)?.suspend(ended.promise)),
+      );
+      ended.resolve();
+    },
+  };
+  const forData: MainForData = { troubles: () => options.dataFolder.troubles.list() };
   const dataOptions = (): DataOptions => ({
     folder,
     monitor,
@@ -97,9 +114,14 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     // They start at the same time: each waits for the others where it needs them.
     startStorage: async () => {
       const started = await Promise.all([
-        start({ name: 'store', options: storeOptions }, ['data', 'history']),
-        start({ name: 'history', options: storeOptions }, ['store', 'data']),
-        start({ name: 'data', options: dataOptions }, ['store', 'watch', 'history']),
+        start({ name: 'store', options: storeOptions, main: forStore }, ['data', 'history']),
+        start({ name: 'history', options: () => null }, ['store', 'data']),
+        start({ name: 'data', options: dataOptions, main: forData }, [
+          'store',
+          'watch',
+          'history',
+          'telemetry',
+        ]),
       ]);
       for (const [i, name] of (['store', 'history', 'data'] as const).entries()) {
         const thread = started[i];
@@ -107,7 +129,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       }
     },
     startWatch: async () => {
-      threads.set('watch', await start({ name: 'watch', options: watchOptions }, ['data']));
+      threads.set('watch', await start({ name: 'watch', options: watchOptions }, ['data', 'telemetry']));
     },
     startTelemetry: async () => {
       telemetry = start(

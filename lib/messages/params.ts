@@ -683,6 +683,20 @@ export interface MessageParams {
   'monitor.isolated': { sinceAt: string | null };
   'monitor.reconnected': { lostMs: number | null };
   'monitor.check-failed': { item: string | null; error: string | null };
+  'trouble.disk-failing': { subject: string | null };
+  'trouble.disk-failing.next': NoParams;
+  'trouble.disk-low': { subject: string | null };
+  'trouble.disk-low.next': NoParams;
+  'trouble.damage': { subject: string | null };
+  'trouble.damage.next': NoParams;
+  'trouble.thread': { subject: string | null };
+  'trouble.thread.next': NoParams;
+  'trouble.limit': { subject: string | null };
+  'trouble.limit.next': NoParams;
+  'trouble.receiver': { subject: string | null };
+  'trouble.receiver.next': NoParams;
+  'trouble.dismiss': NoParams;
+  'trouble.more': { count: number };
   'canary.about': NoParams;
   'canary.age': { ageMs: number | null };
   'canary.pending': NoParams;
@@ -2143,6 +2157,7 @@ export interface MessageParams {
   'audit.password': NoParams;
   'audit.acknowledgement': NoParams;
   'audit.configuration': NoParams;
+  'audit.trouble': NoParams;
   'audit.backup': NoParams;
   'audit.restore': NoParams;
   'audit.samples': NoParams;

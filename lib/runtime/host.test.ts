@@ -7,6 +7,7 @@ import { createHost } from './host.ts';
 import { createLoopCounters } from './loop-heartbeat.ts';
 import type { Remote } from './rpc.ts';
 import { serviceOf } from './services.ts';
+import { hearTroubles } from './troubles.ts';
 
 type Echo = { echo(text: string): string; never(): void; die(): void };
 const file = path.join(import.meta.dirname, 'testdata/echo-thread.ts');
@@ -77,4 +78,21 @@ test('terminates a thread that does not stop in time', async () => {
   await thread.stop(1000);
   assert.equal(thread.alive(), false);
   assert.equal(restarted.length, 0);
+});
+
+test('a thread that keeps dying is reported, and one that is restarted on purpose isn’t', async (t) => {
+  const { mock } = t.mock.method(console, 'error', () => undefined);
+  const heard = new Promise((resolve) =>
+    hearTroubles(({ kind, subject }) => resolve([kind, subject]), t.signal),
+  );
+  const { thread, remote, restarted } = await start();
+  await thread.suspend(Promise.resolve());
+  await until(thread.alive);
+  for (const deaths of [1, 2, 3]) {
+    assert.equal(mock.callCount(), 0);
+    await remote.die();
+    await until(() => restarted.length === deaths);
+  }
+  assert.deepEqual(await heard, ['thread', 'thread data']);
+  await thread.stop(1000);
 });

@@ -6,6 +6,7 @@ import { link } from './rpc.ts';
 import type { Link, Remote } from './rpc.ts';
 import type { ThreadName, ThreadVitals } from './loop-heartbeat.ts';
 import type { ThreadData } from './thread.ts';
+import { reportTrouble } from './troubles.ts';
 
 type Controls = {
   stop(): Promise<void>;
@@ -28,6 +29,8 @@ export interface HostedThread {
   readonly remote: () => Remote<Controls>;
   readonly alive: () => boolean;
   readonly restarts: () => number;
+  /** Ends the thread at once, which doesn't count as a death. It starts again when `resumed` resolves. */
+  suspend(resumed: Promise<void>): Promise<void>;
   /** Stops the content, then the thread; resolves when it has ended. */
   stop(deadlineMs: number): Promise<void>;
 }
@@ -52,6 +55,8 @@ export interface HostOptions {
 const BACKOFF_MS = 100;
 const BACKOFF_CAP_MS = 10_000;
 const QUICK_DEATH_MS = 60_000;
+/** A thread keeps dying if it does so this often within this time. */
+const CRASHING = { deaths: 3, ms: 900_000 };
 
 /**
  * Starts threads and keeps them running: connects them to each other by ports, restarts a thread that dies, with
@@ -84,6 +89,8 @@ export const createHost = (host: HostOptions) => {
     let alive = false;
     let restarts = 0;
     let quickDeaths = 0;
+    let deaths: number[] = [];
+    let suspension: Promise<void> | null = null;
 
     const launch = (): Promise<void> =>
       new Promise((resolve, reject) => {
@@ -115,6 +122,19 @@ export const createHost = (host: HostOptions) => {
           );
           reject(reason);
           if (stopping) return;
+          if (suspension !== null) {
+            suspension.then(launch).catch(() => undefined); // its exit handler schedules the next attempt
+            suspension = null;
+            return;
+          }
+          deaths = [...deaths, performance.now()].filter((at) => performance.now() - at < CRASHING.ms);
+          if (deaths.length >= CRASHING.deaths)
+            reportTrouble({
+              kind: 'thread',
+              subject: `thread ${spec.name}`,
+              reason: reason.message,
+              lastsMs: CRASHING.ms,
+            });
           quickDeaths = performance.now() - startedAt < QUICK_DEATH_MS ? quickDeaths + 1 : 0;
           const timer = setTimeout(
             () => {
@@ -144,6 +164,11 @@ export const createHost = (host: HostOptions) => {
       remote: () => joined.remote,
       alive: () => alive,
       restarts: () => restarts,
+      suspend: async (resumed) => {
+        if (!attachers.has(spec.name)) return; // it is about to start anyway
+        suspension = resumed;
+        await worker.terminate();
+      },
       stop: async (deadlineMs) => {
         stopping = true;
         const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));

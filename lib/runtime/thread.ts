@@ -51,7 +51,6 @@ const run = <Options, Main extends object>(
   port.on('message', (message: unknown) => {
     if (isPeerMessage(message)) content.attach(message.peer, message.port);
   });
-  const running = content.run(stopping.signal);
   const main: Link<Main> = link<Main>(port, {
     ...serve(content.services),
     started: () => undefined,
@@ -62,6 +61,7 @@ const run = <Options, Main extends object>(
     },
     ...(process.env.QUORATE_TEST_COMMANDS === '1' ? { stall: busyLoop } : {}),
   });
+  const running = content.run(stopping.signal);
   running.then(
     () => process.exit(0), // ends only this thread, which the ports to its peers would keep alive
     (cause: unknown) => {

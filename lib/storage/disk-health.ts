@@ -14,7 +14,8 @@ export interface DiskHealth {
   readonly waitingSince: Ms | null;
 }
 
-export const createDiskHealth = (clock: Clock): DiskHealth => {
+/** @param onFailure called for each write that fails because of the disk */
+export const createDiskHealth = (clock: Clock, onFailure?: (cause: unknown) => void): DiskHealth => {
   const underWay = new Map<symbol, Ms>();
   let error: string | null = null;
   let failingSince: Ms | null = null;
@@ -29,7 +30,9 @@ export const createDiskHealth = (clock: Clock): DiskHealth => {
         failingSince = null;
         return result;
       } catch (cause) {
-        const isRefusal = cause instanceof Error && 'code' in cause && REFUSALS.has(cause.code);
+        const code = cause instanceof Error && 'code' in cause ? cause.code : null;
+        const isRefusal = REFUSALS.has(code);
+        if (!isRefusal && code !== 'thread-dead') onFailure?.(cause);
         error = isRefusal ? null : messageOf(cause);
         failingSince = isRefusal ? null : (failingSince ?? since);
         throw cause;

@@ -1,10 +1,13 @@
-import { open } from 'node:fs/promises';
-import { crc32 } from 'node:zlib';
+import { mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
+import { dirname } from 'node:path';
 
+import { orIfMissing } from '#lib/runtime/file-errors.ts';
+import { keepAside, tryAside } from '#lib/runtime/set-aside.ts';
+import { writeFailed } from '#lib/runtime/troubles.ts';
+
+import { framed, readRecords } from './journal-records.ts';
 import { writeWhole } from './write-whole.ts';
-
-/** The length and the checksum before each record. */
-const HEADER_BYTES = 8;
 
 /** Records that survive a crash, until their content is stored elsewhere and the file is deleted. */
 export interface JournalFile {
@@ -16,45 +19,60 @@ export interface JournalFile {
   close(): Promise<void>;
 }
 
-interface Content {
-  readonly records: readonly Uint8Array[];
-  /** Where the last complete record ends. */
-  readonly end: number;
-  readonly damaged: number;
-}
+const sizeOf = (parts: readonly Uint8Array[]): number => parts.reduce((sum, part) => sum + part.length, 0);
 
-/** Leaves out records with a wrong checksum, and an incomplete one at the end, as after a power failure. */
-const readRecords = (file: Buffer): Content => {
-  const records: Uint8Array[] = [];
-  let end = 0;
-  let damaged = 0;
-  while (end + HEADER_BYTES <= file.length) {
-    const start = end + HEADER_BYTES;
-    const next = start + file.readUInt32LE(end);
-    if (next > file.length) break;
-    const record = file.subarray(start, next);
-    if (crc32(record) === file.readUInt32LE(end + 4)) records.push(record);
-    else damaged += 1;
-    end = next;
-  }
-  return { records, end, damaged: damaged + (end < file.length ? 1 : 0) };
+/** Sets a damaged journal aside, and replaces it with its intact records. */
+const replaceDamaged = async (path: string, intact: readonly Uint8Array[]): Promise<void> => {
+  keepAside(path);
+  await writeFile(`${path}.tmp`, intact, { mode: 0o600, flush: true });
+  await rename(`${path}.tmp`, path);
 };
 
-/** The content of a journal without the record that was still being written when it was read. */
-export const completeRecords = (file: Buffer): Buffer => file.subarray(0, readRecords(file).end);
+/** Passes on the intact records of a journal. @returns those that `replay` accepted, as they are written */
+const replayFile = async (
+  path: string,
+  replay: (record: Uint8Array) => unknown,
+): Promise<{ readonly intact: readonly Uint8Array[]; readonly damaged: number }> => {
+  const content = readRecords(await readFile(path).catch(orIfMissing(Buffer.alloc(0))));
+  const intact: Uint8Array[] = [];
+  let { damaged } = content;
+  for (const record of content.records)
+    try {
+      await replay(record);
+      intact.push(...framed(record));
+    } catch {
+      damaged += 1;
+    }
+  return { intact, damaged };
+};
 
 /**
- * Opens a journal for appending, which creates it if it doesn't exist.
- * @returns also the records that it has, and how many were left out because they are damaged
+ * Opens a journal for appending, which creates it if it doesn't exist. On a full or read-only disk it is still read,
+ * and appending fails until that is over.
+ * @param replay gets each record that it has, and throws if one is damaged
+ * @param onDamage called with the file and what was left out
  */
 export const openJournal = async (
   path: string,
-): Promise<{ journal: JournalFile; records: readonly Uint8Array[]; damaged: number }> => {
-  const file = await open(path, 'a+', 0o600);
-  const { records, end, damaged } = readRecords(await file.readFile());
-  await file.truncate(end);
-  let bytes = end;
-  let stored = end;
+  replay: (record: Uint8Array) => unknown,
+  onDamage: (file: string, what: string) => void,
+): Promise<JournalFile> => {
+  const { intact, damaged } = await replayFile(path, replay);
+  if (damaged > 0)
+    onDamage(
+      path,
+      `it has ${damaged} damaged ${damaged === 1 ? 'part' : 'parts'}. ${tryAside(() => keepAside(path))}`,
+    );
+  let replacement = damaged > 0 ? intact : null;
+  const openFile = async (): Promise<FileHandle> => {
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    if (replacement !== null) await replaceDamaged(path, replacement);
+    replacement = null;
+    return open(path, 'a', 0o600);
+  };
+  let file = await openFile().catch(() => null);
+  let bytes = sizeOf(intact);
+  let stored = bytes;
   /** Whether the file may have a part of a record behind `stored`, which would hide the next ones. */
   let isCut = false;
   let waiting: Uint8Array[] = [];
@@ -64,11 +82,12 @@ export const openJournal = async (
   const write = async (): Promise<void> => {
     await last.catch(() => undefined); // its own callers get the error
     const parts = waiting;
-    const size = parts.reduce((sum, part) => sum + part.length, 0);
+    const size = sizeOf(parts);
     waiting = [];
     next = null;
     last = (async () => {
       try {
+        file ??= await openFile();
         if (isCut) await file.truncate(stored);
         isCut = true;
         await writeWhole(file, parts);
@@ -77,19 +96,18 @@ export const openJournal = async (
         isCut = false;
       } catch (cause) {
         bytes -= size;
-        await file.truncate(stored).catch(() => undefined); // else before the next write
+        await file?.truncate(stored).catch(() => undefined); // else before the next write
+        writeFailed(dirname(path), cause);
         throw cause;
       }
     })();
     return last;
   };
-  const journal: JournalFile = {
+  return {
     append: (record) => {
-      const header = Buffer.alloc(HEADER_BYTES);
-      header.writeUInt32LE(record.length, 0);
-      header.writeUInt32LE(crc32(record), 4);
-      waiting.push(header, record);
-      bytes += HEADER_BYTES + record.length;
+      const parts = record.length === 0 ? [] : framed(record);
+      waiting.push(...parts);
+      bytes += sizeOf(parts);
       next ??= write();
       return next;
     },
@@ -99,8 +117,7 @@ export const openJournal = async (
     close: async () => {
       await next?.catch(() => undefined);
       await last.catch(() => undefined);
-      await file.close();
+      await file?.close();
     },
   };
-  return { journal, records, damaged };
 };

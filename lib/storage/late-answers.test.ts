@@ -64,10 +64,10 @@ test('stores events and notifications once if replies are late, and keeps the pr
     const { key: _key, at: _made, monitor: _monitor, actor: _actor, ...draft } = eventOf('');
     return { change: { events: [event(draft)], outbox: [outboxRow] }, result: undefined };
   });
-  await assert.rejects(follow(remote.appendEvents([eventOf('w1')])), /not answered/);
+  await assert.rejects(follow(remote.commit({ events: [eventOf('w1')] }, null)), /not answered/);
   release();
-  await follow(inTime(() => remote.appendEvents([eventOf('w2')])));
-  await follow(inTime(() => remote.appendEvents([eventOf('w1'), eventOf('w3')]))); // sent again, along with newer events
+  await follow(inTime(() => remote.commit({ events: [eventOf('w2')] }, null)));
+  await follow(inTime(() => remote.commit({ events: [eventOf('w1'), eventOf('w3')] }, null))); // sent again, along with newer events
   await applied;
 
   const events = await reader.eventsAfter('0', 100);
@@ -90,9 +90,9 @@ test('stores events and notifications once if replies are late, and keeps the pr
 
 test('discards pending writes of a dead thread once its successor has read the files', async () => {
   const { folder, first, connect, stop } = await startStore(DEADLINE_MS);
-  const lost = assert.rejects(first.remote.appendEvents([eventOf('former')]));
+  const lost = assert.rejects(first.remote.commit({ events: [eventOf('former')] }, null));
   const next = connect();
-  await inTime(() => next.remote.appendEvents([eventOf('now')]));
+  await inTime(() => next.remote.commit({ events: [eventOf('now')] }, null));
   await lost;
   const reader = openStateReader(folder);
   assert.deepEqual(

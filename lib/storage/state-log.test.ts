@@ -255,3 +255,19 @@ test('each event has its own key, and names the user who caused it', async () =>
     ],
   );
 });
+
+test('a change takes effect at the first failed write, without any time passing', async (t) => {
+  const { disk, accepted, decide } = setUp(t);
+  disk.answer = () => Promise.reject(full);
+  await decide();
+  assert.deepEqual(accepted, ['b-a1']);
+});
+
+test('a disk that hangs delays only the first change', async (t) => {
+  const { disk, accepted, until, decide } = setUp(t);
+  disk.answer = () => new Promise(() => undefined);
+  void decide();
+  await until(() => accepted.length === 1);
+  await decide();
+  assert.deepEqual(accepted, ['b-a1', 'b-a2']);
+});

@@ -4,6 +4,7 @@ import type { EventDraft, NewEvent } from '#lib/events/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 import { REFUSALS } from './state/state-store.ts';
 import type { StateChange } from './state/state-store.ts';
 
@@ -19,12 +20,14 @@ interface Made<T> {
 export interface StateLog {
   /**
    * Makes a change that follows from observations, and stores it atomically. A failing disk holds up neither later
-   * alerts nor their notifications: after a few seconds the change takes effect, and is stored once the disk
-   * recovers.
+   * alerts nor their notifications: the change takes effect at once, or after a few seconds if the disk is
+   * only slow, and is stored once the disk recovers.
    * @param make may throw: then nothing is changed, and the caller gets the error
    * @throws with the store's reason if it refuses the change, which then has no effect and holds up no other
    */
   apply<T>(make: (at: Ms, event: MakeEvent) => Made<T>): Promise<T>;
+  /** Stores events that already have their keys and times, in the same way as `apply`. Never rejects. */
+  append(events: readonly NewEvent[]): Promise<void>;
   /**
    * Makes a change that a user requested. It is stored now or never.
    * @param make must not change anything yet: `accepted` does so once the change is stored
@@ -53,9 +56,22 @@ export interface StateLogOptions {
    * Called once for each change when it is stored, or takes effect while the disk fails. Memory is updated here.
    */
   readonly accepted?: (change: StateChange) => void;
+  /**
+   * Called before `accepted` if a change takes effect without being stored.
+   * @param isStored resolves once that is decided
+   */
+  readonly anticipated?: (change: StateChange, isStored: Promise<boolean>) => void;
   /** Called if the store refuses a change of `apply`. What `make` has already changed in memory is undone here. */
   readonly refused?: (change: StateChange) => Promise<void>;
   readonly signal: AbortSignal;
+}
+
+interface Waiting {
+  readonly change: StateChange;
+  /** Resolves when the change may take effect: with true if it is stored. Rejects if the store refuses it before. */
+  readonly effective: PromiseWithResolvers<boolean>;
+  /** Resolves when it waits no more: with true if it is stored. */
+  readonly ended: PromiseWithResolvers<boolean>;
 }
 
 const AGAIN_MS = 500;
@@ -95,8 +111,10 @@ const outcomeUnknown = async (): Promise<never> => {
 export const createStateLog = (options: StateLogOptions): StateLog => {
   const { clock, boot, monitor, commit, signal } = options;
   const { accepted = () => undefined, refused = async () => undefined } = options;
-  const waiting: { readonly change: StateChange; readonly stored: PromiseWithResolvers<void> }[] = [];
+  const waiting: Waiting[] = [];
   let draining: Promise<void> | null = null;
+  /** Whether changes take effect without waiting, until the disk has caught up. */
+  let isAhead = false;
   /** Why writes fail; null if they don't. */
   let failure: string | null = null;
   let turn: Promise<unknown> = Promise.resolve();
@@ -118,51 +136,71 @@ export const createStateLog = (options: StateLogOptions): StateLog => {
     return result;
   };
 
+  const goAhead = (): void => {
+    if (!isAhead) for (const { effective } of waiting) effective.resolve(false);
+    isAhead = true;
+  };
   const drain = async (): Promise<void> => {
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
       try {
         await commit(next.change, null);
-        failure = null;
-        next.stored.resolve();
+        next.effective.resolve(true);
+        next.ended.resolve(true);
       } catch (cause) {
         if (!REFUSALS.has(codeOf(cause))) {
           failure = messageOf(cause);
+          goAhead();
           if (signal.aborted) return;
           await timers.setTimeout(AGAIN_MS, undefined, { signal }).catch(() => undefined);
           continue; // retry the same change
         }
         console.error(`quorate: a change was not stored: ${messageOf(cause)}`);
-        next.stored.reject(cause);
+        next.effective.reject(cause);
+        next.ended.resolve(false);
       }
-      waiting.splice(waiting.indexOf(next), 1);
+      failure = null;
+      waiting.shift();
     }
     draining = null;
+    isAhead = false;
+  };
+  /** Resolves when the change may take effect. Rejects if the store refuses it before. */
+  const enqueue = async (change: StateChange): Promise<void> => {
+    const [effective, ended] = [Promise.withResolvers<boolean>(), Promise.withResolvers<boolean>()];
+    waiting.push({ change, effective, ended });
+    if (isAhead) effective.resolve(false);
+    if (waiting.length > MAX_WAITING) {
+      goAhead();
+      waiting.splice(1, 1)[0]?.ended.resolve(false); // the first one is in flight
+      limitReached(
+        'changes waiting for the disk',
+        `More than ${MAX_WAITING} wait, so the oldest will be missing from history.`,
+      );
+    }
+    draining ??= drain();
+    const patience = setTimeout(goAhead, PATIENCE_MS).unref();
+    const isStored = await effective.promise.finally(() => clearTimeout(patience));
+    if (!isStored) options.anticipated?.(change, ended.promise);
   };
   const store = async (change: StateChange): Promise<void> => {
     if (isEmpty(change)) return;
-    const stored = Promise.withResolvers<void>();
-    stored.promise.catch(() => undefined); // once it took effect, nobody waits for the store's reply
-    waiting.push({ change, stored });
-    if (waiting.length > MAX_WAITING) waiting.splice(1, 1)[0]?.stored.resolve(); // the first one is in flight
-    draining ??= drain();
-    if (failure === null)
-      try {
-        await Promise.race([stored.promise, timers.setTimeout(PATIENCE_MS, undefined, { ref: false })]);
-      } catch (cause) {
-        await refused(change);
-        throw cause;
-      }
+    try {
+      await enqueue(change);
+    } catch (cause) {
+      await refused(change);
+      throw cause;
+    }
     accepted(change);
   };
 
   const storeNow = async (change: StateChange, until: Ms): Promise<void> => {
     // Earlier changes are stored first.
-    if (draining !== null)
-      await Promise.race([
-        draining,
-        timers.setTimeout(Math.max(0, until - clock.wall()), undefined, { ref: false }),
-      ]);
-    if (draining !== null) throw unstored(failure ?? 'the disk is busy; try again in a moment');
+    const last = waiting.at(-1);
+    if (last !== undefined) {
+      const late = timers.setTimeout(Math.max(0, until - clock.wall()), 'late', { ref: false });
+      if ((await Promise.race([last.ended.promise, late])) === 'late')
+        throw unstored(failure ?? 'the disk is busy; try again in a moment');
+    }
     for (;;)
       try {
         await commit(change, until);
@@ -186,6 +224,9 @@ export const createStateLog = (options: StateLogOptions): StateLog => {
       });
       turn = mine.catch(() => undefined);
       return mine;
+    },
+    append: async (events) => {
+      if (events.length > 0) await enqueue({ events }).catch(() => undefined); // a refusal is logged
     },
     edit: (make) => {
       // Counted from the request: the caller gives up soon after, however long earlier edits take.

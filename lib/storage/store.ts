@@ -4,26 +4,38 @@ import type { Event } from '#lib/events/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { openSampleWriter } from './samples/writer.ts';
+import { DatabaseKeeper } from './database-keeper.ts';
+import type { FolderOwner } from './database-keeper.ts';
+import type { Databases } from './databases.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
-import type { JournalRecord, SampleWriter, SealedBlock } from './samples/writer.ts';
-import { openStateWriter } from './state/sqlite.ts';
+import type { JournalRecord, SealedBlock } from './samples/writer.ts';
+import type { Places } from './stand-ins.ts';
 import { REFUSALS } from './state/state-store.ts';
 import type { StateChange, StateWriter } from './state/state-store.ts';
 
+import { repeat } from '#lib/runtime/clock.ts';
 import { link } from '#lib/runtime/rpc.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
+import { isCorrupt, isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
-import { untilAborted } from '#lib/runtime/until-aborted.ts';
 
 export interface StoreOptions {
   readonly folder: string;
+  /** Whether the thread was restarted because a database is damaged. */
+  readonly isSuspect?: boolean;
+}
+
+/** What the threads that read the databases serve to `store`. */
+export interface StoreReaderPeer {
+  /** The databases can be read there, and have the latest schema. */
+  readFrom(places: Places): void;
 }
 
 /**
  * The interface of `store` for `data`. Everything acknowledged is on disk. A call without a timely reply may be
  * repeated: duplicates are detected by the numbers of records and blocks, and the keys of events and notifications.
  */
-export interface StorePeer extends Pick<StateWriter, 'appendEvents' | 'putCheckpoint' | 'putPools'> {
+export interface StorePeer extends Pick<StateWriter, 'putCheckpoint' | 'putPools'> {
   /**
    * Deletes what ended before a time.
    * @param samples other limits for the samples: the oldest are also deleted while all take more than `maxBytes`
@@ -32,8 +44,8 @@ export interface StorePeer extends Pick<StateWriter, 'appendEvents' | 'putCheckp
     before: Ms,
     samples?: { readonly before: readonly Ms[]; readonly maxBytes: number | null },
   ): Promise<void>;
-  /** Resolves when the files are open and have the latest schema. */
-  opened(): Promise<void>;
+  /** A read has failed: verifies the databases soon, and has them repaired if they are damaged. */
+  suspect(): Promise<void>;
   /**
    * Stores a change as a whole or not at all.
    * @param until the change isn't written after this time, unless it is already stored; null for no limit
@@ -60,90 +72,92 @@ export interface StorePeer extends Pick<StateWriter, 'appendEvents' | 'putCheckp
   snapshot(skipHead: boolean, signal: AbortSignal): Promise<string>;
 }
 
-/**
- * SQLite result codes for temporary or permanent problems with the disk, a file or a lock: busy, locked, no memory,
- * read-only, interrupted, I/O error, corrupt, full, cannot open, protocol, not a database.
- */
-const DISK_CODES = new Set([5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 26]);
+const MAINTAIN_MS: Ms = 2000;
 
 /** Marks an error that is about the change rather than the disk, so that nobody retries it. */
 const refusalOf = (cause: unknown): unknown => {
   if (!(cause instanceof Error)) return cause;
-  const isAboutDisk =
-    'errcode' in cause && typeof cause.errcode === 'number' && DISK_CODES.has(cause.errcode & 0xff);
+  const isAboutDisk = isUnavailable(cause) || isCorrupt(cause);
   const isMarked = 'code' in cause && REFUSALS.has(cause.code);
   return isAboutDisk || isMarked ? cause : refusal('change-refused', cause.message);
 };
 
 /** The content of the `store` thread, the only writer of the data folder: a slow disk holds up no other thread. */
-export const createStore = (options: StoreOptions): ThreadContent => {
-  let state: StateWriter | null = null;
-  let samples: SampleWriter | null = null;
-  const opening = (async () => {
-    state = await openStateWriter(options.folder);
-    samples = openSampleWriter(options.folder);
-  })();
-  opening.catch(() => undefined); // `opened` and `run` report the error
-  const ready = async (): Promise<{ state: StateWriter; samples: SampleWriter }> => {
-    await opening;
-    if (state === null || samples === null) throw new Error('the data folder is closed');
-    return { state, samples };
+export const createStore = (
+  { folder, isSuspect = false }: StoreOptions,
+  owner: FolderOwner,
+): ThreadContent => {
+  const keeper = new DatabaseKeeper(folder, owner, isSuspect);
+  const opened = Promise.withResolvers<void>();
+  const write = async <T>(work: (databases: Databases) => T | Promise<T>): Promise<T> => {
+    await opened.promise;
+    try {
+      return await work(keeper.writable());
+    } catch (cause) {
+      if (isCorrupt(cause)) keeper.suspect();
+      throw cause;
+    }
   };
   const peer: StorePeer = {
-    opened: () => opening,
-    appendEvents: async (events) => {
-      const open = await ready();
-      return open.state.appendEvents(events);
-    },
-    commit: async (change, until) => {
-      const open = await ready();
-      const isLate = until !== null && Date.now() > until;
-      if (isLate && !(await open.state.hasEvents(change.events ?? [])))
-        throw new Error('the disk was busy for too long');
-      try {
-        return await open.state.commit(change);
-      } catch (cause) {
-        throw refusalOf(cause);
-      }
-    },
-    putCheckpoint: async (checkpoint) => (await ready()).state.putCheckpoint(checkpoint),
-    putPools: async (pools) => (await ready()).state.putPools(pools),
-    journal: async (record) => {
-      const open = await ready();
-      return open.samples.journal(record);
-    },
-    seal: async (block) => {
-      const open = await ready();
-      await open.samples.seal(block);
-      open.samples.merge().catch(() => undefined); // tried again after the next block
-    },
-    end: async (refs, at) => (await ready()).samples.end(refs, at),
-    position: async (name, position) => (await ready()).samples.position(name, position),
-    bury: async (tomb) => (await ready()).samples.bury(tomb, Date.now()),
-    clean: async (memoryFrom) => (await ready()).samples.clean(memoryFrom),
-    snapshot: async (skipHead) => (await ready()).samples.snapshot(skipHead),
-    retain: async (before, limits = { before: [before, before, before], maxBytes: null }) => {
-      const open = await ready();
-      await open.state.retain(before);
-      open.samples.retain(limits.before, limits.maxBytes);
-    },
+    suspect: async () => keeper.suspect(),
+    commit: (change, until) =>
+      write(async ({ state }) => {
+        const isLate = until !== null && Date.now() > until;
+        if (isLate && !(await state.hasEvents(change.events ?? [])))
+          throw new Error('the disk was busy for too long');
+        try {
+          return await state.commit(change);
+        } catch (cause) {
+          throw refusalOf(cause);
+        }
+      }),
+    putCheckpoint: (checkpoint) => write(({ state }) => state.putCheckpoint(checkpoint)),
+    putPools: (pools) => write(({ state }) => state.putPools(pools)),
+    journal: (record) => write(({ samples }) => samples.journal(record)),
+    seal: (block) =>
+      write(async ({ samples }) => {
+        await samples.seal(block);
+        samples.merge().catch(() => undefined); // tried again after the next block
+      }),
+    end: (refs, at) => write(({ samples }) => samples.end(refs, at)),
+    position: (name, position) => write(({ samples }) => samples.position(name, position)),
+    bury: (tomb) => write(({ samples }) => samples.bury(tomb, Date.now())),
+    clean: (memoryFrom) => write(({ samples }) => samples.clean(memoryFrom)),
+    snapshot: (skipHead) => write(({ samples }) => samples.snapshot(skipHead)),
+    retain: (before, limits = { before: [before, before, before], maxBytes: null }) =>
+      write(async ({ state, samples }) => {
+        samples.retain(limits.before, limits.maxBytes);
+        await state.retain(before);
+      }),
+  };
+
+  const readers = new Map<string, Remote<StoreReaderPeer>>();
+  let places: Places | null = null;
+  const announce = (next: Places | null): void => {
+    if (next === null) return;
+    places = next;
+    for (const reader of readers.values()) reader.readFrom(next).catch(() => undefined); // it may have died
   };
   let served: MessagePort | null = null;
   return {
     services: {},
     attach: (name, port: MessagePort) => {
-      if (name === 'history') link(port, { opened: peer.opened });
-      if (name !== 'data') return;
-      // Pending writes of a dead thread must not be stored after its successor has read the files.
-      served?.close();
-      served = port;
-      link(port, peer);
+      if (name === 'data') {
+        // Pending writes of a dead thread must not be stored after its successor has read the files.
+        served?.close();
+        served = port;
+      }
+      readers.set(
+        name,
+        link<StoreReaderPeer>(port, name === 'data' ? peer : { suspect: peer.suspect }).remote,
+      );
+      announce(places);
     },
     run: async (signal) => {
-      await opening;
-      await untilAborted(signal);
-      await state?.close();
-      samples?.close();
+      announce(await keeper.open());
+      opened.resolve();
+      await repeat(MAINTAIN_MS, signal, async () => announce(await keeper.maintain()));
+      await keeper.close();
     },
   };
 };

@@ -89,6 +89,12 @@ export class Block {
     this.#read = (from, size) => read(PREFIX_BYTES + head.length + from, size);
   }
 
+  /** Reads all columns. @throws Error if one is damaged */
+  verify(): void {
+    for (const [i, [, size]] of this.head.frames.entries())
+      if (this.#frame(i).length !== size) throw new Error('a block of spans is incomplete');
+  }
+
   #frame(wanted: number): Uint8Array {
     const known = this.#frames.get(wanted);
     if (known !== undefined) return known;

@@ -4,6 +4,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { TESTS, testFileOf } from './builtin-tests.ts';
+import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 
 /** The rules that every installation starts with. */
@@ -187,7 +188,7 @@ const groupOf = (
 /** The rules for all clusters, which use only metrics that this monitor generates. */
 export const builtinRules = groupOf(
   'quorate',
-  GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
+  [...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })), ...OWN_RULES],
   5000,
 );
 

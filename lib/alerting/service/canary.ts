@@ -201,7 +201,9 @@ export const createCanary = ({ clock, monitor, commitSamples }: CanaryOptions): 
     receiver,
     status: () => {
       const now = clock.mono();
-      const stuck = CANARY_STAGES.find((stage) => now - (passed.get(stage) ?? now) > STUCK_MS) ?? null;
+      const late = CANARY_STAGES.filter((stage) => now - (passed.get(stage) ?? now) > STUCK_MS);
+      // Alerts go on without the disk, so it must not hide a stage that stops them.
+      const stuck = late.find((stage) => stage !== 'store') ?? late[0] ?? null;
       return { at: clock.wall(), deliveredAt, stuck };
     },
   };

@@ -28,11 +28,13 @@ const keyFile = z.object({ publicKey: z.base64url().length(87), privateKey: z.ba
 /** Opens the keys in a data folder. They are created, and the library is loaded, when they are first needed. */
 export const openPushKeys = (folder: string): PushKeys => {
   const file = path.join(folder, FILE);
+  /** Read at the start, so that messages don't depend on the disk. */
+  let stored = readJsonFile(file, keyFile);
   const open = async () => {
     const library = await import('web-push');
-    const stored = readJsonFile(file, keyFile);
     const keys = stored ?? library.generateVAPIDKeys();
     if (stored === null) writeJsonFile(file, keys, OWNER_ONLY);
+    stored = keys;
     return { library, ...keys };
   };
   return {

@@ -49,6 +49,22 @@ export const openResponseLinks = (folder: string): ResponseLinks => {
   const stored = readJsonFile(file, linkFile);
   if (stored !== null) return createResponseLinks(stored.signingKey);
   const signingKey = randomBytes(KEY_BYTES).toString('base64url');
-  writeJsonFile(file, { signingKey }, OWNER_ONLY);
-  return createResponseLinks(signingKey);
+  const links = createResponseLinks(signingKey);
+  let isSaved = false;
+  const save = (): void => {
+    try {
+      if (!isSaved) writeJsonFile(file, { signingKey }, OWNER_ONLY);
+      isSaved = true;
+    } catch {
+      // Messages must go out while the disk fails. The next one tries again.
+    }
+  };
+  save();
+  return {
+    ...links,
+    tokenFor: (key, sentAt) => {
+      save();
+      return links.tokenFor(key, sentAt);
+    },
+  };
 };

@@ -1,7 +1,10 @@
 import 'server-only';
 
+import { engineOrNull } from '#lib/engine/handle.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
+import { recordChange } from '../audit.ts';
+import { whyUnhealthy, whyUnready } from '../health.ts';
 import { live } from '../live.ts';
 import { Problem, retryHeaders } from '../problem.ts';
 import { text } from '../query.ts';
@@ -11,8 +14,11 @@ import { route } from '../route.ts';
 const METRICS = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
 const MAX_STALL_MS = 60_000;
 
-const notReady = (reason: string): Response =>
-  new Response(`Quorate is not ready: ${reason}.\n`, { status: 503, headers: retryHeaders(503) });
+/** @param reason why Quorate isn't so; null: it is */
+const verdict = (what: 'healthy' | 'ready', reason: string | null): Response =>
+  reason === null
+    ? new Response(`Quorate is ${what}.\n`)
+    : new Response(`Quorate is not ${what}: ${reason}.\n`, { status: 503, headers: retryHeaders(503) });
 
 export const processRoutes = [
   route('get /metrics', {
@@ -30,28 +36,37 @@ export const processRoutes = [
     },
   }),
   route('get /-/healthy', {
-    summary: 'The process answers',
+    summary: 'Failures are detected and their alerts go out, or it is still starting; 503 otherwise',
     access: 'open',
     answer: 'text/plain',
-    handle: async () => new Response('Quorate is healthy.\n'),
+    handle: async () =>
+      verdict(
+        'healthy',
+        engineOrNull() === null ? null : whyUnhealthy(await readStatus({ lang: 'en' }), performance.now()),
+      ),
   }),
   route('get /-/ready', {
-    summary: 'Everything is loaded; 503 until then',
+    summary: 'Every route works; 503 until then',
     access: 'open',
     answer: 'text/plain',
-    handle: async () => {
-      try {
-        if (live().stopping.aborted) return notReady('it is stopping');
-        const { ready, waitingFor } = await readStatus({ lang: 'en' });
-        if (ready) return new Response('Quorate is ready.\n');
-        return notReady(
-          waitingFor === null
-            ? 'a thread does not answer'
-            : `${waitingFor.what} ${waitingFor.done} of ${waitingFor.total}`,
-        );
-      } catch {
-        return notReady('the engine is starting');
-      }
+    handle: async () => verdict('ready', await whyUnready().catch(() => 'the engine is starting')),
+  }),
+  route('delete /api/troubles/{trouble}', {
+    summary:
+      'Dismiss one of the troubles in /api/status. A damage ends with its alert; others only leave the pages',
+    isSelfAudited: true,
+    handle: async ({ params }) => {
+      const { troubles } = live();
+      const trouble = troubles.list().find(({ id }) => id === params.trouble);
+      if (trouble === undefined) throw new Problem('not-found', 'this trouble is over, or was dismissed');
+      troubles.dismiss(trouble.id);
+      recordChange({
+        action: 'deleted',
+        kind: 'troubles',
+        subject: trouble.subject,
+        before: trouble.reason,
+        after: null,
+      });
     },
   }),
   route('post /-/reload', {

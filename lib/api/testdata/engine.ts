@@ -342,7 +342,7 @@ export const engine: Engine = {
     heal: async () => undefined,
     healAll: async () => undefined,
   },
-  telemetry: { configure: async () => undefined },
+  telemetry: { isReady: async () => true, configure: async () => undefined },
   traces: { ...traces, unread: async () => [] },
   tracingApis: { ...createTracingApis(traces), otlpTraces: async () => new TextEncoder().encode('{}') },
   traceViews: createTraceViews(traces, { nodeOf: () => null }),
@@ -608,6 +608,10 @@ export const engine: Engine = {
     }),
     phi: async () => [],
   },
+  troubles: {
+    list: () => [{ id: 'x', kind: 'disk-low', subject: '/data', reason: 'x', since: AT, isDismissed: false }],
+    dismiss: () => undefined,
+  },
   admin: {
     deleteSeries: async () => undefined,
     cleanTombstones: async () => undefined,
@@ -642,6 +646,7 @@ export const engine: Engine = {
   },
   watch: { record: async () => undefined, configure: async () => undefined, metrics: async () => '' },
   history: {
+    lastEventId: async () => '1',
     readEvents: async () => ({ events: [], next: null }),
     alertCounts: async () => ({ fired: new Map(), resolved: 0 }),
     projectionAt: async () => past,

@@ -31,7 +31,7 @@ export const createDeliveryWay = (outbox: Outbox, own: WatchPeer) => {
         await data.remote.ingest(delivery);
         outbox.delivered(delivery);
       } catch {
-        // `data` was restarted or its disk is full. The next turn retries, and keys prevent duplicates.
+        // `data` was restarted or is still loading. The next turn retries, and keys prevent duplicates.
         await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
       } finally {
         isDelivering = false;

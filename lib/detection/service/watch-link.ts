@@ -22,7 +22,7 @@ export interface WatchLinkOptions {
     append(events: readonly NewEvent[]): Promise<void>;
   };
   readonly appender: Appender;
-  /** Called when new events are stored, before the series that came with them are added. */
+  /** Called when new events have taken effect, before the series that came with them are added. */
   readonly onEvents: () => Promise<void>;
   readonly readMachines: () => Promise<MachineReading[]>;
   /** What was read at the start; null until everything is ready. */

@@ -1,4 +1,4 @@
-import type { Event } from '#lib/events/event.ts';
+import type { Event, NewEvent } from '#lib/events/event.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
@@ -22,6 +22,8 @@ export const createEventLog = (store: () => Pick<Remote<StorePeer>, 'putCheckpoi
     /** Empty until recovery. */
     projection: (): Projection => projector?.projection() ?? emptyProjection,
     lastEventId: (): string => projector?.lastEventId() ?? '0',
+    anticipate: (events: readonly NewEvent[], isStored: Promise<boolean>): void =>
+      projector?.anticipate(events, isStored),
     /**
      * @param write stores a change, and returns its events as they are in the log
      * @throws only if the change isn't stored

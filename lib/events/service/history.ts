@@ -1,5 +1,3 @@
-import type { MessagePort } from 'node:worker_threads';
-
 import { EVENT_KINDS } from '#lib/events/event.ts';
 import type { Lane } from '#lib/events/lane.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
@@ -8,13 +6,13 @@ import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { pause } from '#lib/runtime/clock.ts';
+import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
-import { openStateReader } from '#lib/storage/state/sqlite.ts';
+import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
+import type { StorePeer, StoreReaderPeer } from '#lib/storage/store.ts';
 
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {
@@ -67,38 +65,29 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
   };
 };
 
-const OPEN_AGAIN_MS = 200;
-
 /**
  * The content of the `history` thread. SQLite reads are synchronous, and a long read of the log must not hold up
  * scrapes or alerts.
  */
-export const createHistory = ({ folder }: { readonly folder: string }): ThreadContent => {
-  let isOpened = false;
-  const { close, ...reader } = openStateReader(folder, () => {
-    if (!isOpened) throw new Error('storage is still loading');
-  });
+export const createHistory = (): ThreadContent => {
+  const { reader, moveTo, close } = createMovingReader(
+    () =>
+      void store
+        .remote()
+        .suspect()
+        .catch(() => undefined),
+  );
+  const served: StoreReaderPeer = { readFrom: ({ state }) => moveTo(state) };
+  const store = createPeerLink<Pick<StorePeer, 'suspect'>>('store', served);
   const reads = createHistoryReads(reader);
-  const stopping = new AbortController();
-  const awaitStore = async (port: MessagePort): Promise<void> => {
-    const { remote } = link<StorePeer>(port, {});
-    while (!isOpened && !stopping.signal.aborted)
-      try {
-        await remote.opened();
-        isOpened = true;
-      } catch {
-        await pause(OPEN_AGAIN_MS, stopping.signal);
-      }
-  };
   return {
     services: { history: reads },
     attach: (peer, port) => {
-      if (peer === 'store') void awaitStore(port);
+      if (peer === 'store') store.connect(port);
       else if (peer === 'data') link(port, reads);
     },
     run: async (signal) => {
       await untilAborted(signal);
-      stopping.abort();
       await close();
     },
   };

@@ -1,4 +1,4 @@
-import type { Event } from '#lib/events/event.ts';
+import type { Event, NewEvent } from '#lib/events/event.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
@@ -16,6 +16,8 @@ export const createEventProjector = (reader: Pick<StateReader, 'checkpointBefore
   let lastId = '0';
   let lastAt: Ms = 0;
   let sinceCheckpoint = 0;
+  /** The keys of events that are applied, but not stored yet. */
+  const anticipated = new Set<string>();
 
   return {
     /** Rebuilds the current projection from the store. */
@@ -39,6 +41,21 @@ export const createEventProjector = (reader: Pick<StateReader, 'checkpointBefore
     projection: (): Projection => projection,
     lastEventId: (): string => lastId,
     /**
+     * Applies events that wait for a failing disk, so that alerts and incidents stay current.
+     * @param isStored resolves after `follow` had them, or with false if they will never be stored
+     */
+    anticipate: (events: readonly NewEvent[], isStored: Promise<boolean>): void => {
+      const fresh = events.filter(({ key }) => !anticipated.has(key));
+      for (const event of fresh) {
+        anticipated.add(event.key);
+        apply(projection, event);
+      }
+      void isStored.then((isSo) => {
+        for (const { key } of fresh) anticipated.delete(key);
+        if (!isSo) sinceCheckpoint = Number.POSITIVE_INFINITY; // only a checkpoint can keep their effect
+      });
+    },
+    /**
      * Applies stored events. Events whose acknowledgment was lost or late are read from the log, so that the
      * projection in memory always matches it.
      * @returns the events that weren't applied before, in order, and a checkpoint if one is due
@@ -52,13 +69,14 @@ export const createEventProjector = (reader: Pick<StateReader, 'checkpointBefore
       const candidates = hasGap ? await reader.eventsAfter(lastId, MISSED_EVENTS) : stored;
       const events = candidates.filter(isNew);
       for (const event of events) {
-        apply(projection, event);
+        if (!anticipated.delete(event.key)) apply(projection, event);
         lastId = event.id;
         lastAt = Math.max(lastAt, event.at);
       }
       sinceCheckpoint += events.length;
       // A checkpoint has every node and alert. With very many, it would cost more than the events that it saves reading.
       if (
+        anticipated.size > 0 ||
         sinceCheckpoint < Math.max(CHECKPOINT_EVENTS, projection.alerts.size / 5 + projection.nodes.size / 2)
       )
         return { events, checkpoint: null };

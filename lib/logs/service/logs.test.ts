@@ -297,7 +297,11 @@ test('while lines move from memory to a file, none is found twice', async () => 
 test('lines that arrive while those of a crash are read are stored once, and so are the others', async () => {
   await mkdir(path.join(folder, 'crashed'));
   for (const number of [1, 2]) {
-    const { journal } = await openJournal(path.join(folder, 'crashed', `${number}.journal`));
+    const journal = await openJournal(
+      path.join(folder, 'crashed', `${number}.journal`),
+      () => undefined,
+      assert.fail,
+    );
     await journal.append(encodeRecord(many(1000 * number)));
     await journal.close();
   }

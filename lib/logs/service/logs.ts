@@ -5,6 +5,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { PushRoute } from '#lib/runtime/push-route.ts';
 import { guarded } from '#lib/runtime/services.ts';
+import { reportDamage } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 
 import type { Level } from '../level.ts';
@@ -181,6 +182,8 @@ export interface LogsOptions {
 export interface Logs {
   readonly service: LogsService;
   readonly routes: readonly PushRoute[];
+  /** Settles when the stored lines were read. */
+  readonly opened: Promise<void>;
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -199,9 +202,11 @@ export const createLogs = ({ folder, clock, limits, nodeOf, onStored }: LogsOpti
   return {
     service: guarded(createReads(store), store.assertOpen),
     routes: createLogRoutes(createReceiver(store, clock), clock),
+    opened: store.opened,
     run: async (signal) => {
       // Senders and pages get the error. Traces are stored by the same thread, which must not end for this.
-      await store.open().catch((cause: unknown) => console.error(`quorate: ${messageOf(cause)}`));
+      await store.open().catch((cause: unknown) => reportDamage(path.join(folder, 'logs'), messageOf(cause)));
+      await store.verify(signal);
       await untilAborted(signal);
       await store.close();
     },

@@ -29,13 +29,13 @@ export const createPauses = (signal: AbortSignal): (() => Promise<void>) => {
  * Reads a part of a file. If it is damaged, it is reported and left out.
  * @returns null if it was left out, or deleted meanwhile because it was too old
  */
-export const tryToRead = <T>({ damages }: LogStore, place: string, read: () => T): T | null => {
+export const tryToRead = <T>({ damages }: LogStore, file: string, read: () => T): T | null => {
   try {
     return read();
   } catch (cause) {
     const isDeleted = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
     if (!isDeleted && !(cause instanceof RangeError)) throw cause;
-    if (!isDeleted) damages.add(`${place}: ${messageOf(cause)}`);
+    if (!isDeleted) damages.add(file, messageOf(cause));
     return null;
   }
 };
@@ -84,7 +84,7 @@ const partsOf = (
     if (canContain(index))
       parts.push({
         ...info,
-        place: `${segment.path} at ${info.columns[0]}`,
+        place: segment.path,
         read: () => segment.read(info, (shapes ??= segment.shapes())),
       });
   }

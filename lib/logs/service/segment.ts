@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
-import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import type { Labels } from '#lib/model/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
@@ -45,7 +45,8 @@ interface Footer {
   readonly chunks: readonly ChunkInfo[];
   /** The wording of the lines, as a block of `StoredShape`. */
   readonly shapes: Block;
-  readonly filter: { readonly offset: number; readonly size: number };
+  /** Earlier files have no checksum of it. */
+  readonly filter: { readonly offset: number; readonly size: number; readonly crc?: number };
 }
 
 type StoredShape = readonly [
@@ -148,7 +149,7 @@ export const writeSegment = async (path: string, head: Head): Promise<void> => {
       streams: head.streams,
       chunks,
       shapes: await writeBlock(Buffer.from(JSON.stringify(storedShapes(head)))),
-      filter: { offset: filterOffset, size: filter.size },
+      filter: { offset: filterOffset, size: filter.size, crc: crc32(filter.rows) },
     };
     const trailer = Buffer.alloc(TRAILER_BYTES);
     for (const [i, number] of (await writeBlock(Buffer.from(JSON.stringify(footer)))).entries())
@@ -176,6 +177,7 @@ export class Segment {
   /** The size of the index of words. */
   readonly filterBytes: number;
   readonly #footer: Footer;
+  #isFilterDamaged = false;
 
   /** @throws Error if the file is incomplete or damaged */
   constructor(path: string, size: number) {
@@ -222,6 +224,18 @@ export class Segment {
     }
   }
 
+  /** Reads the whole file. @throws RangeError if a part is damaged */
+  async verify(signal: AbortSignal): Promise<void> {
+    const { offset, crc } = this.#footer.filter;
+    this.#isFilterDamaged = crc !== undefined && crc !== crc32(this.#read(offset, this.filterBytes));
+    if (this.#isFilterDamaged) throw new RangeError('its index of words is damaged');
+    this.#decompressed(this.#footer.shapes);
+    for (const { columns, variables, values } of this.chunks) {
+      for (const block of [columns, variables, values]) this.#decompressed(block);
+      await setImmediate(undefined, { signal });
+    }
+  }
+
   /** The wording of the lines. */
   shapes(): readonly ShapeUse[] {
     const stored = JSON.parse(this.#decompressed(this.#footer.shapes).toString()) as StoredShape[]; // as above
@@ -237,7 +251,7 @@ export class Segment {
 
   /** Whether each chunk can contain all words. */
   chunksWith(words: ReadonlySet<number>): (chunk: number) => boolean {
-    if (words.size === 0) return () => true;
+    if (words.size === 0 || this.#isFilterDamaged) return () => true;
     const { offset, size } = this.#footer.filter;
     const width = rowBytes(this.chunks.length);
     const file = openSync(this.path, 'r');

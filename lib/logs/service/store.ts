@@ -1,4 +1,4 @@
-import { mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import { open, readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -7,6 +7,10 @@ import { refusal } from '#lib/model/refusal.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { isExhausted, orIfMissing } from '#lib/runtime/file-errors.ts';
+import { keepAside, setAside, tryAside } from '#lib/runtime/set-aside.ts';
+import { writeFailed } from '#lib/runtime/troubles.ts';
+import { toVerify } from '#lib/storage/files.ts';
 import { createDamages } from '#lib/storage/damages.ts';
 import { openJournal } from '#lib/storage/journal-file.ts';
 import type { JournalFile } from '#lib/storage/journal-file.ts';
@@ -95,19 +99,20 @@ export class LogStore {
 
   async #open(): Promise<void> {
     const { folder } = this.#options;
-    await mkdir(folder, { recursive: true });
-    const names = (await readdir(folder))
+    const names = (await readdir(folder).catch(orIfMissing([])))
       .filter((name) => /^\d+\./.test(name)) // there may be others, such as `lost+found`
       .toSorted((a, b) => numberOf(a) - numberOf(b));
     const segments: Segment[] = [];
     for (const name of names) {
       const file = path.join(folder, name);
-      if (name.endsWith('.tmp')) await rm(file);
+      if (name.endsWith('.tmp')) await rm(file).catch(() => undefined); // the disk may be read-only
       if (!name.endsWith('.segment')) continue;
       try {
         segments.push(new Segment(file, (await stat(file)).size));
       } catch (cause) {
-        this.damages.add(`${file}: ${messageOf(cause)}`);
+        if (isExhausted(cause)) throw cause;
+        const isUnreadable = cause instanceof Error && 'syscall' in cause; // it may be intact
+        this.damages.add(file, `${messageOf(cause)}. ${isUnreadable ? '' : tryAside(() => setAside(file))}`);
       }
     }
     this.#segments = segments;
@@ -115,7 +120,7 @@ export class LogStore {
     const journals = names.filter((name) => name.endsWith('.journal'));
     for (const name of journals) {
       if (stored.has(numberOf(name))) {
-        await rm(path.join(folder, name));
+        await rm(path.join(folder, name)).catch(() => undefined);
         continue;
       }
       await this.#flushing;
@@ -124,22 +129,31 @@ export class LogStore {
       if (before !== null) this.#flushInBackground(before);
     }
     this.#current ??= await this.#openHead(Math.max(0, ...names.map(numberOf)) + 1);
-    await this.#deleteOld();
+    await this.#deleteOld().catch((cause: unknown) => writeFailed(folder, cause));
+  }
+
+  /** Settles when `open` has. */
+  get opened(): Promise<void> {
+    return this.#opened.promise;
+  }
+
+  /** Reports the damage in the segments that changed last, before a search finds it. */
+  async verify(signal: AbortSignal): Promise<void> {
+    const files = new Set(toVerify(this.#segments.map((segment) => segment.path)));
+    for (const segment of this.#segments.filter((each) => files.has(each.path)))
+      await segment.verify(signal).catch((cause: unknown) => {
+        if (cause instanceof RangeError)
+          this.damages.add(
+            segment.path,
+            `${cause.message}. The rest is served. ${tryAside(() => keepAside(segment.path))}`,
+          );
+      });
   }
 
   async #openHead(number: number): Promise<OpenHead> {
     const file = path.join(this.#options.folder, `${number}.journal`);
-    const opened = await openJournal(file);
-    const { journal, records } = opened;
-    let { damaged } = opened;
     const head = new Head();
-    for (const record of records)
-      try {
-        head.add(record);
-      } catch {
-        damaged += 1;
-      }
-    if (damaged > 0) this.damages.add(`${damaged} records in ${file}`);
+    const journal = await openJournal(file, (record) => head.add(record), this.damages.add);
     return { number, head, journal, first: this.arrived };
   }
 
@@ -201,7 +215,7 @@ export class LogStore {
           await this.#flush(full);
         } catch (cause) {
           if (this.#closing.signal.aborted) return;
-          console.error(`quorate: log lines stay in their journal: ${messageOf(cause)}`);
+          writeFailed(this.#options.folder, cause);
           await setTimeout(RETRY_MS, undefined, { signal: this.#closing.signal }).catch(() => undefined);
         }
       try {

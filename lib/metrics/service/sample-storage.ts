@@ -5,6 +5,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { collectLargeHeap } from '#lib/runtime/large-heap.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
+import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
 import type { StorePeer } from '#lib/storage/store.ts';
 
 import { createAdmin } from './admin.ts';
@@ -15,6 +16,9 @@ const COMMIT_MS = 1000;
 const SEAL_AGAIN_MS = 10_000;
 const RETAIN_MS = 3_600_000;
 const DISK_MS = 5000;
+/** A disk is nearly full when both its free share and its free bytes are below these. */
+const LOW = { share: 0.1, bytes: 5 * 2 ** 30 };
+const MIB = 2 ** 20;
 
 export interface SampleStorageOptions {
   readonly folder: string;
@@ -54,13 +58,19 @@ export const createSampleStorage = (
   const measure = async (): Promise<void> => {
     const space = await statfs(folder).catch(() => null);
     if (space !== null) disk = { freeBytes: space.bavail * space.bsize, bytes: space.blocks * space.bsize };
+    if (disk.freeBytes >= Math.min(LOW.bytes, LOW.share * disk.bytes)) return;
+    const reason = `Less than ${LOW.share * 100}% of its ${Math.round(disk.bytes / MIB)} MiB are free.`;
+    reportTrouble({ kind: 'disk-low', subject: folder, reason, lastsMs: 3 * DISK_MS });
   };
   /** Runs beside the commits, because writing a large block takes a while. */
   const sealBlocks = async (signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
       const isSealed = await samples.sealWhenDue(store(), clock.wall()).then(
         () => true,
-        () => false, // the status reports the error
+        (cause: unknown) => {
+          writeFailed(folder, cause, 2 * SEAL_AGAIN_MS);
+          return false;
+        },
       );
       await pause(isSealed ? COMMIT_MS : SEAL_AGAIN_MS, signal);
     }

@@ -3,11 +3,13 @@ import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { openSampleReader } from '#lib/storage/samples/reader.ts';
-import type { SampleReader } from '#lib/storage/samples/reader.ts';
+import { tolerant } from '#lib/storage/samples/tolerant-reader.ts';
+import type { TolerantReader } from '#lib/storage/samples/tolerant-reader.ts';
 import { ExemplarStore } from '#lib/metrics/tsdb/exemplars.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { decodeChanges } from '#lib/metrics/tsdb/journal.ts';
+import { NO_CHANGES } from '#lib/metrics/tsdb/segment.ts';
 
 import { createJournalWriter } from './journal-writer.ts';
 import type { Disk } from './journal-writer.ts';
@@ -25,8 +27,15 @@ export type SelectSeries = (
 
 /** All samples of this monitor: the head in memory, its journal, and sealed blocks on disk. */
 export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'addedSince'> {
-  /** Reads the store's files, which must exist. @returns the number of damaged journal records */
-  open(folder: string): number;
+  /**
+   * Reads the store's files, which must exist.
+   * @param place where `head.db` is, if it has a stand-in
+   * @param onFailure called when it can't be read later
+   * @returns the number of damaged journal records
+   */
+  open(folder: string, place?: string, onFailure?: () => void): number;
+  /** Goes on with `head.db` at another place, where it has the same content. Does nothing before `open`. */
+  moveTo(place: string): void;
   select(name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms): Task<SeriesPoints[]>;
   /** Reads all series, whatever their name. Used by queries. */
   readonly selection: Selection;
@@ -73,27 +82,39 @@ export const createSamples = (
     outOfOrderMs,
     onExemplars: (series, found, at) => void exemplars.add(series, found, at),
   });
-  let reader: SampleReader | null = null;
+  let reader: TolerantReader | null = null;
+  let readerAt: ((place?: string) => TolerantReader) | null = null;
   const selection = createSelection(head, () => reader);
   const journal = createJournalWriter(head, exemplars, now);
   const sealing = createSealing(head, journal.commit, now);
 
   return {
-    open: (folder) => {
-      reader = openSampleReader(folder);
+    moveTo: (place) => {
+      const next = readerAt?.(place) ?? null;
+      reader?.close();
+      reader = next;
+    },
+    open: (folder, place, onFailure = () => undefined) => {
+      readerAt = (at) => tolerant(openSampleReader(folder, at), onFailure);
+      reader = readerAt(place);
       const recovered = reader.recover();
       journal.continueAfter(recovered.lastSeq);
       head.load(recovered.series, recovered.next);
       for (const exemplar of recovered.exemplars) exemplars.restore(exemplar);
       const spare = new ArrayBuffer(REPLAY_BYTES);
       let damaged = 0;
-      let isWhole = true;
+      /** The record that continues those before it; null: one is missing. */
+      let next: number | null = null;
       for (const { seq, data } of recovered.records) {
         const changes = data === null ? null : decodeChanges(data, spare);
         if (changes === null) damaged += 1;
-        // The records after a damaged one continue its scrape count, so skip them until a new segment starts.
-        isWhole = changes !== null && (isWhole || changes.fresh);
-        if (changes !== null && isWhole) head.replay(changes, seq);
+        if (changes === null) continue;
+        // The records after a lost one continue its scrape count. Until a new segment starts, only their samples with
+        // timestamps of their own can be placed.
+        const isWhole: boolean = changes.fresh || seq === next;
+        next = isWhole ? seq + 1 : null;
+        if (isWhole) head.replay(changes, seq);
+        else if (changes.own.ref.length > 0) head.replay({ ...NO_CHANGES, own: changes.own }, seq);
       }
       head.replayed();
       sealing.begin();

@@ -5,6 +5,7 @@ import { encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { ClosedSegment } from '#lib/metrics/tsdb/segments.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 import type { SealedBlock } from '#lib/storage/samples/writer.ts';
 
 import type { Disk } from './journal-writer.ts';
@@ -63,6 +64,10 @@ export const createSealing = (head: Head, commit: (disk: Disk) => Promise<void>,
     let waiting = closed.reduce((sum, segment) => sum + segment.entries, 0);
     for (const segment of closed) {
       if (waiting <= MAX_WAITING_ENTRIES) return;
+      limitReached(
+        'samples waiting for the disk',
+        'They fill their share of memory, so the oldest are dropped.',
+      );
       waiting -= segment.entries;
       segment.drop();
     }

@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import type { FoundSeries } from '#lib/query/promql/value.ts';
 import type { SampleReader } from '#lib/storage/samples/reader.ts';
+import type { TolerantReader } from '#lib/storage/samples/tolerant-reader.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { placeIn } from '#lib/metrics/tsdb/labels-hash.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
@@ -143,7 +144,7 @@ function* olderOf(
 }
 
 /** Reads the head and the sealed blocks together. */
-export const createSelection = (head: Head, readerOf: () => SampleReader | null) => {
+export const createSelection = (head: Head, readerOf: () => TolerantReader | null) => {
   function* of(
     infos: Iterable<SeriesInfo | null>,
     wanted: SampleSpan,
@@ -190,6 +191,8 @@ export const createSelection = (head: Head, readerOf: () => SampleReader | null)
           yield { labels, samples, infos };
       }
     }
+    const warning = readerOf()?.warning() ?? null;
+    if (warning !== null) damaged(warning);
   }
 
   /** The series in memory, and those that exist only on disk and ended after `from`. */

@@ -15,6 +15,8 @@ export const JSON_FILES = [
   'watched.json',
   'web-push.json',
 ];
+/** They describe this very folder, so a restore replaces them with the data. A backup has only the format of the first. */
+export const LOCAL_FILES = ['folder.json', 'index.db', 'damages.json'];
 /** Folders of journals, and of the segments that replace them. */
 export const JOURNALLED_FOLDERS = ['traces', 'logs'];
 
@@ -28,7 +30,7 @@ const isDatabase = (name: string): boolean =>
 /** Whether a backup may have a file. @param file its path in the data folder, with `/` */
 export const isBackedUp = (file: string): boolean => {
   const [first = '', name, ...deeper] = file.split('/');
-  if (name === undefined) return isDatabase(first) || JSON_FILES.includes(first);
+  if (name === undefined) return isDatabase(first) || JSON_FILES.includes(first) || first === 'folder.json';
   return (
     JOURNALLED_FOLDERS.includes(first) && deeper.length === 0 && (JOURNAL.test(name) || SEGMENT.test(name))
   );
@@ -36,7 +38,8 @@ export const isBackedUp = (file: string): boolean => {
 
 /** Whether a restore replaces an entry of the data folder. SQLite's own files must stay with their database. */
 export const isReplaced = (name: string): boolean =>
-  isDatabase(name.replace(/-(?:wal|shm|journal)$/, '')) ||
+  isDatabase(name.replace(/-(?:wal|shm|journal)$|\.repaired$/, '')) ||
+  LOCAL_FILES.includes(name.replace(/-journal$/, '')) ||
   JSON_FILES.includes(name) ||
   JOURNALLED_FOLDERS.includes(name);
 

@@ -1,16 +1,7 @@
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  globSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-} from 'node:fs';
+import { existsSync, globSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+
+import { syncToDisk } from '../files.ts';
 
 import { isReplaced, newName } from './contents.ts';
 
@@ -24,20 +15,10 @@ export const STAGED = 'restore.staged';
 const INCOMING = 'restore.incoming';
 const OLD = 'restore.old';
 
-/** Makes the entries of a folder survive a power failure. */
-export const syncFolder = (folder: string): void => {
-  const handle = openSync(folder, 'r');
-  try {
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
-  }
-};
-
 const move = (names: readonly string[], from: string, to: string): void => {
   for (const name of names) renameSync(path.join(from, name), path.join(to, name));
-  syncFolder(to);
-  syncFolder(from);
+  syncToDisk(to);
+  syncToDisk(from);
 };
 
 /**
@@ -49,12 +30,12 @@ const move = (names: readonly string[], from: string, to: string): void => {
 export const finishRestore = (folder: string): string | null => {
   const at = (name: string): string => path.join(folder, name);
   for (const name of [SCRATCH, ...globSync('snapshots/*Z-*.tmp', { cwd: folder })])
-    rmSync(at(name), { recursive: true, force: true });
+    if (existsSync(at(name))) rmSync(at(name), { recursive: true, force: true });
   if (existsSync(at(STAGED))) {
     mkdirSync(at(OLD), { recursive: true, mode: 0o700 });
     move(readdirSync(folder).filter(isReplaced), folder, at(OLD));
     renameSync(at(STAGED), at(INCOMING));
-    syncFolder(folder);
+    syncToDisk(folder);
   }
   if (existsSync(at(INCOMING))) {
     move(readdirSync(at(INCOMING)), at(INCOMING), folder);
@@ -67,6 +48,6 @@ export const finishRestore = (folder: string): string | null => {
   }
   const aside = at(`replaced-${newName()}`);
   renameSync(at(OLD), aside);
-  syncFolder(folder);
+  syncToDisk(folder);
   return aside;
 };

@@ -142,6 +142,7 @@ test('a restore that is interrupted at any step is finished by the next start', 
   assert.deepEqual(Object.keys(restored).toSorted(), [
     'blk-0.db',
     'dashboards.json',
+    'folder.json',
     'head.db',
     'logs/2.segment',
     'state.db',

@@ -3,14 +3,15 @@ import { copyFile, link, mkdir, readdir, readFile, rename, rm, writeFile } from 
 import path from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
 
-import { completeRecords } from '../journal-file.ts';
+import { orIfMissing } from '#lib/runtime/file-errors.ts';
+
+import { FOLDER_FILE, FORMAT } from '../folder/format.ts';
+import { completeRecords } from '../journal-records.ts';
 
 import { DATABASES, JOURNAL, JOURNALLED_FOLDERS, JSON_FILES, newName, SEGMENT } from './contents.ts';
 
 /** For a file that never existed, or was deleted in the meantime. */
-const ignoreMissing = (cause: unknown): void => {
-  if (!(cause instanceof Error && 'code' in cause && cause.code === 'ENOENT')) throw cause;
-};
+const ignoreMissing = orIfMissing(undefined);
 
 /** @returns false if there is no such file */
 const copyDatabase = async (from: string, to: string): Promise<boolean> => {
@@ -80,6 +81,7 @@ export const takeSnapshot = async (folder: string, skipHead: boolean): Promise<s
   ];
   await mkdir(unfinished, { recursive: true, mode: 0o700 });
   try {
+    await writeFile(path.join(unfinished, FOLDER_FILE), JSON.stringify({ format: FORMAT }), { mode: 0o600 });
     for (const file of JSON_FILES) await copyFile(...places(file)).catch(ignoreMissing);
     // Before the samples, so that no alert is newer than the samples that explain it.
     for (const file of DATABASES) await copyDatabase(...places(file));

@@ -6,12 +6,14 @@ import { DatabaseSync } from 'node:sqlite';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
+import { syncToDisk } from '../files.ts';
+import { assertKnownFormat } from '../folder/format.ts';
 import { prepare } from '../samples/schema.ts';
 import { openStateWriter } from '../state/sqlite.ts';
 
 import { invalidBackup, readArchive } from './archive.ts';
 import { BLOCK_FILE, JOURNALLED_FOLDERS } from './contents.ts';
-import { SCRATCH, STAGED, syncFolder } from './replace.ts';
+import { SCRATCH, STAGED } from './replace.ts';
 
 /** What a restore leaves free for the monitor that runs meanwhile. */
 const SPARE_BYTES = 64 * 1024 * 1024;
@@ -50,6 +52,7 @@ const checkDatabases = async (folder: string): Promise<void> => {
   for (const name of ['state.db', 'head.db'])
     if (!existsSync(path.join(/* turbopackIgnore: true */ folder, name)))
       throw new Error(`it has no ${name}`);
+  assertKnownFormat(folder);
   await (await openStateWriter(folder)).close();
   const head = new DatabaseSync(path.join(folder, 'head.db'));
   try {
@@ -88,10 +91,10 @@ export const stageRestore = async (
     });
     amend(unpacked);
     for (const name of await readdir(unpacked))
-      if (JOURNALLED_FOLDERS.includes(name)) syncFolder(path.join(unpacked, name));
-    syncFolder(unpacked);
+      if (JOURNALLED_FOLDERS.includes(name)) syncToDisk(path.join(unpacked, name));
+    syncToDisk(unpacked);
     await rename(unpacked, path.join(folder, STAGED));
-    syncFolder(folder);
+    syncToDisk(folder);
   } finally {
     await rm(unpacked, { recursive: true, force: true });
   }

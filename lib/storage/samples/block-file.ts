@@ -18,24 +18,36 @@ export interface BlockFile {
   close(): void;
 }
 
-export const begin = (db: DatabaseSync): void => db.exec('BEGIN IMMEDIATE');
-export const rollBack = (db: DatabaseSync): void => {
+const begin = (db: DatabaseSync): void => db.exec('BEGIN IMMEDIATE');
+const rollBack = (db: DatabaseSync): void => {
   if (db.isTransaction) db.exec('ROLLBACK'); // SQLite rolls back by itself when the disk is full
 };
 
-/**
- * Starts a block in a file, which may contain others.
- * @param registered the blocks that are in use. A crash may have left others there, which are deleted
- */
-export const openBlockFile = (file: string, id: number, registered: ReadonlySet<number>): BlockFile => {
+/** Runs work in a transaction. */
+export const inOne = (db: DatabaseSync, work: () => void): void => {
+  begin(db);
+  try {
+    work();
+    db.exec('COMMIT');
+  } catch (cause) {
+    rollBack(db);
+    throw cause;
+  }
+};
+
+/** Stores which series have samples in a block, in ascending order. */
+export const putRefs = (db: DatabaseSync, id: number, refs: readonly number[]): void =>
+  void db
+    .prepare('INSERT OR REPLACE INTO bindex (block, part, first_ref, n, data) VALUES (?, 0, ?, ?, ?)')
+    .run(id, refs[0] ?? 0, refs.length, encodeRefs(refs));
+
+/** Starts a block in a file, which may contain others. It replaces what an interrupted attempt has left there. */
+export const openBlockFile = (file: string, id: number): BlockFile => {
   const db = new DatabaseSync(file);
   try {
     prepare(db, 'block');
     begin(db);
-    for (const row of db.prepare('SELECT DISTINCT block FROM bindex').all())
-      if (!registered.has(Number(row.block)))
-        for (const table of ['page', 'bindex'])
-          db.prepare(`DELETE FROM ${table} WHERE block = ?`).run(Number(row.block));
+    for (const table of ['page', 'bindex']) db.prepare(`DELETE FROM ${table} WHERE block = ?`).run(id);
   } catch (cause) {
     db.close();
     throw cause;
@@ -52,12 +64,7 @@ export const openBlockFile = (file: string, id: number, registered: ReadonlySet<
       bytes += page.data.length;
     },
     finish: (refs) => {
-      db.prepare('INSERT INTO bindex (block, part, first_ref, n, data) VALUES (?, 0, ?, ?, ?)').run(
-        id,
-        refs[0] ?? 0,
-        refs.length,
-        encodeRefs(refs),
-      );
+      putRefs(db, id, refs);
       db.exec('COMMIT');
       return bytes;
     },

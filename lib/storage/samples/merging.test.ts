@@ -56,7 +56,8 @@ const setUp = (t?: TestContext) => {
         ]),
       );
     },
-    files: (): string[] => readdirSync(folder).filter((name) => name.endsWith('.db') && name !== 'head.db'),
+    files: (): string[] =>
+      readdirSync(folder).filter((name) => name.endsWith('.db') && name.startsWith('blk-')),
     blocks: (): number => {
       const head = new DatabaseSync(path.join(folder, 'head.db'), { readOnly: true });
       const count = Number(head.prepare('SELECT count(*) AS n FROM block').get()?.n);

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -6,10 +7,12 @@ import { decodePage, encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import { thinned, TIER_WINDOWS_MS } from '#lib/metrics/tsdb/thinning.ts';
 import { SampleColumns } from '#lib/model/points.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 
-import { openBlockFile } from './block-file.ts';
+import { removeDatabase } from '../sqlite/repair.ts';
+import { inOne, openBlockFile } from './block-file.ts';
 import type { BlockFile } from './block-file.ts';
-import { pageOfRow } from './rows.ts';
+import { listedFiles, pageOfRow } from './rows.ts';
 
 /** What the blocks of each level are merged into. Blocks of the last level are as long as they get. */
 const WINDOWS_MS: readonly Ms[] = [7_200_000, 86_400_000];
@@ -108,6 +111,10 @@ interface MergedBlock {
   readonly samples: number;
 }
 
+const newestOf = (blocks: readonly StoredBlock[]): number => Math.max(...blocks.map(({ id }) => id));
+const mergedFileOf = (blocks: readonly StoredBlock[], tier: number): string =>
+  `blk-${blocks[0]?.minMs ?? 0}-${newestOf(blocks)}${tier === 0 ? '' : `-${tier}`}.db`;
+
 /**
  * Writes the samples of blocks to a new file, and thinned to others.
  * @param tiers 0: all samples; the others are places in `TIER_WINDOWS_MS`
@@ -117,7 +124,7 @@ const writeMerged = async (
   blocks: readonly StoredBlock[],
   tiers: readonly number[],
 ): Promise<MergedBlock[]> => {
-  const newest = Math.max(...blocks.map(({ id }) => id));
+  const newest = newestOf(blocks);
   const names = new Set(blocks.map((block) => block.file));
   const open = new Map(
     [...names].map((name) => [
@@ -130,8 +137,8 @@ const writeMerged = async (
     const outputs = tiers.map((tier) => {
       // Negative, because journal records and the blocks that replace them have the other numbers.
       const id = tier === 0 ? newest : -(newest * TIER_WINDOWS_MS.length + tier);
-      const file = `blk-${blocks[0]?.minMs ?? 0}-${newest}${tier === 0 ? '' : `-${tier}`}.db`;
-      const target = openBlockFile(path.join(folder, file), id, new Set());
+      const file = mergedFileOf(blocks, tier);
+      const target = openBlockFile(path.join(folder, file), id);
       targets.push(target);
       return { id, file, tier, pages: createPages(target) };
     });
@@ -154,17 +161,36 @@ const writeMerged = async (
   }
 };
 
+const replaceBlocks = (
+  head: DatabaseSync,
+  blocks: readonly StoredBlock[],
+  merged: readonly MergedBlock[],
+  level: number,
+): void =>
+  inOne(head, () => {
+    const remove = head.prepare('DELETE FROM block WHERE id = ?');
+    if (blocks.some(({ id }) => remove.run(id).changes === 0))
+      throw new Error('a block was deleted while it was merged');
+    // After a crash, the thinned blocks of the interrupted merge are registered already.
+    const insert = head.prepare(
+      'INSERT OR REPLACE INTO block (id, file, level, tier, min_ms, max_ms, samples, bytes, state) VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1)',
+    );
+    const lastMs = Math.max(...blocks.map(({ maxMs }) => maxMs));
+    for (const { id, file, tier, samples, bytes } of merged)
+      insert.run(id, file, level, tier, blocks[0]?.minMs ?? 0, lastMs, samples, bytes);
+  });
+
 /**
  * Merges the blocks of a window that is complete into one: half an hour each into two hours, and those into a day.
  * Longer pages take less space, and long queries read fewer of them. A day also gets blocks with thinned samples, which
- * are kept longer. Files that aren't needed any more are left over.
- * @param inOne runs work in a transaction of `head`
+ * are kept longer.
+ * @param inTurn runs work while no new block is between its file and its registration
  * @returns whether there was anything to merge
  */
 export const mergeNext = async (
   folder: string,
   head: DatabaseSync,
-  inOne: (work: () => void) => void,
+  inTurn: (work: () => Promise<void>) => Promise<void>,
 ): Promise<boolean> => {
   const blocks = dueForMerge(head);
   const [first] = blocks ?? [];
@@ -172,30 +198,26 @@ export const mergeNext = async (
   const level = first.level + 1;
   const ids = blocks.map(({ id }) => id);
   const raise = head.prepare('UPDATE block SET level = ? WHERE id = ?');
-  const raiseAll = (): void => inOne(() => ids.forEach((id) => raise.run(level, id)));
+  const raiseAll = (): void => inOne(head, () => ids.forEach((id) => raise.run(level, id)));
   const isDay = level === WINDOWS_MS.length;
   if (blocks.length === 1 && !isDay) {
     raiseAll();
     return true;
   }
-  let merged: MergedBlock[] = [];
+  const tiers = isDay ? [...TIER_WINDOWS_MS.keys()] : [0];
+  const sources = blocks.map(({ file }) => file);
   try {
-    merged = await writeMerged(folder, blocks, isDay ? [...TIER_WINDOWS_MS.keys()] : [0]);
+    replaceBlocks(head, blocks, await writeMerged(folder, blocks, tiers), level);
   } catch (cause) {
-    if (cause instanceof Error && 'errcode' in cause) throw cause; // the disk is full or busy
-    raiseAll(); // a page is damaged: the others stay readable where they are
-    return true;
+    const isWhole = sources.every((file) => existsSync(path.join(folder, file)));
+    if (isUnavailable(cause) && isWhole) throw cause; // the disk is full or busy
+    raiseAll(); // one is damaged or gone: the others stay readable where they are
+  } finally {
+    // Either the sources or the results are now copies.
+    const involved = new Set([...sources, ...tiers.map((tier) => mergedFileOf(blocks, tier))]);
+    await inTurn(async () => {
+      for (const file of involved.difference(listedFiles(head))) removeDatabase(path.join(folder, file));
+    });
   }
-  inOne(() => {
-    const remove = head.prepare('DELETE FROM block WHERE id = ?');
-    if (ids.some((id) => remove.run(id).changes === 0))
-      throw new Error('a block was deleted while it was merged');
-    const insert = head.prepare(
-      'INSERT INTO block (id, file, level, tier, min_ms, max_ms, samples, bytes, state) VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1)',
-    );
-    const lastMs = Math.max(...blocks.map(({ maxMs }) => maxMs));
-    for (const { id, file, tier, samples, bytes } of merged)
-      insert.run(id, file, level, tier, first.minMs, lastMs, samples, bytes);
-  });
   return true;
 };

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
@@ -22,8 +23,19 @@ import type { SeriesInfo, StoredSeries } from '#lib/metrics/tsdb/series-index.ts
 import { decodeSeries } from '#lib/metrics/tsdb/series-list.ts';
 import { heldAtSteps, TIER_WINDOWS_MS } from '#lib/metrics/tsdb/thinning.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
+import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 
-import { bytesOf, LabelsSchema, pageOfRow, pageStartsOf, pagesWith, prepareTombs } from './rows.ts';
+import { createDamages } from '../damages.ts';
+import { openForReading } from '../sqlite/reading.ts';
+import {
+  bytesOf,
+  LabelsSchema,
+  listedFiles,
+  pageOfRow,
+  pageStartsOf,
+  pagesWith,
+  prepareTombs,
+} from './rows.ts';
 import type { PageStarts } from './rows.ts';
 import { POSITION } from './schema.ts';
 import { activeSeries, nextNumbers } from './series.ts';
@@ -204,8 +216,17 @@ const statusOf = (head: DatabaseSync, { db, id }: Block): BlockStatus[] => {
   }
 };
 
-export const openSampleReader = (folder: string): SampleReader => {
-  const head = new DatabaseSync(path.join(folder, 'head.db'), { readOnly: true, timeout: LOCKED_MS });
+/** @param place where `head.db` is, or its stand-in */
+export const openSampleReader = (folder: string, place = path.join(folder, 'head.db')): SampleReader => {
+  const head = new DatabaseSync(place, { readOnly: true, timeout: LOCKED_MS });
+  const damages = createDamages('samples');
+  /** @returns the reason. A file that was just merged or has expired is no damage, and neither is a busy machine */
+  const failed = (file: string, cause: unknown): string => {
+    const full = path.join(folder, file);
+    if (existsSync(full) ? !isUnavailable(cause) : listedFiles(head).has(file))
+      damages.add(full, messageOf(cause));
+    return messageOf(cause);
+  };
   /**
    * The blocks that overlap a range, oldest first. All files are opened up front: a file that is deleted later
    * stays readable.
@@ -218,10 +239,9 @@ export const openSampleReader = (folder: string): SampleReader => {
     const open = new Map<string, DatabaseSync | null>();
     const fileOf = (name: string): DatabaseSync | null => {
       try {
-        // The writer locks a file for a moment when it is the first or the last to use it.
-        return new DatabaseSync(path.join(folder, name), { readOnly: true, timeout: LOCKED_MS });
+        return openForReading(path.join(folder, name));
       } catch (cause) {
-        damaged(`${name} can’t be read: ${messageOf(cause)}`);
+        damaged(`${name} can’t be read: ${failed(name, cause)}`);
         return null;
       }
     };
@@ -244,11 +264,11 @@ export const openSampleReader = (folder: string): SampleReader => {
   };
   const startsOf = createPageStarts();
   /** Reads from a block. @returns null if its file can't be read */
-  const readable = <T>(id: number, damaged: (warning: string) => void, read: () => T): T | null => {
+  const readable = <T>({ id, file }: Block, damaged: (warning: string) => void, read: () => T): T | null => {
     try {
       return read();
     } catch (cause) {
-      damaged(`block ${id} can’t be read: ${messageOf(cause)}`);
+      damaged(`block ${id} can’t be read: ${failed(file, cause)}`);
       return null;
     }
   };
@@ -283,7 +303,7 @@ export const openSampleReader = (folder: string): SampleReader => {
         for (const each of blocks) {
           const { db, id, tier } = each;
           if (tier > 0) damaged(THINNED[tier] ?? '');
-          const block = readable(id, damaged, () => ({
+          const block = readable(each, damaged, () => ({
             pages: pagesWith(startsOf(each), wanted),
             pageData: db.prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?'),
           }));
@@ -292,7 +312,7 @@ export const openSampleReader = (folder: string): SampleReader => {
               const row = block?.pageData.get(id, page);
               read += yield* addPage(pageOfRow(row), found, span, tier);
             } catch (cause) {
-              damaged(`page ${page} of block ${id} is damaged: ${messageOf(cause)}`);
+              damaged(`page ${page} of block ${id} is damaged: ${failed(each.file, cause)}`);
             }
             if (read > most) throw tooManySamples();
             yield null;
@@ -323,8 +343,9 @@ export const openSampleReader = (folder: string): SampleReader => {
       const ignored = (): void => undefined; // queries over these samples report it
       const { blocks, close } = openBlocks(from, to, ignored);
       try {
-        for (const { db, id } of blocks) {
-          const refs = readable(id, ignored, () => {
+        for (const each of blocks) {
+          const { db, id } = each;
+          const refs = readable(each, ignored, () => {
             const row = db.prepare('SELECT data FROM bindex WHERE block = ? AND part = 0').get(id);
             return row === undefined ? [] : decodeRefs(bytesOf(row.data));
           });

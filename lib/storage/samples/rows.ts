@@ -40,6 +40,15 @@ export const prepareTombs = (head: DatabaseSync): (() => (Tomb & { readonly id: 
     }));
 };
 
+/** The names of the files that have registered blocks. */
+export const listedFiles = (head: DatabaseSync): Set<string> =>
+  new Set(
+    head
+      .prepare('SELECT DISTINCT file FROM block')
+      .all()
+      .map(({ file }) => String(file)),
+  );
+
 /** Where the pages of a block start, in ascending order. It never changes. */
 export interface PageStarts {
   readonly pages: Int32Array;

@@ -22,21 +22,27 @@ export const nextNumbers = (head: DatabaseSync): { readonly ref: number; readonl
   return { ref: valueOf(NEXT_REF), clock: valueOf(NEXT_CLOCK) };
 };
 
+/** Makes sure that new series and clocks get at least these numbers. */
+export const reserveNumbers = (head: DatabaseSync, least: ReturnType<typeof nextNumbers>): void => {
+  const next = nextNumbers(head);
+  const put = head.prepare('INSERT OR REPLACE INTO meta VALUES (?, ?)');
+  put.run(NEXT_REF, Math.max(next.ref, least.ref));
+  put.run(NEXT_CLOCK, Math.max(next.clock, least.clock));
+};
+
+/** Makes sure that the numbers of these series aren't used again. */
+export const reserveNumbersOf = (head: DatabaseSync, series: readonly StoredSeries[]): void =>
+  reserveNumbers(head, {
+    ref: series.reduce((most, { ref }) => Math.max(most, ref + 1), 0),
+    clock: series.reduce((most, { clock }) => Math.max(most, (clock ?? -1) + 1), 0),
+  });
+
 /** Adds new series, in ascending order. */
 export const addSeries = (head: DatabaseSync, series: readonly StoredSeries[]): void => {
   if (series.length === 0) return;
   const insert = head.prepare('INSERT OR REPLACE INTO active (first_ref, data) VALUES (?, ?)');
   for (const part of inParts(series, MAX_IN_LIST)) insert.run(part[0]?.ref ?? 0, encodeSeries(part));
-  const next = nextNumbers(head);
-  const put = head.prepare('INSERT OR REPLACE INTO meta VALUES (?, ?)');
-  put.run(
-    NEXT_REF,
-    series.reduce((most, { ref }) => Math.max(most, ref + 1), next.ref),
-  );
-  put.run(
-    NEXT_CLOCK,
-    series.reduce((most, { clock }) => Math.max(most, (clock ?? -1) + 1), next.clock),
-  );
+  reserveNumbersOf(head, series);
 };
 
 const nameOf = ({ labels }: StoredSeries): string => labels.__name__ ?? '';
@@ -88,7 +94,9 @@ export const activeSeries = (head: DatabaseSync): StoredSeries[] =>
 /** All series in parts, whether they have ended or not. Series may end in the meantime. */
 export function* allSeries(head: DatabaseSync): Generator<StoredSeries[]> {
   for (const table of ['active', 'ended']) {
-    const next = head.prepare(`SELECT rowid, data FROM ${table} WHERE rowid > ? ORDER BY rowid LIMIT 1`);
+    const next = head.prepare(
+      `SELECT rowid AS rowid, data FROM ${table} WHERE rowid > ? ORDER BY rowid LIMIT 1`,
+    );
     for (let row = next.get(-1); row !== undefined; row = next.get(Number(row.rowid)))
       yield decodeSeries(bytesOf(row.data));
   }

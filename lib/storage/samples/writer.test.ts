@@ -183,6 +183,7 @@ test('pages that a crash left in a file before they were registered are replaced
   await writer().seal(block(2, DAY + 1000, 1, 7));
   const head = new DatabaseSync(path.join(folder, 'head.db'));
   head.exec('DELETE FROM block WHERE id = 2'); // as if the process had ended between the two commits
+  head.exec('INSERT INTO wal (seq) VALUES (2)');
   head.close();
   restart();
   assert.deepEqual([values(0), values(1)], [[5], []]);

@@ -1,6 +1,5 @@
-import { readdirSync, rmSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import path from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { constants, zstdCompressSync } from 'node:zlib';
 
@@ -9,12 +8,15 @@ import type { StoredExemplar } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { StoredSeries } from '#lib/metrics/tsdb/series-index.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
+import { isCorrupt } from '#lib/runtime/sqlite-errors.ts';
 
 import { takeSnapshot } from '../backup/snapshot.ts';
-import { begin, openBlockFile, rollBack } from './block-file.ts';
+import { copyDatabaseTo, removeDatabase } from '../sqlite/repair.ts';
+import { inOne, openBlockFile } from './block-file.ts';
 import { removeDeleted } from './cleaning.ts';
 import { mergeNext } from './merging.ts';
-import { POSITION, prepare } from './schema.ts';
+import { keepIndexCopy, openHead, repairBlockFile } from './opening.ts';
+import { POSITION } from './schema.ts';
 import { addSeries, endSeries } from './series.ts';
 
 export interface JournalRecord {
@@ -69,6 +71,8 @@ export interface SampleWriter {
   clean(memoryFrom: Ms): Promise<void>;
   /** Copies the data folder. @returns the name of the copy in `snapshots` */
   snapshot(skipHead: boolean): Promise<string>;
+  /** Copies `head.db`, even if its file was deleted. */
+  copyTo(file: string): void;
   close(): void;
 }
 
@@ -83,17 +87,6 @@ const COMPRESSION = {
 const FILE_MS = 7_200_000;
 /** Many blocks may wait after an update. Each new one merges some of them. */
 const MERGES_AT_ONCE = 4;
-
-const inOne = (db: DatabaseSync, work: () => void): void => {
-  begin(db);
-  try {
-    work();
-    db.exec('COMMIT');
-  } catch (cause) {
-    rollBack(db);
-    throw cause;
-  }
-};
 
 /** The size of a database with what isn't in its main file yet. */
 const sizeOf = (file: string): number =>
@@ -112,24 +105,9 @@ const createQueue = () => {
   };
 };
 
-/** Deletes block files without a registered block: they were merged, or a crash left them over. */
-const removeUnregistered = (folder: string, head: DatabaseSync): void => {
-  const known = new Set(
-    head
-      .prepare('SELECT DISTINCT file FROM block')
-      .all()
-      .map((row) => String(row.file)),
-  );
-  for (const name of readdirSync(folder))
-    if (/^blk-\d+(?:-\d+)*\.db(?:-wal|-shm)?$/.test(name) && !known.has(name.replace(/-(?:wal|shm)$/, '')))
-      rmSync(path.join(folder, name), { force: true });
-};
-
-/** Opens the sample files of a data folder for writing. Deletes unregistered block files left over from a crash. */
+/** Opens the sample files of a data folder for writing. */
 export const openSampleWriter = (folder: string): SampleWriter => {
-  const head = new DatabaseSync(path.join(folder, 'head.db'));
-  prepare(head, 'head');
-  removeUnregistered(folder, head);
+  const head = openHead(folder);
   const addRecord = head.prepare(
     'INSERT OR IGNORE INTO wal (seq, kind, clock, data, crc) VALUES (?, 0, NULL, ?, NULL)',
   );
@@ -152,12 +130,7 @@ export const openSampleWriter = (folder: string): SampleWriter => {
   const rearrange = createQueue();
 
   const writeBlock = async (id: number, file: string, block: SealedBlock): Promise<number> => {
-    const registered = head.prepare('SELECT id FROM block WHERE file = ?').all(file);
-    const target = openBlockFile(
-      path.join(folder, file),
-      id,
-      new Set(registered.map((row) => Number(row.id))),
-    );
+    const target = openBlockFile(path.join(folder, file), id);
     try {
       for (const [number, page] of block.pages.entries()) {
         target.add(page);
@@ -174,7 +147,11 @@ export const openSampleWriter = (folder: string): SampleWriter => {
     if (newerBlock.get(id) !== undefined) return;
     const file = `blk-${Math.floor(block.minMs / FILE_MS) * FILE_MS}.db`;
     await alone(file, async () => {
-      const bytes = await writeBlock(id, file, block);
+      const bytes = await writeBlock(id, file, block).catch((cause: unknown) => {
+        if (!isCorrupt(cause)) throw cause;
+        repairBlockFile(path.join(folder, file));
+        return writeBlock(id, file, block);
+      });
       inOne(head, () => {
         head
           .prepare(
@@ -184,16 +161,13 @@ export const openSampleWriter = (folder: string): SampleWriter => {
         head.prepare('DELETE FROM wal WHERE seq <= ?').run(id);
       });
     });
+    keepIndexCopy(folder, head);
     head.exec('PRAGMA wal_checkpoint(passive)');
   };
 
   const merge = async (): Promise<void> => {
-    try {
-      for (let left = MERGES_AT_ONCE; left > 0; left -= 1)
-        if (!(await mergeNext(folder, head, (work) => inOne(head, work)))) return;
-    } finally {
-      await inTurn(async () => removeUnregistered(folder, head)); // a new block is registered at the end of its turn
-    }
+    for (let left = MERGES_AT_ONCE; left > 0 && (await mergeNext(folder, head, inTurn)); left -= 1)
+      keepIndexCopy(folder, head);
   };
 
   return {
@@ -234,7 +208,7 @@ export const openSampleWriter = (folder: string): SampleWriter => {
       });
       for (const { file } of old) {
         head.prepare('DELETE FROM block WHERE file = ?').run(file);
-        for (const suffix of ['', '-wal', '-shm']) rmSync(path.join(folder, file + suffix), { force: true });
+        removeDatabase(path.join(folder, file));
       }
       head
         .prepare('DELETE FROM ended WHERE last_ms < (SELECT coalesce(min(min_ms), ?) FROM block)')
@@ -244,10 +218,12 @@ export const openSampleWriter = (folder: string): SampleWriter => {
       head
         .prepare('INSERT INTO tomb (matchers, min_ms, max_ms, created_ms, by) VALUES (?, ?, ?, ?, NULL)')
         .run(JSON.stringify(matchers), Math.floor(from), Math.ceil(to), Math.round(now));
+      keepIndexCopy(folder, head);
     },
     merge: () => rearrange(merge),
     clean: (memoryFrom) => rearrange(() => removeDeleted(folder, head, alone, memoryFrom)),
     snapshot: (skipHead) => rearrange(() => takeSnapshot(folder, skipHead)),
+    copyTo: (file) => copyDatabaseTo(head, file),
     close: () => head.close(),
   };
 };

@@ -40,7 +40,7 @@ test('migrates a data folder of schema 4 with its clusters, alerts, receivers an
   t.after(() => rm(folder, { recursive: true, force: true }));
   const file = new DatabaseSync(path.join(folder, 'state.db'));
   const db = connect(file);
-  await migrate(db, 4);
+  await migrate(file, 4);
   const json = JSON.stringify;
   const addEvent = file.prepare(
     'insert into event (key, at, kind, severity, monitor, cluster, title, detail) values (?, ?, ?, ?, ?, ?, ?, ?)',

@@ -1,3 +1,4 @@
+import type { DatabaseSync } from 'node:sqlite';
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import { sql } from 'kysely';
@@ -5,6 +6,9 @@ import type { Generated, Kysely } from 'kysely';
 
 import type { ProjectionJson } from '#lib/events/projection.ts';
 
+import { NewerFormat } from '../sqlite/migration.ts';
+import type { RowChecks } from '../sqlite/salvage.ts';
+import { connect } from './connection.ts';
 import { VERSION_TABLES } from './state-store.ts';
 import type { VersionTableName } from './state-store.ts';
 
@@ -217,34 +221,58 @@ const MIGRATIONS: readonly ((db: Kysely<Schema>) => Promise<void>)[] = [
       .execute(),
 ];
 
+export const STATE_SCHEMA = MIGRATIONS.length;
+
+export const STATE_CHECKS: RowChecks = {
+  event: 'json_valid(title) AND json_valid(detail)',
+  checkpoint: 'json_valid(CAST(unzstd(projection) AS TEXT))',
+  alert: 'json_valid(alert)',
+  notification_group: 'json_valid(memory)',
+  ping: 'json_valid(record)',
+  pool: 'instr(CAST(state AS BLOB), zeroblob(8)) = 0',
+  outbox: `json_valid(alerts) AND (state != 'waiting' OR json_valid(CAST(coalesce(unzstd(payload), payload) AS TEXT)))`,
+  ...Object.fromEntries(Object.values(VERSION_TABLES).map((table) => [table, 'json_valid(draft)'])),
+};
+
+/** What each migration creates, by which a salvaged database that has lost its number is recognized. */
+const LANDMARKS = [
+  'event',
+  'outbox',
+  'rule_group_version',
+  'event_kind',
+  'receiver_version',
+  'event_firing',
+  'ping',
+];
+
+/** The schema of a `state.db`; 0: it is new. */
+export const stateSchemaOf = (db: DatabaseSync): number => {
+  const has = (name: string): boolean =>
+    db.prepare('SELECT 1 FROM sqlite_schema WHERE name = ?').get(name) !== undefined;
+  const stored = has('schema_version') ? db.prepare('SELECT version FROM schema_version').get() : undefined;
+  return Number(stored?.version ?? LANDMARKS.findLastIndex(has) + 1);
+};
+
 /**
- * Migrates a database to the latest schema.
+ * Migrates a database to the latest schema, as a whole or not at all.
  * @param last the schema to stop at
- * @throws if the database was written by a newer version of Quorate
+ * @throws NewerFormat
  */
-export const migrate = async (db: Kysely<Schema>, last = MIGRATIONS.length): Promise<void> => {
-  await db.schema
-    .createTable('schema_version')
-    .ifNotExists()
-    .addColumn('version', 'integer', (column) => column.notNull())
-    .execute();
-  const row = await db.selectFrom('schema_version').select('version').executeTakeFirst();
-  const version = row?.version ?? 0;
-  if (version > MIGRATIONS.length)
-    throw new Error(
-      `this data folder was written by a newer Quorate (schema ${version}, this one knows ${MIGRATIONS.length}); start that version or another folder`,
-    );
-  for (const [index, migration] of MIGRATIONS.slice(0, last).entries()) {
-    if (index < version) continue;
-    await db.transaction().execute(async (transaction) => {
-      await migration(transaction);
-      await transaction.deleteFrom('schema_version').execute();
-      await transaction
-        .insertInto('schema_version')
-        .values({ version: index + 1 })
+export const migrate = async (file: DatabaseSync, last = STATE_SCHEMA): Promise<void> => {
+  const version = stateSchemaOf(file);
+  if (version > STATE_SCHEMA) throw new NewerFormat('schema', version, STATE_SCHEMA);
+  await connect(file)
+    .transaction()
+    .execute(async (db) => {
+      await db.schema
+        .createTable('schema_version')
+        .ifNotExists()
+        .addColumn('version', 'integer', (column) => column.notNull())
         .execute();
+      for (const migration of MIGRATIONS.slice(version, last)) await migration(db);
+      await db.deleteFrom('schema_version').execute();
+      await db.insertInto('schema_version').values({ version: last }).execute();
+      if (last === STATE_SCHEMA)
+        for (const table of Object.values(VERSION_TABLES)) await createVersionTable(db, table);
     });
-  }
-  if (last === MIGRATIONS.length)
-    for (const table of Object.values(VERSION_TABLES)) await createVersionTable(db, table);
 };

@@ -8,10 +8,12 @@ import type { SelectQueryBuilder } from 'kysely';
 
 import type { ProjectionJson } from '#lib/events/projection.ts';
 
+import { beforeMigration } from '../sqlite/migration.ts';
+import { copyDatabaseTo } from '../sqlite/repair.ts';
 import { applyWithin, changeReads, forgetDeleted, insertEvents } from './changes.ts';
 import { connect } from './connection.ts';
 import { rowToEvent, severityOf } from './event-rows.ts';
-import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate } from './schema.ts';
+import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate, STATE_SCHEMA, stateSchemaOf } from './schema.ts';
 import type { Schema } from './schema.ts';
 import type { Checkpoint, EventFilter, StateReader, StateWriter } from './state-store.ts';
 
@@ -49,17 +51,28 @@ const filtered = <O>(
   return narrowed;
 };
 
+const openMigrated = async (name: string): Promise<DatabaseSync> => {
+  const file = new DatabaseSync(name, { timeout: 5000 });
+  try {
+    beforeMigration(file, name, stateSchemaOf(file), STATE_SCHEMA);
+    file.exec('PRAGMA journal_mode=wal; PRAGMA synchronous=full; PRAGMA foreign_keys=on');
+    await migrate(file);
+    file.exec('PRAGMA wal_checkpoint(truncate)'); // a schema that is only in the WAL is lost if the WAL is torn
+    return file;
+  } catch (cause) {
+    file.close();
+    throw cause;
+  }
+};
+
 /**
  * Opens `state.db` of a data folder for writing, creating or migrating it. Only one writer is allowed per folder.
  */
-export const openStateWriter = async (folder: string): Promise<StateWriter> => {
-  const file = new DatabaseSync(path.join(folder, 'state.db'));
-  file.exec(
-    'PRAGMA journal_mode=wal; PRAGMA synchronous=full; PRAGMA foreign_keys=on; PRAGMA busy_timeout=5000',
-  );
+export const openStateWriter = async (
+  folder: string,
+): Promise<StateWriter & { copyTo(file: string): void }> => {
+  const file = await openMigrated(path.join(folder, 'state.db'));
   const db = connect(file);
-  await migrate(db);
-  file.exec('PRAGMA wal_checkpoint(truncate)'); // a schema that is only in the WAL is lost if the WAL is torn
   return {
     appendEvents: (events) => db.transaction().execute((transaction) => insertEvents(transaction, events)),
     hasEvents: async ([first]) =>
@@ -98,9 +111,13 @@ export const openStateWriter = async (folder: string): Promise<StateWriter> => {
         await transaction.deleteFrom('event').where('id', '<=', edge.event_id).execute();
         await transaction.deleteFrom('checkpoint').where('event_id', '<', edge.event_id).execute();
       }),
+    copyTo: (copy) => copyDatabaseTo(file, copy),
     close: async () => {
-      file.exec('PRAGMA wal_checkpoint(truncate)');
-      await db.destroy();
+      try {
+        file.exec('PRAGMA wal_checkpoint(truncate)');
+      } finally {
+        file.close();
+      }
     },
   };
 };
@@ -126,18 +143,10 @@ const pageSize = async <O>(
 
 /**
  * Reads `state.db` in any thread while another one writes. The first read opens the file, which must exist by then.
- * @param check throws while the file isn't ready; the read then fails, and the next one checks again
+ * @param placeOf its path or URI. It throws while that isn't known; the read then fails, and the next one asks again
  */
-export const openStateReader = (
-  folder: string,
-  check: () => void = () => undefined,
-): StateReader & { close(): Promise<void> } => {
-  const db = connect(() => {
-    check();
-    const file = new DatabaseSync(path.join(folder, 'state.db'), { readOnly: true });
-    file.exec('PRAGMA busy_timeout=5000');
-    return file;
-  });
+export const readStateAt = (placeOf: () => string): StateReader & { close(): Promise<void> } => {
+  const db = connect(() => new DatabaseSync(placeOf(), { readOnly: true, timeout: 5000 }));
   return {
     readEvents: async (filter, limit, cursor, order = 'newest') => {
       let query = filtered(db.selectFrom('event').selectAll(), filter);
@@ -230,3 +239,7 @@ export const openStateReader = (
     close: () => db.destroy(),
   };
 };
+
+/** Reads the `state.db` of a data folder. */
+export const openStateReader = (folder: string): ReturnType<typeof readStateAt> =>
+  readStateAt(() => path.join(folder, 'state.db'));

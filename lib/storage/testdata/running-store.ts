@@ -19,7 +19,7 @@ export const inTime = <T>(call: () => Promise<T>): Promise<T> =>
 /** A running store, and a link to it whose replies can be held back until the caller has given up. */
 export const startStore = async (deadlineMs = 30_000) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'late-'));
-  const store = createStore({ folder });
+  const store = createStore({ folder }, { claim: async () => undefined, reopen: async () => undefined });
   const stopping = new AbortController();
   const running = store.run(stopping.signal);
   const ports: MessagePort[] = [];
@@ -45,7 +45,7 @@ export const startStore = async (deadlineMs = 30_000) => {
     return { remote, replies, release };
   };
   const first = connect();
-  await inTime(first.remote.opened);
+  await inTime(() => first.remote.putPools({}));
   const stop = async (): Promise<void> => {
     stopping.abort();
     await running;

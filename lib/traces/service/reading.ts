@@ -3,6 +3,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { threadCpuMs } from '#lib/runtime/clock.ts';
+import { isExhausted } from '#lib/runtime/file-errors.ts';
 
 import type { Block } from '../block.ts';
 import type { HeatMapQuery } from '../heat-map.ts';
@@ -34,12 +35,12 @@ const overlaps = ({ fromUs, toUs }: BlockSummary, { from, to }: Pick<HeatMapQuer
 /** One read of the stored spans. It works in steps, so that it holds up no new ones. */
 export class Reading {
   readonly #stored: StoredSpans;
-  readonly #onDamage: (what: string) => void;
+  readonly #onDamage: SpanStore['damaged'];
   readonly #startedAt = threadCpuMs();
   #turnAt = performance.now();
   readonly #decoded = new Map<BlockSummary, Block>();
 
-  constructor(stored: StoredSpans, onDamage: (what: string) => void) {
+  constructor(stored: StoredSpans, onDamage: SpanStore['damaged']) {
     this.#stored = stored;
     this.#onDamage = onDamage;
   }
@@ -116,7 +117,7 @@ export class Reading {
 
   /** Reads a block. @returns null if it is damaged, or was deleted meanwhile */
   block<T>({ segment, block }: Place, read: (block: Block) => T): T | null {
-    return this.try(`${segment.path} at ${block.from}`, () => {
+    return this.try(segment.path, () => {
       const known = this.#decoded.get(block) ?? openBlock(this.#stored.files, segment, block);
       this.#decoded.delete(block);
       this.#decoded.set(block, known);
@@ -125,13 +126,14 @@ export class Reading {
       return read(known);
     });
   }
-  /** @param what names it if it is damaged */
-  try<T>(what: string, read: () => T): T | null {
+  /** @param file is reported if it is damaged */
+  try<T>(file: string, read: () => T): T | null {
     try {
       return read();
     } catch (cause) {
       const isDeleted = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
-      if (!isDeleted) this.#onDamage(`${what}: ${messageOf(cause)}`);
+      if (isExhausted(cause)) throw cause;
+      if (!isDeleted) this.#onDamage(file, messageOf(cause));
       return null;
     }
   }

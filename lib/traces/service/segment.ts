@@ -30,7 +30,8 @@ export interface Segment {
 
 const MAGIC_BYTES = Buffer.from(Uint32Array.of(MAGIC).buffer); // little-endian, as it is written
 
-const indexOf = (path: string): string => `${path}.index`;
+/** The file with the index of a segment. */
+export const indexOf = (path: string): string => `${path}.index`;
 
 interface IndexHead {
   readonly blocks: readonly BlockSummary[];
@@ -39,14 +40,32 @@ interface IndexHead {
   readonly cells: number;
   readonly tracePages: number;
   readonly valuePages: number;
+  /** Of those parts. Earlier files have none. */
+  readonly crc?: number;
 }
 
 /** @throws Error if the block is damaged */
 export const openBlock = (files: OpenFiles, { path }: Segment, block: BlockSummary): Block =>
   new Block((from, size) => files.read(path, block.from + from, size));
 
-/** Reads the index of a full segment. @throws Error if there is none, or if it is damaged */
-export const openSegment = (files: OpenFiles, path: string): Segment => {
+/** Reads all blocks of a segment. @param turn lets other work run @throws Error if one is damaged */
+export const verifyBlocks = async (
+  files: OpenFiles,
+  segment: Segment,
+  turn: () => Promise<void>,
+): Promise<void> => {
+  for (const block of segment.blocks) {
+    openBlock(files, segment, block).verify();
+    await turn();
+  }
+};
+
+/**
+ * Reads the index of a full segment.
+ * @param isVerified reads all of it now. Otherwise, damage in its filters goes unnoticed
+ * @throws Error if there is none, or if it is damaged
+ */
+export const openSegment = (files: OpenFiles, path: string, isVerified = false): Segment => {
   const file = indexOf(path);
   const prefix = Buffer.from(files.read(file, 0, 8));
   const text = files.read(file, 8, prefix.readUInt32LE(0));
@@ -56,6 +75,9 @@ export const openSegment = (files: OpenFiles, path: string): Segment => {
   const cellsAt = 8 + text.length;
   const tracesAt = cellsAt + head.cells;
   const valuesAt = tracesAt + head.tracePages * size;
+  const parts = (): Uint8Array => files.read(file, cellsAt, valuesAt + head.valuePages * size - cellsAt);
+  if (isVerified && head.crc !== undefined && crc32(parts()) !== head.crc)
+    throw new Error('its checksum does not fit');
   const find = (from: number, pages: number, hash: KeyHash): number =>
     findInPage(hash, files.read(file, from + (hash.page % pages) * size, size));
   return {
@@ -113,6 +135,7 @@ const growing = (path: string, index: SegmentIndex): GrowingSegment => ({
       cells: parts[0]?.length ?? 0,
       tracePages: traces.pages,
       valuePages: values.pages,
+      crc: crc32(Buffer.concat(parts)),
     };
     const text = compressed(JSON.stringify(head));
     const prefix = Buffer.alloc(8);

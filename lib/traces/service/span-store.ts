@@ -6,6 +6,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import { OpenFiles } from '#lib/runtime/open-files.ts';
+import { writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import { createDamages } from '#lib/storage/damages.ts';
 
@@ -60,7 +61,7 @@ export interface SpanStore {
   /** How many spans weren't stored since the start, because there were too many. */
   readonly sampledOut: number;
   /** Reports a damaged block that a read has found. */
-  damaged(what: string): void;
+  damaged(file: string, what: string): void;
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -120,7 +121,7 @@ export const createSpanStore = ({
   };
   let loading: Promise<SpanFolder> | null = null;
   const used = Promise.withResolvers<void>();
-  /** Reads the folder when it is first needed, so that nothing waits for it at the start. */
+  /** An empty folder is only opened when it is first needed. */
   const opened = (): Promise<SpanFolder> => {
     used.resolve();
     loading ??= load().catch((cause: unknown) => {
@@ -171,7 +172,7 @@ export const createSpanStore = ({
       try {
         if (table !== undefined) await store(state, table);
       } catch (cause) {
-        console.error(`quorate: spans can’t be written to ${folder}: ${messageOf(cause)}`);
+        writeFailed(folder, cause);
         await pause(AGAIN_MS, stopping.signal);
       }
     }
@@ -243,6 +244,7 @@ export const createSpanStore = ({
       signal.addEventListener('abort', () => stopping.abort(), { once: true });
       const isEmpty = (await readdir(folder).catch(() => [])).length === 0;
       if (isEmpty) await Promise.race([used.promise, untilAborted(signal)]);
+      else await opened().catch((cause: unknown) => damages.add(folder, messageOf(cause)));
       while (!signal.aborted) {
         await pause(RETAIN_MS, signal);
         if (!signal.aborted) await opened().then(retain, () => undefined); // the next call reports the error

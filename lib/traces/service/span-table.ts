@@ -63,17 +63,15 @@ export type ReadSpans = (
 
 /**
  * Opens a table with the spans in its journal, which may not exist yet.
- * @returns also how many of its records were left out because they are damaged
+ * @param onDamage called with the file and what was left out
  */
 export const openTable = async (
   path: string,
   number: number,
   read: ReadSpans,
-): Promise<{ table: SpanTable; damaged: number }> => {
-  const opened = await openJournal(path);
-  const { journal } = opened;
+  onDamage: (file: string, what: string) => void,
+): Promise<SpanTable> => {
   const spans: Span[] = [];
-  let { damaged } = opened;
   let bytes = 0;
   let writing: Promise<unknown> = Promise.resolve();
   const add = (more: readonly Span[]): void => {
@@ -82,14 +80,12 @@ export const openTable = async (
       bytes += spanBytes(span);
     }
   };
-  for (const record of opened.records)
-    try {
-      const { request, receivedAt } = fromRecord(record);
-      add((await read(request, receivedAt)).spans);
-    } catch {
-      damaged += 1;
-    }
-  const table: SpanTable = {
+  const replay = async (record: Uint8Array): Promise<void> => {
+    const { request, receivedAt } = fromRecord(record);
+    add((await read(request, receivedAt)).spans);
+  };
+  const journal = await openJournal(path, replay, onDamage);
+  return {
     number,
     spans,
     get bytes() {
@@ -107,5 +103,4 @@ export const openTable = async (
       await rm(path, { force: true });
     },
   };
-  return { table, damaged };
 };

@@ -1,0 +1,66 @@
+import { useState } from 'react';
+
+import { useRights } from '#components/accounts/rights.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import type { StatusDto } from '#lib/api/schema.ts';
+import { request } from '#lib/view/client/http.ts';
+
+import { showFailure } from './failure.tsx';
+import { useInstant } from './instant.tsx';
+import { useSnapshot } from './live.ts';
+
+/** More would push the clusters off the screen. */
+const SHOWN = 3;
+
+const Trouble = ({ trouble: { id, kind, subject, reason } }: { trouble: StatusDto['troubles'][number] }) => {
+  const t = useTranslations();
+  const { isEditor } = useRights();
+  const [isDismissing, setDismissing] = useState(false);
+  const isWarning = kind === 'disk-low' || kind === 'limit';
+  const dismiss = (): void => {
+    setDismissing(true);
+    request('delete /api/troubles/{trouble}', { trouble: id }).catch((cause: unknown) => {
+      setDismissing(false);
+      showFailure(cause);
+    });
+  };
+  return (
+    <div className="flex items-baseline gap-2" data-testid={`trouble-${kind}`}>
+      <Glyph name={isWarning ? 'degraded' : 'down'} />
+      <p className="min-w-0 flex-1 [overflow-wrap:anywhere]">
+        <b className={isWarning ? 'text-suspect-ink' : 'text-down-ink'}>
+          {t(`trouble.${kind}`, { subject })}
+        </b>{' '}
+        {t(`trouble.${kind}.next`)} <span className="block text-12 text-ink-2">{reason}</span>
+      </p>
+      {isEditor && (
+        <button type="button" className="btn" disabled={isDismissing} onClick={dismiss}>
+          {t('trouble.dismiss')}
+        </button>
+      )}
+    </div>
+  );
+};
+
+/** What is wrong with Quorate itself, on every page until it is over or dismissed. */
+export const Troubles = () => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  const troubles = (useSnapshot().status?.troubles ?? []).filter(({ dismissed }) => !dismissed);
+  if (isPast || troubles.length === 0) return null;
+  const rows = troubles.map((trouble) => <Trouble key={trouble.id} trouble={trouble} />);
+  return (
+    <div role="alert" className="mb-6 grid gap-2">
+      {rows.slice(0, SHOWN)}
+      {rows.length > SHOWN && (
+        <details>
+          <summary className="cursor-pointer text-ink-2">
+            {t('trouble.more', { count: rows.length - SHOWN })}
+          </summary>
+          <div className="mt-2 grid gap-2">{rows.slice(SHOWN)}</div>
+        </details>
+      )}
+    </div>
+  );
+};

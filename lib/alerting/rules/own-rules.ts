@@ -1,0 +1,82 @@
+import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
+import type { TroubleKind } from '#lib/model/trouble.ts';
+
+/** 1 for each thing that is wrong with Quorate itself, by `monitor`, `kind`, `subject` and `reason`. */
+export const TROUBLE_METRIC = 'quorate_monitor_trouble';
+
+interface TroubleRule extends Pick<BuiltinRule, 'name' | 'severity'> {
+  readonly summary: (subject: string) => string;
+  readonly advice: string;
+}
+
+const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
+  'disk-failing': {
+    name: 'MonitorDiskFailing',
+    severity: 'critical',
+    summary: (folder) => `Quorate can’t write to ${folder}.`,
+    advice:
+      'Alerts still go out, but new data waits in memory and changes are refused. Free space or repair the disk; a restart would lose what waits.',
+  },
+  'disk-low': {
+    name: 'MonitorDiskAlmostFull',
+    severity: 'warning',
+    summary: (folder) => `The disk of Quorate’s data folder ${folder} is almost full.`,
+    advice: 'Free space, or lower the retention under storage.',
+  },
+  damage: {
+    name: 'MonitorDataDamaged',
+    severity: 'critical',
+    summary: (file) => `Quorate’s file ${file} was damaged or lost.`,
+    advice:
+      'Check that your targets, rules and receivers are complete, or restore a backup. Then dismiss the notice on any page.',
+  },
+  thread: {
+    name: 'MonitorThreadCrashing',
+    severity: 'critical',
+    summary: (thread) => `Quorate’s ${thread} keeps crashing.`,
+    advice: 'Failures may be reported late or not at all. Check Quorate’s output and its memory limit.',
+  },
+  limit: {
+    name: 'MonitorLimitReached',
+    severity: 'warning',
+    summary: (limit) => `Quorate has reached a limit: ${limit}.`,
+    advice: 'Data is refused or dropped while this lasts.',
+  },
+  receiver: {
+    name: 'ReceiverFailing',
+    severity: 'critical',
+    summary: (receiver) => `Quorate can’t notify ${receiver}.`,
+    advice: 'Its messages don’t arrive. Test it under Settings ▸ Notifications.',
+  },
+};
+
+const descriptionOf = ({ advice }: TroubleRule, reason: string): string => `${advice} Details: ${reason}`;
+
+const testsOf = (kind: string, rule: TroubleRule): string => `
+  - name: fires while it lasts, and not for other troubles
+    interval: 5s
+    input_series:
+      - series: ${TROUBLE_METRIC}{kind="${kind}", subject="x", reason="y"}
+        values: 1x2 stale
+      - series: ${TROUBLE_METRIC}{kind="other", subject="x", reason="y"}
+        values: 1x6
+    alert_rule_test:
+      - alertname: ${rule.name}
+        eval_time: 5s
+        exp_alerts:
+          - exp_labels: { kind: ${kind}, subject: x, reason: "y", severity: ${rule.severity} }
+            exp_annotations:
+              summary: ${JSON.stringify(rule.summary('x'))}
+              description: ${JSON.stringify(descriptionOf(rule, 'y'))}
+      - { alertname: ${rule.name}, eval_time: 25s, exp_alerts: [] }
+`;
+
+/** The built-in rules about Quorate itself, one for each kind of trouble. */
+export const OWN_RULES: readonly BuiltinRule[] = Object.entries(RULES).map(([kind, rule]) => ({
+  name: rule.name,
+  expr: `${TROUBLE_METRIC}{kind="${kind}"} == 1`,
+  severity: rule.severity,
+  summary: rule.summary('{{ $labels.subject }}'),
+  description: descriptionOf(rule, '{{ $labels.reason }}'),
+  tests: testsOf(kind, rule),
+}));

@@ -1,0 +1,57 @@
+import 'server-only';
+
+import type { Ms } from '#lib/model/time.ts';
+
+import { live } from './live.ts';
+import { promptOr } from './prompt.ts';
+import { readStatus } from './read.ts';
+import type { StatusDto } from './schema.ts';
+
+/** A supervisor must not kill a start that reads a large data folder. */
+const START_MS: Ms = 120_000;
+const ALERTING_THREADS = ['watch', 'data'];
+
+/**
+ * Why Quorate can't detect a failure or send its alert; null: it can. A failing disk or receiver doesn't count, since
+ * the restart that follows a failed check would only make it worse.
+ */
+export const whyUnhealthy = (
+  { ready, threads, canary, troubles }: Pick<StatusDto, 'ready' | 'threads' | 'canary' | 'troubles'>,
+  uptimeMs: Ms,
+): string | null => {
+  const needed = threads.filter(({ name }) => ALERTING_THREADS.includes(name));
+  const dead = needed.find(({ alive }) => !alive);
+  if (dead !== undefined) return `thread ${dead.name} isn’t running`;
+  const isCrashing = troubles.some(({ kind }) => kind === 'thread');
+  if (!ready && (uptimeMs > START_MS || isCrashing)) return 'detection or rules aren’t running';
+  const stuck = canary?.stuck ?? null;
+  return stuck === null || stuck === 'store' ? null : `the canary is stuck at the stage "${stuck}"`;
+};
+
+const wasReady = new Set<string>();
+
+/** Why some route doesn't work yet; null: all do. */
+export const whyUnready = async (): Promise<string | null> => {
+  const engine = live();
+  if (engine.stopping.aborted) return 'it is stopping';
+  const { ready, waitingFor, threads } = await readStatus({ lang: 'en' });
+  if (waitingFor !== null) return `${waitingFor.what} ${waitingFor.done} of ${waitingFor.total}`;
+  if (!ready || threads.some(({ alive }) => !alive)) return 'a thread does not answer';
+  const parts = {
+    history: engine.history.lastEventId().then(() => true),
+    'traces and logs': engine.telemetry.isReady(),
+  };
+  const waiting = await Promise.all(
+    Object.entries(parts).map(async ([name, asked]) => {
+      // A thread that is busy with a long query is as ready as it was.
+      const isReady = await promptOr(
+        asked.catch(() => false),
+        wasReady.has(name),
+      );
+      if (isReady) wasReady.add(name);
+      else wasReady.delete(name);
+      return isReady ? [] : name;
+    }),
+  );
+  return waiting.flat().length === 0 ? null : `still loading ${waiting.flat().join(', ')}`;
+};

@@ -30,6 +30,7 @@ const PROOFS: Readonly<
   busy: { args: ['bench/busy.ts'] },
   addresses: { args: ['bench/addresses.ts'] },
   headlines: { args: ['bench/headlines.ts'] },
+  'full-disk': { args: ['bench/full-disk.ts'] },
   kills: { args: ['bench/kills.ts', '10'] },
   acknowledged: { args: ['bench/acknowledged.ts', '100'] },
   notifications: { args: ['bench/notifications.ts', '--built'], isMarkdown: true },

@@ -1,75 +1,123 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClustersDto, EventsDto, StatusDto } from '#lib/api/schema.ts';
+import type { ClustersDto, EventsDto } from '#lib/api/schema.ts';
+import { DAMAGES } from '#lib/storage/testdata/damage.ts';
 
+import { noEtcd, startEtcd } from './etcd-cluster.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
+import { startProduct } from './product.ts';
+import { startSite } from './servers.ts';
+import { mountSmallDisk } from './small-disk.ts';
+import type { SmallDisk } from './small-disk.ts';
+import { ADMIN, OLD_SAMPLES, useFolder } from './used-folder.ts';
+import { watchNode } from './watched-node.ts';
 
-const isRoot = process.getuid?.() === 0;
-
-/** Mounts a small file system. Returns false if this machine doesn't permit it. */
-const mountSmall = (folder: string): boolean => {
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=24m', 'tmpfs', folder], { stdio: 'ignore' });
-    return true;
-  } catch {
-    return false;
-  }
+const withDisk = async (use: (disk: SmallDisk) => Promise<void>): Promise<void> => {
+  const disk = mountSmallDisk();
+  test.skip(disk === null, 'only root can mount a file system');
+  if (disk !== null) await use(disk).finally(disk.remove);
 };
 
-test('a full data folder is reported on the page, monitoring continues, and pending data is written once there is space', async ({
-  page,
-}) => {
-  test.skip(!isRoot, 'a file system can only be mounted by root');
-  const folder = await mkdtemp(path.join(tmpdir(), 'quorate-full-'));
-  test.skip(!mountSmall(folder), 'this machine does not allow to mount a file system');
-  let product: Product | null = null;
-  try {
-    product = await startProduct({ demo: true, dataDir: folder });
-    const { url, get } = product;
-    await eventually('healthy', async () => {
-      const { clusters } = await get<ClustersDto>('/api/clusters');
-      return clusters.length === 3 && clusters.every((cluster) => cluster.verdict.level === 'healthy');
-    });
-    const ballast = path.join(folder, 'ballast');
-    await writeFile(ballast, Buffer.alloc(64 * 1024 * 1024)).catch(() => undefined);
-    const status = await eventually('the disk is full', async () => {
-      const now = await get<StatusDto>('/api/status');
-      return now.disk.error === null ? null : now;
-    });
-    expect(status.disk.error).toMatch(/full|I\/O|disk/i);
-    await openPage(page, url);
-    await expect(page.getByRole('main').getByRole('alert')).toContainText(/disk are .* behind/);
-    await expect(page.getByTestId('leader-kv')).toContainText(/kv-\d/);
-    const before = new Date().toISOString();
-    await fetch(`${url}/api/demo/faults`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ kind: 'kill', node: 'web-1' }),
-    });
-    await eventually('the death is shown although nothing can be written', async () => {
-      const { clusters } = await get<ClustersDto>('/api/clusters');
-      return clusters.find((cluster) => cluster.id === 'services')?.summary.nodes.down === 1;
-    });
-    await rm(ballast);
-    await eventually('the event that waited is stored', async () =>
-      (await get<EventsDto>(`/api/events?from=${before}&kind=node.down`)).events.some(
-        (event) => event.node === 'web-1',
-      ),
-    );
-    await eventually(
-      'the disk is well',
-      async () => (await get<StatusDto>('/api/status')).disk.error === null,
-    );
-  } finally {
-    await product?.stop();
-    execFileSync('umount', ['-l', folder]);
-    await rm(folder, { recursive: true, force: true });
-  }
+/** Expects that what happened meanwhile is stored, once, without a restart. */
+const expectRecovery = async (
+  disk: SmallDisk,
+  { product, sent, waitFor }: Awaited<ReturnType<typeof watchNode>>,
+): Promise<void> => {
+  await waitFor('the disk alerts', () => sent('MonitorDiskFailing').length > 0);
+  disk.mend();
+  const node = sent('NodeDown')[0]?.labels.node;
+  await waitFor('the event that waited is stored', async () =>
+    (await product.get<EventsDto>('/api/events?kind=node.down')).events.some((event) => event.node === node),
+  );
+  await waitFor('the alert resolves', () => sent('MonitorDiskFailing', 'resolved').length > 0);
+  expect(sent('NodeDown').filter(({ labels }) => labels.node === node)).toHaveLength(1);
+};
+
+test('with a disk that fills, a real etcd’s lost quorum is notified and shown', ({ page }) =>
+  withDisk(async (disk) => {
+    test.skip(noEtcd !== null, noEtcd ?? '');
+    const etcd = await startEtcd();
+    const cluster = `clusters: [{ name: kv, system: etcd, seeds: ["${etcd.members[0]?.address}"] }]`;
+    const watched = await watchNode(disk.folder, cluster);
+    const { product, sent, waitFor } = watched;
+    try {
+      await waitFor('etcd is healthy', async () =>
+        (await product.get<ClustersDto>('/api/clusters')).clusters.some(
+          ({ id, verdict, summary }) => id === 'kv' && verdict.level === 'healthy' && summary.nodes.up === 3,
+        ),
+      );
+      await disk.fill();
+      await waitFor('writes fail', async () =>
+        (await watched.troubles()).some(({ kind }) => kind === 'disk-failing'),
+      );
+      for (const name of ['n1', 'n2']) etcd.kill(name);
+      await watched.expectPage();
+      await waitFor('QuorumLost arrives', () => sent('QuorumLost').length > 0);
+      await waitFor('the warning arrives', () => sent('MonitorDiskAlmostFull').length > 0);
+      await openPage(page, `${product.url}/alerts`);
+      await expect(page.getByTestId('trouble-disk-failing')).toContainText('full');
+      await expect(page.getByRole('main')).toContainText('QuorumLost');
+      await expectRecovery(disk, watched);
+      await expect(page.getByTestId('trouble-disk-failing')).toHaveCount(0);
+    } finally {
+      await Promise.all([watched.stop(), etcd.stop()]);
+    }
+  }));
+
+test('starts on a full or read-only disk, alerts, serves what is stored, and catches up', async () => {
+  const used = mkdtempSync(path.join(tmpdir(), 'quorate-used-'));
+  const added = await startSite();
+  await useFolder(used, new URL(added.sameSite).host);
+  const copyUsed = ({ folder }: SmallDisk): void => cpSync(used, folder, { recursive: true });
+  const starts: Record<string, (disk: SmallDisk) => Promise<void>> = {
+    new: (disk) => disk.fill(),
+    full: async (disk) => {
+      copyUsed(disk);
+      await disk.fill();
+    },
+    damaged: async (disk) => {
+      copyUsed(disk);
+      for (const name of ['state.db', 'head.db']) DAMAGES.cut?.(path.join(disk.folder, name));
+      await disk.fill();
+    },
+    'read-only after a crash': async (disk) => {
+      copyUsed(disk);
+      await (await startProduct({ dataDir: disk.folder, config: 'self: { canary: [] }' })).stop('SIGKILL');
+      disk.makeReadOnly();
+    },
+  };
+  const results = await Promise.allSettled(
+    Object.entries(starts).map(([name, prepare]) =>
+      withDisk(async (disk) => {
+        await prepare(disk);
+        const watched = await watchNode(disk.folder, 'auth: { accounts: true, anonymous_reading: true }');
+        const text = async (address: string) => JSON.stringify(await watched.product.get(address));
+        try {
+          await watched.expectPage();
+          if (name !== 'new') {
+            await watched.product.change('POST /api/session', ADMIN);
+            expect(await text('/api/v1/query?query=count_over_time(old[2h])'), name).toContain(
+              `"${OLD_SAMPLES}"`,
+            );
+            expect(await text('/loki/api/v1/query_range?query={job="kept"}&limit=1'), name).toContain(
+              'line ',
+            );
+            expect(await text('/api/v2/services'), name).toContain('shop');
+          }
+          await expectRecovery(disk, watched);
+          const damages = (await watched.troubles()).filter(({ kind }) => kind === 'damage');
+          expect(damages, name).toHaveLength(name === 'damaged' ? 2 : 0);
+        } finally {
+          await watched.stop();
+        }
+      }),
+    ),
+  );
+  await added.close();
+  rmSync(used, { recursive: true });
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
 });

@@ -70,6 +70,8 @@ export interface ProductOptions {
   readonly demo?: boolean;
   /** Text of a `quorate.yml`. */
   readonly config?: string;
+  /** Puts that file beside the data folder instead of into it. */
+  readonly isConfigApart?: boolean;
   /** An existing data folder. By default, a new one is created and removed at the end. */
   readonly dataDir?: string;
   /** What an earlier run has stored in the data folder. */
@@ -87,8 +89,8 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
   const { command = ['bin/quorate.ts', 'serve'] } = options;
   const args = [...command, '--listen', `127.0.0.1:${port}`, '--data', dataDir];
   if (options.demo === true) args.push('--demo');
+  const file = options.isConfigApart === true ? `${dataDir}.yml` : path.join(dataDir, 'quorate.yml');
   if (options.config !== undefined) {
-    const file = path.join(dataDir, 'quorate.yml');
     await writeFile(file, options.config);
     args.push('--config', file);
   }
@@ -107,6 +109,7 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
     if (child.exitCode === null && child.signalCode === null) child.kill(signal);
     const code = await exited;
     if (options.dataDir === undefined) await rm(dataDir, { recursive: true, force: true, maxRetries: 5 });
+    if (options.isConfigApart === true) await rm(file, { force: true });
     return code;
   };
   try {

@@ -28,7 +28,7 @@ const expectRecovery = async (
   { product, sent, waitFor }: Awaited<ReturnType<typeof watchNode>>,
 ): Promise<void> => {
   await waitFor('the disk alerts', () => sent('MonitorDiskFailing').length > 0);
-  disk.mend();
+  disk.repair();
   const node = sent('NodeDown')[0]?.labels.node;
   await waitFor('the event that waited is stored', async () =>
     (await product.get<EventsDto>('/api/events?kind=node.down')).events.some((event) => event.node === node),

@@ -13,7 +13,7 @@ export interface SmallDisk {
   /** No file may be open for writing. */
   makeReadOnly(): void;
   /** Undoes both. */
-  mend(): void;
+  repair(): void;
   remove(): void;
 }
 
@@ -30,7 +30,7 @@ export const mountSmallDisk = (): SmallDisk | null => {
     folder,
     fill: () => writeFile(ballast, Buffer.alloc(MIB * 2 ** 20), { flag: 'a' }).catch(() => undefined),
     makeReadOnly: () => remount('ro'),
-    mend: () => {
+    repair: () => {
       remount('rw');
       rmSync(ballast, { force: true });
     },

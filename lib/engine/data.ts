@@ -26,7 +26,7 @@ import { createWatchLink } from '#lib/detection/service/watch-link.ts';
 import { createQueries } from '#lib/query/service/queries.ts';
 import { createRemotes } from '#lib/query/service/remotes.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';
-import { mendAlertLog } from '#lib/alerting/service/mend-alert-log.ts';
+import { repairAlertLog } from '#lib/alerting/service/repair-alert-log.ts';
 import { runSelfAlerts } from '#lib/alerting/service/self-alerts.ts';
 import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
 import { openResponseLinks } from '#lib/alerting/service/response-links.ts';
@@ -183,7 +183,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     recovered = await storage.recover(signal);
     if (recovered === null) return;
     const { reader, lastAliveAt } = recovered;
-    await mendAlertLog(log, events.projection(), await reader.alerts());
+    await repairAlertLog(log, events.projection(), await reader.alerts());
     await alerting.restore(reader, lastAliveAt === null ? 0 : Math.max(0, clock.wall() - lastAliveAt));
     ready = true;
     await watch.restore();

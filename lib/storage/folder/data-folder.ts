@@ -54,7 +54,7 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
   const board = new TroubleBoard(folder, clock);
   const startedAt = clock.wall();
   const inventory = new Inventory(folder, (file, reason) => {
-    // Whoever has just set it aside knows more.
+    // The code that has just set it aside knows more.
     if (board.list().some(({ subject, since }) => subject === file && since >= startedAt)) return;
     console.error(`quorate: ${file}: ${reason}`);
     board.add({ kind: 'damage', subject: file, reason, lastsMs: null });

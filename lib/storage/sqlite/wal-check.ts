@@ -25,7 +25,7 @@ export const checkWal = (file: string): void => {
   const before = headerOf(file);
   if (before.frames <= before.checkpointed || sizeOf(file) === 0) return;
   try {
-    openForReading(file).close(); // builds the index anew
+    openForReading(file).close(); // builds the index again
   } catch {
     return; // the check of the database reports it
   }

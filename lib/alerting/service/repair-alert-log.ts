@@ -26,7 +26,7 @@ const ended = ({ id, ruleId, labels, annotations, since, firedAt, value }: Alert
  * Makes the event log, which pages show, agree with the stored alerts, which rules continue. If damage has cost events
  * or alerts, one would otherwise be listed forever, or fire without being listed. Nobody is notified.
  */
-export const mendAlertLog = (
+export const repairAlertLog = (
   log: StateLog,
   { alerts: logged }: Projection,
   stored: readonly Alert[],

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 
-import { mendAlertLog } from './mend-alert-log.ts';
+import { repairAlertLog } from './repair-alert-log.ts';
 
 const alert = (id: string, state: 'pending' | 'firing') => ({
   ...{ id, ruleId: 'r', labels: { alertname: id }, annotations: {}, state, value: 1 },
@@ -26,9 +26,9 @@ test('after lost rows, exactly the stored alerts are listed; an intact log gets 
       for (const event of events) apply(projection, event);
     },
   });
-  await mendAlertLog(log, projection, [alert('gone', 'firing'), alert('late', 'pending')]);
+  await repairAlertLog(log, projection, [alert('gone', 'firing'), alert('late', 'pending')]);
   for (const _start of [1, 2])
-    await mendAlertLog(log, projection, [alert('late', 'firing'), alert('new', 'firing')]);
+    await repairAlertLog(log, projection, [alert('late', 'firing'), alert('new', 'firing')]);
   assert.deepEqual(
     [...projection.alerts.values()].map(({ id, state }) => `${id} ${state}`),
     ['late firing', 'new firing'],

@@ -47,10 +47,14 @@ const isLess = (a: Value, b: Value): boolean => {
   throw new Error('invalid type for comparison');
 };
 
+/** A duration is an integer of nanoseconds in Go. */
+const asBasic = (value: Value): Value =>
+  typeof value === 'object' && value?.kind === 'duration' ? BigInt(Math.trunc(value.ms * 1e6)) : value;
+
 const ordered = (holds: (a: Value, b: Value) => boolean) =>
   ({
     parameters: ['any', 'any'],
-    call: ([a = null, b = null]) => holds(a, b),
+    call: ([a = null, b = null]) => holds(asBasic(a), asBasic(b)),
   }) as const satisfies TemplateFunctions[string];
 
 const lengthOf = (value: Value): number => {

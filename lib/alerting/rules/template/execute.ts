@@ -3,7 +3,8 @@ import type { Task } from '#lib/model/task.ts';
 
 import type { Command, Node, Operand, Pipe, Template } from './ast.ts';
 import type { ParameterType, TemplateFunction, TemplateFunctions } from './function.ts';
-import { isTrue, methodOf, sortedEntries, typeName, valueText } from './value.ts';
+import { methodOf } from './methods.ts';
+import { isTrue, sortedEntries, typeName, valueText } from './value.ts';
 import type { Value } from './value.ts';
 
 /** Maximum number of nodes, commands and loop iterations in one expansion. */
@@ -50,16 +51,21 @@ const fits = (value: Value, type: ParameterType): boolean => {
   return value !== null && typeof value === 'object' && 'type' in value && value.type === WANTED[type];
 };
 
+/** Turns the text of an action into what is written. */
+export type Escape = (text: string, action: Pipe) => string;
+
 class Execution {
   output = '';
   private readonly template: Template;
   private readonly functions: TemplateFunctions;
+  private readonly escape: Escape;
   private steps = 0;
   private characters = 0;
   private calls = 0;
   private variables: [string, Value][] = [];
 
-  constructor(template: Template, functions: TemplateFunctions) {
+  constructor(template: Template, functions: TemplateFunctions, escape: Escape) {
+    this.escape = escape;
     this.template = template;
     this.functions = functions;
   }
@@ -88,7 +94,7 @@ class Execution {
       case 'action': {
         const value = yield* this.pipe(node.pipe, dot);
         if (node.pipe.variables.length === 0)
-          this.write(node, value === null ? '<no value>' : valueText(value));
+          this.write(node, this.escape(value === null ? '<no value>' : valueText(value), node.pipe));
         return null;
       }
       case 'if':
@@ -365,8 +371,13 @@ class Execution {
  * and length are limited, so every template terminates.
  * @throws TemplateExecuteError
  */
-export function* executeTemplate(template: Template, dot: Value, functions: TemplateFunctions): Task<string> {
-  const execution = new Execution(template, functions);
+export function* executeTemplate(
+  template: Template,
+  dot: Value,
+  functions: TemplateFunctions,
+  escape: Escape = (text) => text,
+): Task<string> {
+  const execution = new Execution(template, functions, escape);
   yield* execution.run(template.body, dot);
   return execution.output;
 }

@@ -261,7 +261,7 @@ class Parser {
     const names: string[] = [];
     while (this.peek().kind === 'field') names.push(this.next().text.slice(1));
     if (names.length === 0) return base;
-    if (base.kind === 'literal' || base.kind === 'nil' || base.kind === 'function')
+    if (base.kind === 'literal' || base.kind === 'nil')
       throw new TemplateSyntaxError(start.at, `unexpected . after term ${JSON.stringify(base.source)}`);
     const place = { at, source: this.since(start).source };
     if (base.kind === 'chain') return { ...base, names: [...base.names, ...names], ...place };

@@ -1,4 +1,4 @@
-const MONTHS = [
+export const MONTHS = [
   'January',
   'February',
   'March',
@@ -15,7 +15,7 @@ const MONTHS = [
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 /** The parts of a layout, which shows how it writes Monday, January 2, 2006, 15:04:05 (Go documentation, package time). */
-const PARTS =
+export const PARTS =
   /January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|2006|__2|_2(?!006)|002|0[1-6]|15|PM|pm|[Z-]07(?::?00)?|[.,](?:0+|9+)(?!\d)|[1-5]/g;
 
 const two = (value: number, fill = '0'): string => String(value).padStart(2, fill);

@@ -19,7 +19,7 @@ export type Value =
   | DurationValue;
 
 /** Methods of a list or map, as in `.Alerts.Firing`. They take precedence over keys. */
-type Methods = Readonly<Record<string, (args: readonly Value[]) => Value>>;
+export type Methods = Readonly<Record<string, (args: readonly Value[]) => Value>>;
 
 export interface MapValue {
   readonly kind: 'map';
@@ -50,7 +50,7 @@ export interface TimeValue {
   readonly offsetMinutes?: number;
 }
 
-interface DurationValue {
+export interface DurationValue {
   readonly kind: 'duration';
   readonly type: 'time.Duration';
   readonly ms: number;
@@ -58,63 +58,12 @@ interface DurationValue {
 
 export const durationValue = (ms: number): DurationValue => ({ kind: 'duration', type: 'time.Duration', ms });
 
-/** An argument that is a duration. A number counts nanoseconds. */
-const msOf = (value: Value | undefined): number => {
-  if (typeof value === 'bigint' || typeof value === 'number') return Number(value) / 1e6;
-  if (typeof value === 'object' && value?.kind === 'duration') return value.ms;
-  throw new Error('wrong type for value; expected time.Duration');
-};
-
-/** The methods of Go's `time.Duration` that templates use, as in `(since .StartsAt).Round 1e9`. */
-const durationMethods = ({ ms }: DurationValue): Methods => {
-  const inSteps =
-    (round: (steps: number) => number): Methods[string] =>
-    ([step]) =>
-      durationValue(msOf(step) > 0 ? Math.sign(ms) * round(Math.abs(ms) / msOf(step)) * msOf(step) : ms);
-  return {
-    Hours: () => ms / 3_600_000,
-    Minutes: () => ms / 60_000,
-    Seconds: () => ms / 1000,
-    Round: inSteps(Math.round),
-    Truncate: inSteps(Math.floor),
-    String: () => durationText(ms),
-  };
-};
-
 export const stringMap = (entries: Readonly<Record<string, string>>): MapValue => ({
   kind: 'map',
   type: 'map[string]string',
   entries: new Map(Object.entries(entries)),
   zero: '',
 });
-
-/** The methods of Go's `time.Time` that templates use, as in `.StartsAt.Local.Format "15:04"`. */
-const timeMethods = (time: TimeValue): Methods => {
-  const { unixMs, offsetMinutes = 0 } = time;
-  return {
-    Format: ([layout]) => {
-      if (typeof layout === 'string') return formatTime(unixMs, offsetMinutes, layout);
-      throw new Error('wrong number of args for Format: want 1');
-    },
-    Add: ([duration]) => ({ ...time, unixMs: unixMs + msOf(duration) }),
-    Local: () => ({ kind: 'time', unixMs, offsetMinutes: -new Date(unixMs).getTimezoneOffset() }),
-    UTC: () => ({ kind: 'time', unixMs }),
-    Unix: () => BigInt(Math.floor(unixMs / 1000)),
-  };
-};
-
-const methodsOf = (value: Extract<Value, object>): Methods | undefined => {
-  if (value.kind === 'time') return timeMethods(value);
-  if (value.kind === 'duration') return durationMethods(value);
-  return value.kind === 'struct' ? undefined : value.methods;
-};
-
-/** The method with this name; undefined: none. */
-export const methodOf = (value: Value, name: string): Methods[string] | undefined => {
-  if (value === null || typeof value !== 'object') return undefined;
-  const methods = methodsOf(value);
-  return methods !== undefined && Object.hasOwn(methods, name) ? methods[name] : undefined;
-};
 
 /** The Go name of a value's type, for errors and `%T`. */
 export const typeName = (value: Value): string => {

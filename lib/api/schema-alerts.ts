@@ -203,7 +203,15 @@ export const ReceiverSchema = ReceiverDraftSchema.and(
 );
 export type ReceiverDto = z.infer<typeof ReceiverSchema> & { readonly [setting: string]: unknown };
 
-export const ReceiversSchema = z.object({ receivers: z.array(ReceiverSchema) });
+export const ReceiversSchema = z.object({
+  receivers: z.array(ReceiverSchema),
+  /** Routes whose receiver sends nothing: on purpose, or because the lists `leftOut` can't be used. Absent for a past time. */
+  silentRoutes: z
+    .array(z.object({ receiver: z.string(), matchers: z.array(z.string()), leftOut: z.array(z.string()) }))
+    .optional(),
+  /** Whether `alerting.alertmanagers` is configured. Absent for a past time. */
+  forwardsAlerts: z.boolean().optional(),
+});
 export type ReceiversDto = z.infer<typeof ReceiversSchema>;
 
 /** Receivers that take turns, by id. Each is notified only during its shifts. */

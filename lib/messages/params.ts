@@ -100,6 +100,7 @@ export interface MessageParams {
   'notified.end.interval': { dueAt: string | null };
   'notified.end.unwanted': { dueAt: string | null };
   'notified.end.unheard': { dueAt: string | null };
+  'notified.sends-nothing': NoParams;
   'notified.no-route': NoParams;
   'notified.mismatch': { needed: string | null; label: string | null; value: string | null };
   'notified.mismatch.missing': { needed: string | null; label: string | null };
@@ -1589,6 +1590,14 @@ export interface MessageParams {
   'ui.start.no-file': NoParams;
   'ui.receivers': NoParams;
   'ui.receivers-none': NoParams;
+  'ui.receivers-missing': NoParams;
+  'ui.receivers-broken': { names: string | null };
+  'ui.receivers-set-up': NoParams;
+  'ui.silent-routes': NoParams;
+  'ui.silent-route.reason': NoParams;
+  'ui.silent-route.rest': NoParams;
+  'ui.silent-route.empty': NoParams;
+  'ui.silent-route.left-out': { keys: string | null };
   'ui.receivers-verdict': { count: number };
   'ui.receivers-lede': NoParams;
   'ui.receiver.add': NoParams;

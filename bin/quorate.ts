@@ -140,9 +140,12 @@ const checkConfig = async (file: string, url: string | undefined): Promise<numbe
     return fail(`${file} cannot be read: ${cause instanceof Error ? cause.message : String(cause)}`);
   }
   const loaded = loadConfig(text, file);
-  for (const line of (loaded.ok ? loaded.warnings : loaded.problems).map(problemText))
-    console.error(loaded.ok ? `warning: ${line}` : line);
+  const found = loaded.ok ? loaded.warnings : loaded.problems;
+  for (const problem of found)
+    console.error(`${loaded.ok && !problem.failsCheck ? 'warning: ' : ''}${problemText(problem)}`);
   if (!loaded.ok) return 1;
+  if (found.some(({ failsCheck }) => failsCheck))
+    return fail(`the server would start with ${file}, but can’t notify as it says`);
   const { clusters, heartbeats, scrapes } = loaded.config;
   console.log(
     `${file} is valid: ${count(clusters, 'cluster')}, ${count(heartbeats, 'heartbeat job')}, ${count(scrapes, 'scrape job')}.`,

@@ -61,7 +61,7 @@ export const receiverForms = RECEIVER_TYPES.map(formOf);
 /** Returns the current receivers, or those at a past time. */
 export const readReceivers = async (at: Ms | null): Promise<ReceiversDto> => {
   const receivers = await snapshot(live(), at).receivers();
-  return { receivers: receivers.map(receiverDto) };
+  return { receivers: receivers.map(receiverDto), ...(at === null ? await live().receivers.coverage() : {}) };
 };
 
 const find = async (engine: Engine, id: string): Promise<ReceiverView> => {

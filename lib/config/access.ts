@@ -17,7 +17,7 @@ const VERSIONS: Readonly<Record<string, TlsVersion>> = {
 const version = z.enum(Object.keys(VERSIONS)).transform((name) => VERSIONS[name] ?? null);
 
 /** Credentials, with the keys of `http_config` (Prometheus and Alertmanager documentation, "Configuration"). */
-export const credentialKeys = {
+const credentialKeys = {
   basic_auth: z
     .strictObject({
       username: text.optional(),

@@ -213,6 +213,8 @@ export interface ConfigProblem {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+  /** Marks a warning that fails `check-config`, although the server starts. */
+  readonly failsCheck?: true;
 }
 
 export const problemText = (problem: ConfigProblem): string =>

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -6,6 +7,7 @@ import { after, test } from 'node:test';
 
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
+import { silentRoutes } from '#lib/alerting/service/file-receivers.ts';
 
 import { loadConfig } from './load.ts';
 
@@ -30,7 +32,7 @@ receivers:
         send_resolved: true
         title: '{{ template "slack.company.title" . }}'
         text: '{{ range .Alerts }}{{ .Annotations.description }}{{ end }}'
-        callback_id: x
+        update_message: true
       - api_url_file: slack-url
     discord_configs: [{ webhook_url: https://discord.com/api/webhooks/1/X }]
     msteamsv2_configs: [{ webhook_url: https://prod-1.logic.azure.com/workflows/X, title: Alert }]
@@ -63,6 +65,7 @@ test('loads the receivers of an alertmanager.yml', () => {
       ['msteams', true, 'https://prod-1.logic.azure.com/workflows/X'],
       ['telegram', true, 'https://telegram.example'],
       ['pagerduty', true, 'https://events.pagerduty.com/v2/enqueue'],
+      ['pagerduty', true, 'https://events.pagerduty.com/v2/enqueue'],
     ],
   );
   assert.deepEqual(
@@ -78,10 +81,8 @@ test('loads the receivers of an alertmanager.yml', () => {
   assert.deepEqual(
     loaded.warnings.map(({ line, message }) => `${line} ${message}`),
     [
-      '14 callback_id is a setting of Alertmanager that has no effect here yet',
+      '14 update_message is a setting of Alertmanager that has no effect here yet',
       '12 this template doesn’t work here, so messages have their default text: template "slack.company.title" not defined',
-      '24 service_key is a setting of Alertmanager that has no effect here yet',
-      '24 this entry is left out: it needs routing_key',
     ],
   );
 });
@@ -139,4 +140,55 @@ receivers:
     loaded.warnings.map(({ message }) => message).join(),
     /broken.tmpl is left out: .*unexpected EOF/,
   );
+});
+
+test('a route to a receiver that lost its entries loads but fails the check; one to an empty receiver passes', () => {
+  for (const [entries, leftOut] of [
+    ['sns_configs: [{ topic_arn: a }]', ['sns_configs']],
+    ['sns_configs: []', []],
+  ] as const) {
+    const loaded = load(`
+route: { receiver: 'null', routes: [{ receiver: pager, matchers: [a=b] }] }
+receivers: [{ name: 'null' }, { name: unused, jira_configs: [{}] }, { name: pager, ${entries} }]
+`);
+    assert.ok(loaded.ok);
+    assert.deepEqual(silentRoutes(loaded.config.notify), [
+      { receiver: 'null', matchers: [], leftOut: [] },
+      { receiver: 'pager', matchers: ['a="b"'], leftOut },
+    ]);
+    writeFileSync(FILE, loaded.text);
+    const command = path.join(import.meta.dirname, '../../bin/quorate.ts');
+    const { status, stderr } = spawnSync(process.execPath, [command, 'check-config', FILE], {
+      encoding: 'utf8',
+    });
+    assert.deepEqual(
+      [status, /:2:\d+: this route notifies nobody/.test(stderr)],
+      leftOut.length > 0 ? [1, true] : [0, false],
+      stderr,
+    );
+  }
+});
+
+test('a setting that doesn’t act is reported, and fails the check if messages depend on it', () => {
+  const url = 'http://127.0.0.1:1/';
+  for (const [entries, says, failsCheck, more = ''] of [
+    ['', /^tracing is a setting/, undefined, 'tracing: { endpoint: localhost:4317 }'],
+    ['', /^enable_http2 is/, undefined, 'global: { http_config: { enable_http2: false } }'],
+    ['labels: { a: b }', /^labels is/, undefined],
+    ['pagerduty_configs: [{ service_key: s, class: c }]', /^class has no effect/, undefined],
+    ['pagerduty_configs: [{ service_key: s, routing_key: r }]', /^service_key has no effect/, undefined],
+    ['pagerduty_configs: [{ routing_key: r, links: [{ url: u }] }]', /^unknown key url/, undefined],
+    ['pagerduty_configs: [{ service_key_file: gone }]', /^this route notifies nobody/, true],
+    ["pagerduty_configs: [{ routing_key: '{{ .Nope }}' }]", /^the template in routing_key/, true],
+    [
+      `webhook_configs: [{ url: ${url}, http_config: { tls_config: { ca_file: gone } } }]`,
+      /^ca_file cannot/,
+      true,
+    ],
+  ] as const) {
+    const loaded = load(`route: { receiver: a }\nreceivers: [{ name: a, ${entries} }]\n${more}`);
+    assert.ok(loaded.ok, JSON.stringify(loaded));
+    assert.match(loaded.warnings.at(-1)?.message ?? '', says);
+    assert.equal(loaded.warnings.at(-1)?.failsCheck, failsCheck, entries);
+  }
 });

@@ -219,6 +219,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
             access,
             problem: (path, message) => problems.push(places(path, message)),
             warn: (path, message) => warnings.push(places(path, message)),
+            fault: (path, message) => warnings.push({ ...places(path, message), failsCheck: true }),
             invalid: (issue) => problems.push(...issueProblems(issue, places)),
             connects: (at, { hostname }) => hosts.push({ at, host: hostname.replace(/^\[|\]$/g, '') }),
           }),

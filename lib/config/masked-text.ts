@@ -41,6 +41,7 @@ const maskNotify = (value: unknown): unknown => {
   return Object.fromEntries(
     entriesOf(value).map(([key, each]) => {
       if (key === 'global') return [key, maskAll(each, (name) => PLAIN_GLOBAL_KEY.test(name))];
+      if (key === 'event_recorder' || key === 'tracing') return [key, maskAll(each, () => false)];
       if (key === 'receivers') return [key, maskAll(each, (name) => PLAIN_RECEIVER_KEY.test(name))];
       return [key, masked(each)];
     }),

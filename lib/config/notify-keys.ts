@@ -5,7 +5,7 @@ import type { ReceiverType } from '#lib/alerting/receivers/receiver-type.ts';
 
 import { flag, numeric } from '#lib/model/scalar.ts';
 
-import { credentialKeys } from './access.ts';
+import { httpKeys } from './http-keys.ts';
 import { duration, positive } from '#lib/model/duration-schema.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import { localTimestamp } from '#lib/model/shift-schema.ts';
@@ -20,18 +20,8 @@ const inertKeys = <const Names extends readonly string[]>(names: Names) =>
     z.ZodOptional<z.ZodUnknown>
   >;
 
-const HTTP_INERT = [
-  'oauth2',
-  'tls_config',
-  'proxy_url',
-  'no_proxy',
-  'proxy_from_environment',
-  'proxy_connect_header',
-  'follow_redirects',
-  'enable_http2',
-  'http_headers',
-] as const;
-const RECEIVER_INERT = [
+/** Alertmanager's types of receivers that Quorate doesn't have. */
+export const UNSUPPORTED_TYPES = [
   'incidentio_configs',
   'jira_configs',
   'msteams_configs',
@@ -57,6 +47,7 @@ const routeFields = z.strictObject({
   repeat_interval: positive.optional(),
   /** Not in Alertmanager: the receiver gets only alerts that nobody acknowledged within this time. */
   escalate_after: duration.optional(),
+  labels: inert.optional(),
   continue: flag.default(false),
   mute_time_intervals: z.array(z.string()).default([]),
   active_time_intervals: z.array(z.string()).default([]),
@@ -68,7 +59,7 @@ const routeShape: z.ZodType<RouteKeys> = z.lazy(() =>
   routeFields.extend({ routes: z.array(routeShape).optional() }),
 );
 
-const httpShape = z.strictObject({ ...credentialKeys, ...inertKeys(HTTP_INERT) });
+const httpShape = z.strictObject({ ...httpKeys, ...inertKeys(['enable_http2']) });
 
 /** An entry of `webhook_configs`, `slack_configs` and so on. */
 const integrationShape = (type: ReceiverType) =>
@@ -77,10 +68,12 @@ const integrationShape = (type: ReceiverType) =>
     max_alerts: numeric(z.int().min(0)).default(0),
     timeout: duration.default(0),
     http_config: httpShape.optional(),
+    tls_config: type.kind === 'email' ? httpKeys.tls_config : z.never('belongs in http_config').optional(),
     // The settings of the type are checked when those from files and from `global` are known.
     ...inertKeys([
       ...Object.keys(type.settings.shape),
       ...type.fields.map(({ name }) => `${name}_file`),
+      ...(type.config.secrets ?? []).map((name) => `${name}_file`),
       ...type.config.withoutEffect,
     ]),
   });
@@ -94,11 +87,12 @@ const integrationLists = Object.fromEntries(
 const receiverShape = z.strictObject({
   name: z.string().min(1),
   ...integrationLists,
-  ...inertKeys(RECEIVER_INERT),
+  ...inertKeys([...UNSUPPORTED_TYPES, 'labels']),
 });
 export type ReceiverKeys = z.infer<typeof receiverShape>;
 
 const inhibitRule = z.strictObject({
+  name: inert.optional(),
   source_matchers: z.array(z.string()).default([]),
   source_match: texts.default({}),
   source_match_re: texts.default({}),
@@ -138,11 +132,15 @@ export const notifyKeys = z.strictObject({
   /** The former name of `time_intervals`. */
   mute_time_intervals: timeIntervals,
   receivers: z.array(receiverShape).default([]),
-  global: z.looseObject({ resolve_timeout: positive.optional() }).default({}),
+  global: z
+    .looseObject({
+      resolve_timeout: positive.optional(),
+      http_config: httpShape.optional(),
+      smtp_tls_config: httpKeys.tls_config,
+    })
+    .default({}),
+  ...inertKeys(['tracing', 'event_recorder']),
   /** Files with templates that the texts of receivers can call. */
   templates: z.array(z.string().min(1)).default([]),
 });
 export type NotifyKeys = z.infer<typeof notifyKeys>;
-
-/** The names of all keys above that have no effect yet, for any type of receiver. */
-export const NOTIFY_WITHOUT_EFFECT: ReadonlySet<string> = new Set([...HTTP_INERT, ...RECEIVER_INERT]);

@@ -6,10 +6,11 @@ import type { Receiver, Route } from '#lib/alerting/routing/route.ts';
 import type { TimeInterval } from '#lib/alerting/routing/time-interval.ts';
 
 import type { NotifyConfig } from './config.ts';
-import { integrationsOf, templateFiles, warnOfGlobals } from './integrations.ts';
-import type { NotifyReading, Report } from './integrations.ts';
-import { NOTIFY_WITHOUT_EFFECT, RESOLVE_TIMEOUT_MS } from './notify-keys.ts';
+import { integrationsOf, notifyDefaults } from './integrations.ts';
+import { RESOLVE_TIMEOUT_MS } from './notify-keys.ts';
 import type { InhibitRuleKeys, NotifyKeys, RotationKeys, RouteKeys } from './notify-keys.ts';
+import { warnOfUnused } from './notify-reading.ts';
+import type { NotifyReading, Report } from './notify-reading.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -166,26 +167,29 @@ const inhibitRuleOf = (keys: InhibitRuleKeys, path: Path, report: Report): Inhib
   equal: keys.equal,
 });
 
-const reportWithoutEffect = (keys: unknown, path: Path, report: Report): void => {
-  if (typeof keys !== 'object' || keys === null) return;
-  for (const [name, value] of Object.entries(keys)) {
-    const at = [...path, Array.isArray(keys) ? Number(name) : name];
-    if (NOTIFY_WITHOUT_EFFECT.has(name) && value !== undefined && !Array.isArray(keys))
-      report(at, `${name} is a setting of Alertmanager that has no effect here yet`);
-    else reportWithoutEffect(value, at, report);
-  }
+/** Reports what routes can't do as written. A receiver without any entry is the usual way to discard alerts. */
+const checkRoutes = (
+  keys: RouteKeys,
+  receivers: readonly Receiver[],
+  path: Path,
+  reading: NotifyReading,
+): void => {
+  warnOfUnused(keys, ['labels'], path, reading.warn);
+  const receiver = receivers.find(({ name }) => name === keys.receiver);
+  if (receiver?.leftOut !== undefined && receiver.integrations.length === 0)
+    reading.fault(
+      [...path, 'receiver'],
+      `this route notifies nobody: receiver ${receiver.name} has only ${receiver.leftOut.join(' and ')}, which can’t be used; give it an entry that works, or name another receiver`,
+    );
+  keys.routes?.forEach((child, index) => checkRoutes(child, receivers, [...path, 'routes', index], reading));
 };
 
 /** Converts the `notify` block to a routing tree and receivers (Alertmanager documentation, "Configuration"). */
 export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyConfig => {
-  const {
-    global: { resolve_timeout: resolveTimeoutMs = RESOLVE_TIMEOUT_MS, ...global },
-    ...others
-  } = keys;
-  const { route, receivers } = others;
+  const { route } = keys;
   const { problem, warn } = reading;
   const names = new Set<string>();
-  receivers.forEach(({ name }, index) => {
+  keys.receivers.forEach(({ name }, index) => {
     if (names.has(name))
       problem(['notify', 'receivers', index], `receiver ${name} is defined twice; give each its own name`);
     names.add(name);
@@ -208,11 +212,19 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyCo
       );
     });
   const known = { receivers: names, intervals };
-  reportWithoutEffect(others, ['notify'], warn);
-  warnOfGlobals(global, warn);
-  const defaults = { global, files: templateFiles(keys.templates, reading) };
+  warnOfUnused(keys, ['tracing', 'event_recorder'], ['notify'], warn);
+  keys.inhibit_rules.forEach((rule, index) =>
+    warnOfUnused(rule, ['name'], ['notify', 'inhibit_rules', index], warn),
+  );
+  const defaults = notifyDefaults(keys, reading);
+  const receivers = keys.receivers.map((receiver, index): Receiver => ({
+    id: fileReceiverId(receiver.name),
+    name: receiver.name,
+    ...integrationsOf(receiver, ['notify', 'receivers', index], defaults, reading),
+  }));
+  checkRoutes(route, receivers, root, reading);
   return {
-    resolveTimeoutMs,
+    resolveTimeoutMs: keys.global.resolve_timeout ?? RESOLVE_TIMEOUT_MS,
     route: routeOf(
       route,
       {
@@ -232,10 +244,6 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyCo
     inhibitRules: keys.inhibit_rules.map((rule, index) =>
       inhibitRuleOf(rule, ['notify', 'inhibit_rules', index], problem),
     ),
-    receivers: receivers.map((receiver, index): Receiver => ({
-      id: fileReceiverId(receiver.name),
-      name: receiver.name,
-      integrations: integrationsOf(receiver, ['notify', 'receivers', index], defaults, reading),
-    })),
+    receivers,
   };
 };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { defineReceiverType, httpUrl } from './receiver-type.ts';
+import { defineReceiverType, httpUrl, withPath } from './receiver-type.ts';
 
 /** Alertmanager ends an alert that isn't sent again in time. This is longer than any usual `repeat_interval`. */
 const VALID_MS = 86_400_000;
@@ -37,7 +37,7 @@ export const alertmanager = defineReceiverType({
             }),
       }));
     return {
-      url: `${url.replace(/\/$/, '')}/api/v2/alerts`,
+      url: withPath(url, '/api/v2/alerts'),
       body: [],
       atSending: (at) => ({ body: bodyAt(at) }),
     };

@@ -1,3 +1,12 @@
+/** The firing alerts and then the resolved ones, each under a heading and written by a template. */
+const byStatus = (heading: (text: string) => string, list: string): string =>
+  ['Firing', 'Resolved']
+    .map(
+      (status) =>
+        `{{ with .Alerts.${status} }}${heading(`Alerts ${status}:`)}\n{{ template "${list}" . }}\n{{ end }}`,
+    )
+    .join('');
+
 /**
  * Templates that Alertmanager defines and that people's own templates call by name (Alertmanager documentation,
  * "Configuration", the defaults of each receiver). Template files can define them differently.
@@ -19,16 +28,42 @@ const SHARED = {
     '{{ template "__pairs" .Annotations }}Source: {{ .GeneratorURL }}',
     '{{ end }}',
   ].join('\n'),
+  __text_alert_list_markdown: [
+    '{{ range . }}',
+    'Labels:',
+    '{{ template "__pairs" .Labels }}',
+    'Annotations:',
+    '{{ template "__pairs" .Annotations }}',
+    'Source: {{ .GeneratorURL }}',
+    '{{ end }}',
+  ].join('\n'),
+  __html_pairs: '<ul>{{ range .SortedPairs }}<li>{{ .Name }} = {{ .Value }}</li>{{ end }}</ul>',
+  __html_alert_list: [
+    '{{ range . }}<b>Labels</b>{{ template "__html_pairs" .Labels }}',
+    '<b>Annotations</b>{{ template "__html_pairs" .Annotations }}',
+    '<p><a href="{{ .GeneratorURL }}">Source</a></p>{{ end }}',
+  ].join('\n'),
+  __text_alerts: byStatus((text) => text, '__text_alert_list'),
+  __markdown_alerts: byStatus((text) => `# ${text}`, '__text_alert_list_markdown'),
+  __annotated_alerts: '{{ join " " .CommonAnnotations.Values }}\n{{ template "__text_alerts" . }}',
+  __status_color: '{{ if .Alerts.Firing }}danger{{ else }}good{{ end }}',
+  __linked_subject: '{{ template "__subject" . }} | {{ template "__alertmanagerURL" . }}',
+  __nothing: '',
+  'email.default.html': [
+    '<h2><a href="{{ template "__alertmanagerURL" . }}">{{ template "__subject" . }}</a></h2>',
+    byStatus((text) => `<h3>${text}</h3>`, '__html_alert_list'),
+  ].join('\n'),
 };
 
 /** The templates of receivers, by the shared one that they stand for. */
 const ALIASES = {
-  __alertmanager: ['slack.default.username', 'pagerduty.default.client'],
+  __alertmanager: ['slack.default.username', 'pagerduty.default.client', 'mattermost.default.username'],
   __alertmanagerURL: [
     'slack.default.titlelink',
     'pagerduty.default.clientURL',
     'opsgenie.default.source',
     'pushover.default.url',
+    'mattermost.default.titlelink',
   ],
   __description: ['slack.default.pretext', 'slack.default.text', 'slack.default.footer'],
   __subject: [
@@ -39,8 +74,22 @@ const ALIASES = {
     'pushover.default.title',
     'discord.default.title',
     'msteamsv2.default.title',
+    'msteams.default.title',
+    'msteams.default.summary',
+    'mattermost.default.title',
   ],
   __text_alert_list: ['pagerduty.default.instances'],
+  __text_alerts: ['telegram.default.message', 'discord.default.message'],
+  __markdown_alerts: ['msteamsv2.default.text', 'msteams.default.text', 'mattermost.default.text'],
+  __annotated_alerts: ['opsgenie.default.description', 'pushover.default.message'],
+  __status_color: ['slack.default.color', 'mattermost.default.color'],
+  __linked_subject: ['slack.default.fallback', 'mattermost.default.fallback'],
+  __nothing: [
+    'slack.default.callbackid',
+    'slack.default.iconemoji',
+    'slack.default.iconurl',
+    'discord.default.content',
+  ],
 };
 
 const define = (name: string, body: string): string => `{{ define "${name}" }}${body}{{ end }}`;

@@ -5,9 +5,10 @@ import fc from 'fast-check';
 
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 
+import { MARKDOWN } from './markup.ts';
 import { RECEIVER_TYPES, receiverTypeOf } from './registry.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';
-import { alertLines, markdownLink, shorten, titleOf } from './text.ts';
+import { plainLines, shorten, titleOf } from './text.ts';
 
 /** Settings of each type that are valid. */
 const SETTINGS: Readonly<Record<string, object>> = {
@@ -90,15 +91,25 @@ const messages = fc
     names: fc.array(text, { minLength: 1, maxLength: 5 }),
     summaries: fc.array(text, { minLength: 1, maxLength: 5 }),
     url: fc.constantFrom('', 'http://h.example/r', `http://h.example/rules/${'r'.repeat(80)}`),
+    annotations: fc.record(
+      { description: text, runbook_url: fc.constant('http://h.example/b') },
+      { requiredKeys: [] },
+    ),
+    place: fc.record({ cluster: text, node: text }, { requiredKeys: [] }),
     count: fc.constantFrom(1, 20, 500),
     link: fc.constantFrom({}, { acknowledgeURL: `http://h.example/respond/${'t'.repeat(90)}` }),
   })
-  .map(({ names, summaries, url, count, link }): WebhookPayload => ({
+  .map(({ names, summaries, url, count, link, annotations, place }): WebhookPayload => ({
     ...firing,
     ...link,
     alerts: Array.from({ length: count }, (_, i) =>
       alertOf(names[i % names.length] ?? '', summaries[i % summaries.length] ?? '', url),
-    ),
+    ).map((alert) => ({
+      ...alert,
+      labels: { ...alert.labels, ...place },
+      annotations: { ...alert.annotations, ...annotations },
+    })),
+    commonLabels: place,
     truncatedAlerts: count === 500 ? 3 : 0,
   }));
 
@@ -153,7 +164,7 @@ test('an alert of another program that has no page of its own links to the alert
   const expected: Readonly<Record<string, string>> = {
     slack: `<${url}|Backup failed>`,
     googlechat: `<${url}|Backup failed>`,
-    discord: `[Backup failed](${url})`,
+    discord: `Backup failed [Details](${url})`,
     telegram: `<a href="${url}">Backup failed</a>`,
     pagerduty: `Backup failed ${url}`,
   };
@@ -189,10 +200,12 @@ test('an alert is described by its summary, its description or its labels, and s
     of({}),
     of({}, 'resolved'),
   ];
-  assert.deepEqual(
-    alertLines({ ...firing, alerts }, 1000, (sentence) => sentence),
-    ['s', 'd', 'alertname=A, node=n1', 'Resolved: alertname=A, node=n1'],
-  );
+  assert.deepEqual(plainLines({ ...firing, alerts }, 1000), [
+    's · node n1 · d',
+    'd · node n1',
+    'alertname=A, node=n1',
+    'Resolved: alertname=A, node=n1',
+  ]);
 });
 
 test('a title names three kinds of alerts, and counts those that fire', () => {
@@ -218,5 +231,38 @@ test('a title names three kinds of alerts, and counts those that fire', () => {
 test('a text is shortened to whole characters, and a link keeps its text and address apart', () => {
   assert.equal(shorten('🦊🦊🦊', 3), '🦊🦊🦊');
   assert.equal(shorten('🦊🦊🦊🦊', 3), '🦊🦊…');
-  assert.equal(markdownLink('a](b) `c`', 'http://h/x(1)'), '[a\\]\\(b\\) \\`c\\`](http://h/x(1%29)');
+  assert.equal(MARKDOWN.link('a](b) `c`', 'http://h/x(1)'), '[a\\]\\(b\\) \\`c\\`](http://h/x(1%29)');
+});
+
+test('every type of receiver says where the worst alert is, why it fires and what to do', () => {
+  const labels = { alertname: 'NodeDown', severity: 'critical', cluster: 'orders', node: 'db7' };
+  const annotations = {
+    summary: 'A member is down.',
+    description: 'Connection refused. One more failure loses the quorum.',
+    runbook_url: 'https://wiki.example/node_down',
+  };
+  const others = Array.from({ length: 400 }, () => alertOf('Slow', 'It is slow.', ''));
+  for (const url of ['', `http://h.example/${'q'.repeat(5000)}`])
+    for (const { kind } of RECEIVER_TYPES) {
+      const alerts = [...others, { ...alertOf('', '', url), labels, annotations }];
+      const sent = JSON.stringify(requestOf(kind, { ...firing, alerts }));
+      for (const part of ['orders', 'db7', ...Object.values(annotations)])
+        assert.ok(sent.includes(part), `${kind}: ${part}`);
+    }
+  const alone = {
+    ...firing,
+    alerts: [alertOf('NodeDown', '', '')],
+    commonLabels: labels,
+    commonAnnotations: annotations,
+  };
+  assert.deepEqual(textsIn(requestOf('pagerduty', alone), 'summary'), [
+    '[FIRING:1] NodeDown (orders, db7): A member is down.',
+  ]);
+});
+
+test('Discord: the summary stands beside its link, and a URL in it stays whole', () => {
+  const alerts = [alertOf('A', 'Disk > 90% (db_1) http://h.example/a_b', 'http://h.example/r')];
+  assert.deepEqual(textsIn(requestOf('discord', { ...firing, alerts }), 'description'), [
+    'Disk > 90% (db\\_1) http://h.example/a_b [Details](http://h.example/r)',
+  ]);
 });

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 
 import { byErrorCode } from './error-code.ts';
+import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, markdownLink, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
 
 const MAX_TEXT = 5000;
 
@@ -13,7 +14,7 @@ const contentOf = (message: WebhookPayload): object => ({
   // A robot may require a keyword, and `Quorate` is a natural one.
   text: [
     `**Quorate ${titleOf(message)}**`,
-    ...alertLines(message, MAX_TEXT, markdownLink).map((text) => `- ${text}`),
+    ...alertLines(message, MAX_TEXT, MARKDOWN).map((text) => `- ${text}`),
   ].join('\n'),
 });
 

@@ -14,8 +14,8 @@ test('posts an embed with one line for each alert', async (t) => {
       {
         title: '[FIRING:2] NodeDown, DiskFull',
         description: [
-          '[kv-1 is down \\<1 min & counting](https://monitor.example/rules/NodeDown)',
-          '[Disk \\*full\\* on \\[kv-2\\]](https://monitor.example/rules/DiskFull)',
+          'kv-1 is down \\<1 min & counting [Details](https://monitor.example/rules/NodeDown)',
+          'Disk \\*full\\* on \\[kv-2\\] [Details](https://monitor.example/rules/DiskFull)',
         ].join('\n'),
         color: 0xd92d20,
       },

@@ -1,14 +1,22 @@
 import { z } from 'zod';
 
+import { MARKDOWN } from './markup.ts';
+import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, template, withParameter } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, markdownLink, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
 
 /** Discord's limits for an embed, and for the text above it (Discord documentation, "Message"). */
 const MAX_TITLE = 256;
 const MAX_DESCRIPTION = 4096;
 const MAX_CONTENT = 2000;
 const MAX_USERNAME = 80;
+
+/** Discord shows the backslashes in the text of a link, and makes none of a text that contains a URL. */
+const MARKUP: Markup = {
+  ...MARKDOWN,
+  summary: (text, url) => `${MARKDOWN.text(text)} ${MARKDOWN.link('Details', url)}`,
+};
 
 const RED = 0xd92d20;
 const GREEN = 0x16a34a;
@@ -61,7 +69,7 @@ export const discord = defineReceiverType({
       title: writeUpTo(settings.title, MAX_TITLE) ?? shorten(titleOf(message), MAX_TITLE),
       description:
         writeUpTo(settings.message, MAX_DESCRIPTION) ??
-        alertLines(message, MAX_DESCRIPTION, markdownLink).join('\n'),
+        alertLines(message, MAX_DESCRIPTION, MARKUP).join('\n'),
       color: message.status === 'firing' ? RED : GREEN,
     };
     const body = {

@@ -1,22 +1,36 @@
-import { toMarkup } from '#lib/model/markup.ts';
 import { z } from 'zod';
 
+import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
+import { hashParts } from '#lib/model/fingerprint.ts';
 import { parseHostPort, toHostPort } from '#lib/model/host-port.ts';
 import { flag } from '#lib/model/scalar.ts';
+import type { Ms } from '#lib/model/time.ts';
 
-import { defineReceiverType, line, template } from './receiver-type.ts';
+import { HTML, PLAIN } from './markup.ts';
+import { defineReceiverType, line, lineTemplate, template } from './receiver-type.ts';
 import { alertLines, shorten, titleOf } from './text.ts';
 
 const MAX_SUBJECT = 200;
 const MAX_TEXT = 50_000;
+
+/** Mail programs show replies to the same message as a thread, even if that message doesn't exist. */
+const threadHeaders = (
+  { externalURL, groupKey }: WebhookPayload,
+  isDaily: boolean,
+  at: Ms,
+): Record<string, string> => {
+  const day = isDaily ? new Date(at).toISOString().slice(0, 10) : '';
+  const id = `<${hashParts([externalURL, groupKey, day])}@quorate>`;
+  return { References: id, 'In-Reply-To': id };
+};
 
 /** Mail over SMTP, with the settings of Alertmanager's `email_configs` (RFC 5321, RFC 3207). */
 export const email = defineReceiverType({
   kind: 'email',
   name: 'Email',
   settings: z.object({
-    to: line.min(1),
-    from: line.min(1),
+    to: lineTemplate.min(1),
+    from: lineTemplate.min(1),
     smarthost: line.refine(
       (text) => parseHostPort(text).ok,
       'isn’t an address. Example: smtp.example.com:587',
@@ -25,7 +39,12 @@ export const email = defineReceiverType({
     auth_username: line.default(''),
     auth_password: line.default(''),
     auth_identity: line.default(''),
+    auth_secret: line.default(''),
     require_tls: flag.default(true),
+    force_implicit_tls: flag.optional(),
+    threading: z
+      .object({ enabled: flag.default(false), thread_by_date: z.enum(['daily', 'none']).default('daily') })
+      .optional(),
     headers: z.record(z.string(), z.string()).default({}),
     html: template,
     text: template,
@@ -72,35 +91,52 @@ export const email = defineReceiverType({
       auth_username: 'smtp_auth_username',
       auth_password: 'smtp_auth_password',
       auth_identity: 'smtp_auth_identity',
+      auth_secret: 'smtp_auth_secret',
+      force_implicit_tls: 'smtp_force_implicit_tls',
       require_tls: 'smtp_require_tls',
     },
-    withoutEffect: ['auth_secret', 'auth_secret_file', 'tls_config', 'threading'],
+    withoutEffect: ['http_config'],
+    secrets: ['auth_secret'],
+    essential: ['to', 'from'],
   },
-  request: (settings, message, write) => {
-    const { smarthost, hello, auth_username: user, auth_password: password } = settings;
-    const subject = settings.headers.Subject ?? settings.headers.subject ?? '';
-    const title = shorten(write(subject) ?? titleOf(message), MAX_SUBJECT);
-    const links = (write: (text: string, url: string) => string): string =>
-      alertLines(message, MAX_TEXT, write).join('\n');
-    const text = write(settings.text);
-    const html = write(settings.html);
-    const others = Object.entries(settings.headers).filter(([name]) => name.toLowerCase() !== 'subject');
+  request: (settings, message, write, at) => {
+    const { auth_username: name, auth_password: password, threading } = settings;
+    const headers = Object.entries(settings.headers).map(
+      ([key, text]) => [key, write(text)?.trim() ?? ''] as const,
+    );
+    const header = (wanted: string): string | undefined =>
+      headers.find(([key]) => key.toLowerCase() === wanted)?.[1];
+    const from = write.required('from', settings.from);
+    const to = write.required('to', settings.to);
+    const own = { text: write(settings.text), html: write.html(settings.html) };
     return {
-      smarthost: toHostPort(smarthost),
-      hello,
-      user: user === '' ? null : { name: user, password },
+      smarthost: toHostPort(settings.smarthost),
+      hello: settings.hello,
+      user:
+        name === ''
+          ? null
+          : { name, password, secret: settings.auth_secret, identity: settings.auth_identity },
       requireTls: settings.require_tls,
+      implicitTls: settings.force_implicit_tls,
+      envelope: { from, to: [to, header('cc'), header('bcc')].filter(Boolean).join(', ') },
       mail: {
-        from: settings.from,
-        to: settings.to,
-        subject: title,
-        text: text ?? (html === undefined ? links((sentence, url) => `${sentence}\n${url}\n`) : undefined),
-        html:
-          html ??
-          (text === undefined
-            ? `<p>${links((sentence, url) => `<a href="${toMarkup(url)}">${toMarkup(sentence)}</a><br>`)}</p>`
-            : undefined),
-        headers: Object.fromEntries(others.map(([name, value]) => [name, write(value) ?? ''])),
+        from: header('from') || from,
+        to: header('to') || to,
+        subject: shorten(header('subject') || titleOf(message), MAX_SUBJECT),
+        ...(own.text || own.html
+          ? own
+          : {
+              text: alertLines(message, MAX_TEXT, PLAIN).join('\n\n'),
+              html: alertLines(message, MAX_TEXT, HTML)
+                .map((text) => `<p>${text}</p>`)
+                .join('\n'),
+            }),
+        headers: {
+          ...(threading?.enabled === true
+            ? threadHeaders(message, threading.thread_by_date === 'daily', at)
+            : {}),
+          ...Object.fromEntries(headers.filter(([key]) => !/^(?:subject|from|to)$/i.test(key))),
+        },
       },
     };
   },

@@ -3,26 +3,31 @@ import { z } from 'zod';
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 
 import { byErrorCode } from './error-code.ts';
+import { linkTarget } from './markup.ts';
+import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line } from './receiver-type.ts';
 import type { HttpRequest } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, linkTarget, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
 
 /** A request may have 20 kB, and most characters have three bytes. */
 const MAX_TEXT = 4000;
 
-/** Separates the text of a link from its address. */
+/** Stands before and after a link, and between its text and its address. */
 const SEPARATOR = '\u0000';
+const bare = (text: string): string => text.replaceAll(SEPARATOR, '');
+const POST: Markup = { text: bare, link: (text, url) => ['', bare(text), bare(url), ''].join(SEPARATOR) };
 
-/** A line of `alertLines` as a paragraph. */
-const paragraphOf = (written: string): readonly object[] => {
-  const at = written.lastIndexOf(SEPARATOR);
-  if (at === -1) return [{ tag: 'text', text: written }];
-  return [{ tag: 'a', text: written.slice(0, at), href: written.slice(at + SEPARATOR.length) }];
-};
+/** A line in that markup as a paragraph. */
+const paragraphOf = (written: string): readonly object[] =>
+  written.split(SEPARATOR).flatMap((text, i, parts): object[] => {
+    if (i % 3 === 1) return [{ tag: 'a', text, href: parts[i + 1] }];
+    return i % 3 === 0 && text !== '' ? [{ tag: 'text', text }] : [];
+  });
 
 /** The Markdown of cards has HTML entities instead of backslashes. Unescaped, `<at id=all>` would mention everybody. */
-const cardLink = (text: string, url: string): string =>
-  `[${text.replace(/[&<>*_~`[\]()]/g, (character) => `&#${character.charCodeAt(0)};`)}](${linkTarget(url)})`;
+const cardText = (text: string): string =>
+  text.replace(/[&<>*_~`[\]()]/g, (character) => `&#${character.charCodeAt(0)};`);
+const CARD: Markup = { text: cardText, link: (text, url) => `[${cardText(text)}](${linkTarget(url)})` };
 
 const plainText = (content: string): object => ({ tag: 'plain_text', content });
 
@@ -30,7 +35,7 @@ const plainText = (content: string): object => ({ tag: 'plain_text', content });
 const cardOf = (title: string, message: WebhookPayload, url: string): object => ({
   header: { title: plainText(title), template: 'red' },
   elements: [
-    { tag: 'markdown', content: alertLines(message, MAX_TEXT, cardLink).join('\n') },
+    { tag: 'markdown', content: alertLines(message, MAX_TEXT, CARD).join('\n') },
     { tag: 'action', actions: [{ tag: 'button', type: 'primary', text: plainText(ACKNOWLEDGE), url }] },
   ],
 });
@@ -56,7 +61,7 @@ export const feishu = defineReceiverType({
   ],
   config: { key: 'feishu_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   request: (settings, message) => {
-    const lines = alertLines(message, MAX_TEXT, (text, url) => [text, url].join(SEPARATOR));
+    const lines = alertLines(message, MAX_TEXT, POST);
     const paragraphs = lines.map(paragraphOf);
     const title = `Quorate ${titleOf(message)}`;
     const signed = (body: object): Pick<HttpRequest, 'body' | 'atSending'> => ({

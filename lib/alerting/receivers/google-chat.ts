@@ -1,15 +1,17 @@
 import { z } from 'zod';
 
+import { linkTarget } from './markup.ts';
+import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line, withParameter } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, linkTarget, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
 
 /** The maximum size of a message is 32 kB. Longer texts are folded. */
 const MAX_TEXT = 4000;
 
 /** `<`, `>` and `|` write links and mentions. */
 const plain = (text: string): string => text.replace(/[<>|]/g, ' ');
-const link = (text: string, url: string): string => `<${linkTarget(url)}|${plain(text)}>`;
+const MARKUP: Markup = { text: plain, link: (text, url) => `<${linkTarget(url)}|${plain(text)}>` };
 
 /** A card that has only a button. It is shown below the text. */
 const cardFor = (url: string): object => {
@@ -43,7 +45,7 @@ export const googleChat = defineReceiverType({
   ],
   config: { key: 'googlechat_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   request: (settings, message) => {
-    const text = [`*${plain(titleOf(message))}*`, ...alertLines(message, MAX_TEXT, link)].join('\n');
+    const text = [`*${plain(titleOf(message))}*`, ...alertLines(message, MAX_TEXT, MARKUP)].join('\n');
     return {
       url: settings.webhook_url,
       body: { text },

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
-import { defineReceiverType, httpUrl, line } from './receiver-type.ts';
-import { alertLines, markdownLink, titleOf } from './text.ts';
+import { MARKDOWN } from './markup.ts';
+import { defineReceiverType, httpUrl, line, withPath } from './receiver-type.ts';
+import { alertLines, titleOf } from './text.ts';
 
 const MAX_TEXT = 4000;
 /** From 8 on, phones make a sound. */
@@ -24,12 +25,12 @@ export const gotify = defineReceiverType({
   ],
   config: { key: 'gotify_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   request: (settings, message) => ({
-    url: `${settings.url.replace(/\/$/, '')}/message`,
+    url: withPath(settings.url, '/message'),
     authorization: `Bearer ${settings.token}`,
     body: {
       title: titleOf(message),
       // Two spaces at the end of a line break it.
-      message: alertLines(message, MAX_TEXT, markdownLink).join('  \n'),
+      message: alertLines(message, MAX_TEXT, MARKDOWN).join('  \n'),
       priority: message.status === 'firing' ? HIGH : DEFAULT,
       extras: {
         'client::display': { contentType: 'text/markdown' },

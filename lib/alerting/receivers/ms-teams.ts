@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
+import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, markdownLink, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, shorten, titleOf } from './text.ts';
 
 /** Teams rejects messages above 28 KB. A character takes up to 3 bytes, and the card itself some 500. */
 const MAX_TEXT = 8000;
@@ -27,7 +28,7 @@ export const msTeams = defineReceiverType({
   request: (settings, message, write) => {
     const title = write(settings.title) ?? titleOf(message);
     // An empty line ends a paragraph. Single line breaks are ignored.
-    const text = write(settings.text) ?? alertLines(message, MAX_TEXT, markdownLink).join('\n\n');
+    const text = write(settings.text) ?? alertLines(message, MAX_TEXT, MARKDOWN).join('\n\n');
     const content = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
       type: 'AdaptiveCard',

@@ -42,9 +42,10 @@ export const ntfy = defineReceiverType({
   config: { key: 'ntfy_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   request: (settings, message, write) => {
     const isFiring = message.status === 'firing';
-    const topic = new URL(settings.url).pathname.split('/').at(-1);
+    const { pathname, search } = new URL(settings.url);
+    const topic = pathname.split('/').at(-1);
     return {
-      url: new URL('.', settings.url).href,
+      url: new URL(`.${search}`, settings.url).href, // the parameter `auth` has the credentials
       body: {
         topic,
         title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),

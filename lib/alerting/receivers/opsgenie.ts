@@ -1,9 +1,20 @@
 import { z } from 'zod';
 
 import { hashParts } from '#lib/model/fingerprint.ts';
+import { flag } from '#lib/model/scalar.ts';
 
-import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
+import { PLAIN } from './markup.ts';
+import {
+  defineReceiverType,
+  httpUrl,
+  lineTemplate,
+  template,
+  unlessEmpty,
+  withParameter,
+  withPath,
+} from './receiver-type.ts';
+import { alertLines, headlineOf, shorten } from './text.ts';
+import type { Writer } from './writer.ts';
 
 /** Limits of the fields of an alert (Opsgenie documentation, "Alert API"). */
 const MAX_MESSAGE = 130;
@@ -11,12 +22,30 @@ const MAX_DESCRIPTION = 15_000;
 
 const PRIORITIES: Readonly<Record<string, string>> = { critical: 'P1', warning: 'P3', info: 'P5' };
 
+const commaSeparated = (text = ''): string[] =>
+  text
+    .split(',')
+    .map((item) => item.trim())
+    .filter(Boolean);
+
+const responder = z.object({ id: template, name: template, username: template, type: template });
+
+/** None if the templates name nobody for this message. The type `teams` has a list of names. */
+const respondersOf = (settings: z.infer<typeof responder>, write: Writer): object[] => {
+  const [id, name, username, type] = [settings.id, settings.name, settings.username, settings.type].map(
+    (text) => write.strict('responders', text).trim() || undefined,
+  );
+  if (type?.toLowerCase() === 'teams')
+    return commaSeparated(name).map((team) => ({ name: team, type: 'team' }));
+  return (id ?? name ?? username) === undefined ? [] : [{ id, name, username, type: type?.toLowerCase() }];
+};
+
 /** Alerts of Opsgenie and Jira Service Management. A group of alerts is one alert there. */
 export const opsgenie = defineReceiverType({
   kind: 'opsgenie',
   name: 'Opsgenie',
   settings: z.object({
-    api_key: line.min(1),
+    api_key: lineTemplate.min(1),
     api_url: httpUrl.default('https://api.opsgenie.com/'),
     message: template,
     description: template,
@@ -26,7 +55,9 @@ export const opsgenie = defineReceiverType({
     entity: template,
     priority: template,
     details: z.record(z.string(), z.string()).default({}),
-    responders: z.array(z.record(z.string(), z.string())).default([]),
+    responders: z.array(responder).default([]),
+    actions: template,
+    update_alerts: flag.default(false),
   }),
   fields: [
     {
@@ -46,33 +77,44 @@ export const opsgenie = defineReceiverType({
     key: 'opsgenie_configs',
     sendResolved: true,
     globals: { api_key: 'opsgenie_api_key', api_url: 'opsgenie_api_url' },
-    withoutEffect: ['actions', 'update_alerts'],
+    withoutEffect: [],
+    essential: ['api_key', 'responders'],
   },
   request: (settings, message, write) => {
     const alias = hashParts([message.externalURL, message.groupKey]);
     const source = write(settings.source) ?? 'Quorate';
-    const alerts = `${settings.api_url.replace(/\/$/, '')}/v2/alerts`;
-    const authorization = `GenieKey ${settings.api_key}`;
-    if (message.status === 'resolved')
-      return { url: `${alerts}/${alias}/close?identifierType=alias`, authorization, body: { source } };
-    const tags = (write(settings.tags) ?? '').split(',').map((tag) => tag.trim());
+    const alerts = withPath(settings.api_url, '/v2/alerts');
+    const urlOf = (part: string): string =>
+      withParameter(withPath(alerts, `/${alias}/${part}`), 'identifierType', 'alias');
+    const authorization = `GenieKey ${write.required('api_key', settings.api_key)}`;
+    if (message.status === 'resolved') return { url: urlOf('close'), authorization, body: { source } };
+    const texts = {
+      message: shorten(write(settings.message)?.trim() || headlineOf(message), MAX_MESSAGE),
+      description: shorten(
+        write(settings.description) ?? alertLines(message, MAX_DESCRIPTION, PLAIN).join('\n'),
+        MAX_DESCRIPTION,
+      ),
+    };
     return {
       url: alerts,
       authorization,
+      followUps: settings.update_alerts
+        ? Object.entries(texts).map(([name, text]) => ({
+            method: 'PUT',
+            url: urlOf(name),
+            body: { [name]: text },
+          }))
+        : [],
       body: {
         alias,
         source,
-        message: shorten(write(settings.message) ?? titleOf(message), MAX_MESSAGE),
-        description: shorten(
-          write(settings.description) ??
-            alertLines(message, MAX_DESCRIPTION, (text, url) => `${text} ${url}`).join('\n'),
-          MAX_DESCRIPTION,
-        ),
+        ...texts,
         note: write(settings.note),
         entity: write(settings.entity),
-        tags: tags.filter((tag) => tag !== ''),
-        priority: write(settings.priority) ?? PRIORITIES[message.commonLabels.severity ?? ''],
-        responders: settings.responders,
+        tags: commaSeparated(write(settings.tags)),
+        actions: unlessEmpty(commaSeparated(write(settings.actions))),
+        priority: write(settings.priority)?.trim() || PRIORITIES[message.commonLabels.severity ?? ''],
+        responders: settings.responders.flatMap((each) => respondersOf(each, write)),
         details: {
           ...message.commonLabels,
           ...Object.fromEntries(

@@ -20,6 +20,7 @@ test('triggers an alert, and resolves the same one when the group has resolved',
       source: 'https://monitor.example',
       severity: 'critical',
       custom_details: {
+        labels: { severity: 'critical' },
         alerts: [
           'kv-1 is down <1 min & counting https://monitor.example/rules/NodeDown',
           'Disk *full* on [kv-2] https://monitor.example/rules/DiskFull',

@@ -1,22 +1,53 @@
 import { z } from 'zod';
 
+import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { hashParts } from '#lib/model/fingerprint.ts';
 
-import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, shorten, titleOf } from './text.ts';
+import { PLAIN } from './markup.ts';
+import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
+import { ACKNOWLEDGE, alertLines, headlineOf, shorten } from './text.ts';
+import { jsonOrText, mapTexts } from './writer.ts';
+import type { Writer } from './writer.ts';
 
 const MAX_SUMMARY = 1024;
 /** An event may have 512 KB. */
 const MAX_DETAIL = 50_000;
+const MAX_DETAILS_BYTES = 480_000;
+
+const ONLY_VERSION_2 = ['severity', 'source', 'class', 'component', 'group', 'links', 'images'];
 
 const SEVERITIES: readonly (string | undefined)[] = ['critical', 'error', 'warning', 'info'];
+
+const detailsOf = (
+  own: Readonly<Record<string, unknown>>,
+  message: WebhookPayload,
+  write: Writer,
+): object => {
+  const alerts = alertLines(message, MAX_DETAIL, PLAIN);
+  const written = Object.entries(own).map(([name, value]) => [
+    name,
+    mapTexts(value, (text) => jsonOrText(write(text) ?? '')),
+  ]);
+  const details = { alerts, labels: message.commonLabels, ...Object.fromEntries(written) };
+  return Buffer.byteLength(JSON.stringify(details)) <= MAX_DETAILS_BYTES
+    ? details
+    : { alerts, error: 'The other details are too large for PagerDuty.' };
+};
+
+const standardLinks = ({ acknowledgeURL, commonAnnotations }: WebhookPayload): object[] =>
+  [
+    { href: acknowledgeURL, text: ACKNOWLEDGE },
+    { href: commonAnnotations.runbook_url, text: 'Runbook' },
+  ].filter(({ href = '' }) => /^https?:\/\//.test(href));
 
 /** A service of PagerDuty. A group of alerts is one alert there (PagerDuty documentation, "Events API v2"). */
 export const pagerDuty = defineReceiverType({
   kind: 'pagerduty',
   name: 'PagerDuty',
   settings: z.object({
-    routing_key: line.min(1),
+    routing_key: lineTemplate.min(1),
+    /** Set if the key is one for version 1 of the API. */
+    service_key: lineTemplate.default(''),
     url: httpUrl.default('https://events.pagerduty.com/v2/enqueue'),
     description: template,
     severity: template,
@@ -26,7 +57,9 @@ export const pagerDuty = defineReceiverType({
     class: template,
     component: template,
     group: template,
-    details: z.record(z.string(), z.string()).default({}),
+    details: z.record(z.string(), z.json()).default({}),
+    links: z.array(z.object({ href: template, text: template })).default([]),
+    images: z.array(z.object({ src: template, alt: template, href: template })).default([]),
   }),
   fields: [
     {
@@ -46,37 +79,61 @@ export const pagerDuty = defineReceiverType({
     key: 'pagerduty_configs',
     sendResolved: true,
     globals: { url: 'pagerduty_url' },
-    withoutEffect: ['service_key', 'service_key_file', 'images', 'links'],
+    withoutEffect: [],
+    secrets: ['service_key'],
+    essential: ['routing_key', 'service_key'],
+    resolve: ({ service_key: key, ...others }) => {
+      if (!key || others.routing_key) return others;
+      const kept = Object.entries(others).filter(([name]) => !ONLY_VERSION_2.includes(name));
+      return { ...Object.fromEntries(kept), routing_key: key, service_key: key };
+    },
   },
   request: (settings, message, write) => {
-    const severity = [write(settings.severity), message.commonLabels.severity].find((each) =>
+    const action = message.status === 'firing' ? 'trigger' : 'resolve';
+    // The same for all messages of a group, and different for the groups of other monitors.
+    const id = hashParts([message.externalURL, message.groupKey]);
+    const summary = shorten(write(settings.description)?.trim() || headlineOf(message), MAX_SUMMARY);
+    const details = detailsOf(settings.details, message, write);
+    const client = {
+      client: write(settings.client) ?? 'Quorate',
+      client_url: write(settings.client_url) ?? `${message.externalURL}/alerts`,
+    };
+    if (settings.service_key !== '')
+      return {
+        url: settings.url.replace(/\/v2\/enqueue$/, '/generic/2010-04-15/create_event.json'),
+        rateLimitStatus: 403,
+        body: {
+          service_key: write.required('service_key', settings.routing_key),
+          event_type: action,
+          incident_key: id,
+          description: summary,
+          details,
+          ...client,
+        },
+      };
+    const severity = [write(settings.severity)?.trim(), message.commonLabels.severity].find((each) =>
       SEVERITIES.includes(each),
     );
-    const details = Object.entries(settings.details).map(([name, text]) => [name, write(text) ?? '']);
     return {
       url: settings.url,
       body: {
-        routing_key: settings.routing_key,
-        event_action: message.status === 'firing' ? 'trigger' : 'resolve',
-        // The same for all messages of a group, and different for the groups of other monitors.
-        dedup_key: hashParts([message.externalURL, message.groupKey]),
-        client: write(settings.client) ?? 'Quorate',
-        client_url: write(settings.client_url) ?? `${message.externalURL}/alerts`,
-        links:
-          message.acknowledgeURL === undefined
-            ? undefined
-            : [{ href: message.acknowledgeURL, text: ACKNOWLEDGE }],
+        routing_key: write.required('routing_key', settings.routing_key),
+        event_action: action,
+        dedup_key: id,
+        ...client,
+        links: unlessEmpty([
+          ...settings.links.filter(({ href }) => write(href)).map(write.all),
+          ...standardLinks(message),
+        ]),
+        images: unlessEmpty(settings.images.filter(({ src }) => write(src)).map(write.all)),
         payload: {
-          summary: shorten(write(settings.description) ?? titleOf(message), MAX_SUMMARY),
-          source: write(settings.source) ?? message.externalURL,
+          summary,
+          source: write(settings.source) || message.externalURL,
           severity: severity ?? 'error',
           class: write(settings.class),
           component: write(settings.component),
           group: write(settings.group),
-          custom_details: {
-            alerts: alertLines(message, MAX_DETAIL, (text, url) => `${text} ${url}`),
-            ...Object.fromEntries(details),
-          },
+          custom_details: details,
         },
       },
     };

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 
+import { parseGoDuration } from '#lib/alerting/rules/template/time-parse.ts';
 import { flag } from '#lib/model/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
-import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
+import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';
 import { ACKNOWLEDGE, plainLines, shorten, titleOf } from './text.ts';
 
 const MAX_TITLE = 250;
@@ -11,19 +12,17 @@ const MAX_MESSAGE = 1024;
 const EMERGENCY = 2;
 const NORMAL = 0;
 
-const seconds = (fallback: string) =>
-  z
-    .string()
-    .default(fallback)
-    .transform((text) => Math.round((parseDuration(text) ?? 60_000) / 1000));
+const msOf = (text: string): number | null => parseGoDuration(text) ?? parseDuration(text);
+const duration = z.string().refine((text) => msOf(text) !== null, 'isn’t a duration. Example: 90s');
+const seconds = (text: string): number => Math.round((msOf(text) ?? 0) / 1000);
 
 /** Push notifications on phones. While alerts fire, they repeat until somebody confirms them (Pushover, "Message API"). */
 export const pushover = defineReceiverType({
   kind: 'pushover',
   name: 'Pushover',
   settings: z.object({
-    user_key: line.min(1),
-    token: line.min(1),
+    user_key: lineTemplate.min(1),
+    token: lineTemplate.min(1),
     api_url: httpUrl.default('https://api.pushover.net/1/messages.json'),
     title: template,
     message: template,
@@ -32,8 +31,10 @@ export const pushover = defineReceiverType({
     device: template,
     sound: template,
     priority: template,
-    retry: seconds('1m'),
-    expire: seconds('1h'),
+    retry: duration.default('1m'),
+    expire: duration.default('1h'),
+    ttl: duration.default('0s'),
+    monospace: flag.default(false),
     html: flag.default(false),
   }),
   fields: [
@@ -56,25 +57,38 @@ export const pushover = defineReceiverType({
       input: 'url',
     },
   ],
-  config: { key: 'pushover_configs', sendResolved: true, globals: {}, withoutEffect: ['ttl', 'monospace'] },
+  config: {
+    key: 'pushover_configs',
+    sendResolved: true,
+    globals: {},
+    withoutEffect: [],
+    essential: ['user_key', 'token'],
+  },
   request: (settings, message, write) => {
     const given = Number(write(settings.priority) ?? (message.status === 'firing' ? EMERGENCY : NORMAL));
     const priority = Number.isInteger(given) ? given : NORMAL;
+    // Pushover refuses an empty message.
+    const text =
+      (settings.html ? write.html(settings.message) : write(settings.message))?.trim() || undefined;
     return {
       url: settings.api_url,
       body: {
-        user: settings.user_key,
-        token: settings.token,
+        user: write.required('user_key', settings.user_key),
+        token: write.required('token', settings.token),
         title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-        message: shorten(write(settings.message) ?? plainLines(message, MAX_MESSAGE).join('\n'), MAX_MESSAGE),
+        message: shorten(text ?? plainLines(message, MAX_MESSAGE).join('\n'), MAX_MESSAGE),
         url: write(settings.url) ?? message.acknowledgeURL ?? `${message.externalURL}/alerts`,
         url_title:
           write(settings.url_title) ?? (message.acknowledgeURL === undefined ? undefined : ACKNOWLEDGE),
         device: write(settings.device),
         sound: write(settings.sound),
-        html: settings.html ? 1 : undefined,
+        html: settings.html && text !== undefined ? 1 : undefined,
+        monospace: settings.monospace ? 1 : undefined,
+        ttl: seconds(settings.ttl) || undefined,
         priority,
-        ...(priority === EMERGENCY ? { retry: settings.retry, expire: settings.expire } : {}),
+        ...(priority === EMERGENCY
+          ? { retry: seconds(settings.retry), expire: seconds(settings.expire) }
+          : {}),
       },
     };
   },

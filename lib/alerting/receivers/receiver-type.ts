@@ -6,7 +6,8 @@ import { unseenIn } from '#lib/messages/visible.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { expand } from './template.ts';
+import { createWriter } from './writer.ts';
+import type { Writer } from './writer.ts';
 
 /** A setting that users enter in the form. The API accepts and returns only these. */
 export interface SettingField {
@@ -27,8 +28,19 @@ export interface MailRequest {
   readonly smarthost: HostPort;
   /** The name that we introduce ourselves with. */
   readonly hello: string;
-  readonly user: { readonly name: string; readonly password: string } | null;
+  readonly user: {
+    readonly name: string;
+    readonly password: string;
+    /** For CRAM-MD5; empty: none. */
+    readonly secret: string;
+    /** On whose behalf the user acts (RFC 4616); empty: the user's own. */
+    readonly identity: string;
+  } | null;
   readonly requireTls: boolean;
+  /** Whether the connection begins with TLS; undefined: by its port. */
+  readonly implicitTls: boolean | undefined;
+  /** Lists of addresses for the server. Those in `mail` are only shown. */
+  readonly envelope: { readonly from: string; readonly to: string };
   readonly mail: {
     readonly from: string;
     readonly to: string;
@@ -75,12 +87,14 @@ export interface Updates {
   /** Finds the id of a new post in the JSON of the response. */
   readonly id: z.ZodType<string>;
   readonly update: (id: string) => RequestChange;
+  /** Matches the error with which the service says that the post already has this content. */
+  readonly unchanged?: RegExp;
 }
 
 /** The HTTP request that notifies a receiver. */
 export interface HttpRequest {
   /** Absent: POST. */
-  readonly method?: 'PATCH';
+  readonly method?: 'PATCH' | 'PUT';
   readonly url: string;
   /** The value of the `Authorization` header; absent: from the configuration. */
   readonly authorization?: string;
@@ -96,11 +110,19 @@ export interface HttpRequest {
   readonly advice?: Readonly<Record<number, string>>;
   /** The message with a button for its signed link. If the service refuses that, it is sent without the button. */
   readonly withButton?: Differences | undefined;
+  /** Sent if the service refuses what the user's template wrote. */
+  readonly fallback?: Differences | undefined;
+  /** Further requests of the same message, each sent when the one before was accepted. */
+  readonly followUps?: readonly Differences[];
+  /** The status with which the service limits our rate, besides 429. */
+  readonly rateLimitStatus?: number;
   /** Used for the messages of incidents; absent: each one is a new post. */
   readonly updates?: Updates | undefined;
 }
 
 export type ReceiverRequest = HttpRequest | MailRequest;
+
+type Settings = Readonly<Record<string, unknown>>;
 
 /** How the entries of a receiver in Alertmanager's configuration format become settings. */
 interface ConfigEntries<Key extends string> {
@@ -112,6 +134,16 @@ interface ConfigEntries<Key extends string> {
   readonly globals: Readonly<Record<string, string>>;
   /** Keys of Alertmanager that have no effect here yet: accepted with a warning. */
   readonly withoutEffect: readonly string[];
+  /** Settings outside the form that can be read from a file, as `NAME_file`. */
+  readonly secrets?: readonly string[];
+  /** Settings without which no message is sent if their template fails. */
+  readonly essential?: readonly string[];
+  /**
+   * Decides between settings that replace each other. One of the entry that it removes is reported.
+   * @param settings with those from files and from `global`
+   * @param entry as it was written
+   */
+  readonly resolve?: (settings: Settings, entry: Settings) => Settings;
 }
 
 /** Where notifications can be sent: everything that differs between a webhook, Slack, PagerDuty and so on. */
@@ -128,9 +160,13 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
    * Renders a notification.
    * @param at when it is sent, for templates that say how long ago something was
    * @throws ZodError if the settings are invalid
+   * @throws SettingError if they give no destination for this message
    */
   readonly request: (settings: unknown, message: WebhookPayload, at: Ms) => ReceiverRequest;
 }
+
+/** What the configuration file adds to the settings of every type. */
+const sharedSettings = z.object({ templateFiles: z.array(z.string()).default([]) });
 
 /** Defines a receiver type. `request` gets the settings that its schema describes. */
 export const defineReceiverType = <
@@ -141,11 +177,11 @@ export const defineReceiverType = <
   definition: Omit<ReceiverType<Kind, Key>, 'settings' | 'fields' | 'request'> & {
     readonly settings: z.ZodObject<Shape>;
     readonly fields: readonly (SettingField & { readonly name: keyof Shape })[];
-    /** @param write expands a template, by default with the message; undefined if it is empty or fails */
     readonly request: (
       settings: z.output<z.ZodObject<Shape>>,
       message: WebhookPayload,
-      write: (text: string, data?: WebhookPayload) => string | undefined,
+      write: Writer,
+      at: Ms,
     ) => ReceiverRequest;
   },
 ): ReceiverType<Kind, Key> => ({
@@ -154,7 +190,8 @@ export const defineReceiverType = <
     definition.request(
       definition.settings.parse(settings),
       message,
-      (text, data = message) => expand(text, data, at) ?? undefined,
+      createWriter(message, at, sharedSettings.parse(settings).templateFiles),
+      at,
     ),
 });
 
@@ -175,11 +212,28 @@ export const withParameter = (address: string, name: string, value: string): str
   return url.href;
 };
 
+/** An address with a path appended to its own. Its query stays, because it may have credentials. */
+export const withPath = (address: string, path: string): string => {
+  const url = new URL(address);
+  url.pathname = `${url.pathname.replace(/\/$/, '')}${path}`;
+  return url.href;
+};
+
 /** A single line, such as a channel or a token. */
 export const line = z
   .string()
   .max(1000)
   .refine((text) => unseenIn(text) === null, 'must not contain control characters');
+
+/** A single line, or a template of any number of lines that gives one. */
+export const lineTemplate = z
+  .string()
+  .max(4000)
+  .refine((text) => text.includes('{{') || unseenIn(text) === null, 'must not contain control characters');
+
+/** For lists that a request leaves out if they are empty. */
+export const unlessEmpty = <T>(items: readonly T[]): readonly T[] | undefined =>
+  items.length === 0 ? undefined : items;
 
 /** A text of the configuration file for `expand`. Empty: the default text of the receiver type. */
 export const template = z.string().default('');

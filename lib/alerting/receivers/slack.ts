@@ -2,9 +2,11 @@ import { z } from 'zod';
 
 import { flag } from '#lib/model/scalar.ts';
 
-import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
+import { linkTarget } from './markup.ts';
+import type { Markup } from './markup.ts';
+import { defineReceiverType, httpUrl, line, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
 import type { Rejection, Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, linkTarget, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
 
 /** Slack's limit for the title of an attachment, and a length that it doesn't fold (Slack API, "Secondary attachments"). */
 const MAX_TITLE = 1024;
@@ -13,6 +15,7 @@ const MAX_TEXT = 3000;
 /** `&`, `<` and `>` are markup in Slack's texts. */
 const escape = (raw: string): string =>
   raw.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const MARKUP: Markup = { text: escape, link: (text, url) => `<${linkTarget(url)}|${escape(text)}>` };
 
 const TEMPORARY = ['ratelimited', 'rate_limited', 'internal_error', 'service_unavailable', 'request_timeout'];
 const PERMANENT = [
@@ -46,16 +49,33 @@ const UPDATES: Updates = {
     },
 };
 
-const unlessEmpty = <T>(items: readonly T[]): readonly T[] | undefined =>
-  items.length === 0 ? undefined : items;
+const APP_URL = 'https://slack.com/api/chat.postMessage';
 
-/** Slack's incoming webhooks, and `chat.postMessage` with a token in `http_config` (Slack API documentation). */
+const action = z.object({
+  type: z.string(),
+  text: z.string(),
+  url: template,
+  style: template,
+  name: template,
+  value: template,
+  confirm: z
+    .object({ text: z.string(), title: template, ok_text: template, dismiss_text: template })
+    .optional(),
+});
+
+const ownAuthorization = z.object({ http_config: z.object({ authorization: z.object({}) }) });
+
+/** Slack's incoming webhooks, and `chat.postMessage` with a bot token (Slack API documentation). */
 export const slack = defineReceiverType({
   kind: 'slack',
   name: 'Slack',
   settings: z.object({
     api_url: httpUrl,
-    channel: line.default(''),
+    app_token: line.default(''),
+    app_url: httpUrl.optional(),
+    channel: lineTemplate.default(''),
+    message_text: template,
+    callback_id: template,
     username: template,
     icon_emoji: template,
     icon_url: template,
@@ -72,9 +92,7 @@ export const slack = defineReceiverType({
     mrkdwn_in: z.array(z.string()).default(['pretext', 'text']),
     short_fields: flag.default(false),
     fields: z.array(z.object({ title: z.string(), value: z.string(), short: flag.optional() })).default([]),
-    actions: z
-      .array(z.object({ type: z.string(), text: z.string(), url: z.string(), style: z.string().optional() }))
-      .default([]),
+    actions: z.array(action).default([]),
   }),
   fields: [
     {
@@ -93,16 +111,18 @@ export const slack = defineReceiverType({
   config: {
     key: 'slack_configs',
     sendResolved: false,
-    globals: { api_url: 'slack_api_url' },
-    withoutEffect: ['callback_id', 'edit_messages', 'app_token', 'app_token_file', 'app_url'],
+    globals: { api_url: 'slack_api_url', app_token: 'slack_app_token', app_url: 'slack_app_url' },
+    withoutEffect: ['edit_messages', 'update_message', 'post_updates_to_thread'],
+    secrets: ['app_token'],
+    resolve: ({ app_token: token, app_url: url = APP_URL, ...others }, entry) => {
+      const hasOwnWay =
+        'api_url' in entry || 'api_url_file' in entry || ownAuthorization.safeParse(entry).success;
+      return !token || hasOwnWay ? others : { ...others, app_token: token, app_url: url, api_url: url };
+    },
   },
   request: (settings, message, write) => {
     const title = shorten(write(settings.title) ?? escape(titleOf(message)), MAX_TITLE);
-    const lines = alertLines(
-      message,
-      MAX_TEXT,
-      (sentence, url) => `<${linkTarget(url)}|${escape(sentence)}>`,
-    );
+    const lines = alertLines(message, MAX_TEXT, MARKUP);
     const attachment = {
       fallback: write(settings.fallback) ?? title,
       color: write(settings.color) ?? (message.status === 'firing' ? 'danger' : 'good'),
@@ -117,21 +137,17 @@ export const slack = defineReceiverType({
           short,
         })),
       ),
-      actions: unlessEmpty(
-        settings.actions.map((action) => ({
-          ...action,
-          text: write(action.text) ?? '',
-          url: write(action.url) ?? '',
-        })),
-      ),
+      actions: unlessEmpty(settings.actions.map(write.all)),
+      callback_id: write(settings.callback_id),
       image_url: write(settings.image_url),
       thumb_url: write(settings.thumb_url),
       footer: write(settings.footer),
       mrkdwn_in: settings.mrkdwn_in,
     };
-    const channel = write(settings.channel);
+    const channel = write(settings.channel)?.trim();
     const body = {
       channel,
+      text: write(settings.message_text),
       username: write(settings.username),
       icon_emoji: write(settings.icon_emoji),
       icon_url: write(settings.icon_url),
@@ -140,6 +156,7 @@ export const slack = defineReceiverType({
     };
     return {
       url: settings.api_url,
+      ...(settings.app_token === '' ? {} : { authorization: `Bearer ${settings.app_token}` }),
       body,
       withButton: buttonFor(
         message,

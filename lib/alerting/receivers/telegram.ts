@@ -1,10 +1,9 @@
 import { toMarkup } from '#lib/model/markup.ts';
 import { z } from 'zod';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import { flag, numeric } from '#lib/model/scalar.ts';
 
+import { HTML } from './markup.ts';
 import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
 import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
@@ -12,28 +11,24 @@ import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts'
 /** The maximum length of a message, after Telegram has parsed its markup. */
 const MAX_TEXT = 4096;
 const MAX_TITLE = 300;
+/** The maximum size with the markup. */
+const MAX_BYTES = 32_768;
 
-const escapeValues = (labels: Labels): Labels =>
-  Object.fromEntries(Object.entries(labels).map(([name, value]) => [name, toMarkup(value)]));
-
-/** The message with HTML in labels and annotations escaped, for templates that write HTML. */
-const escapedMessage = (message: WebhookPayload): WebhookPayload => ({
-  ...message,
-  alerts: message.alerts.map((alert) => ({
-    ...alert,
-    labels: escapeValues(alert.labels),
-    annotations: escapeValues(alert.annotations),
-  })),
-  groupLabels: escapeValues(message.groupLabels),
-  commonLabels: escapeValues(message.commonLabels),
-  commonAnnotations: escapeValues(message.commonAnnotations),
-});
+/** What a template wrote, if Telegram would take its length. Markup can't be cut, since all of it must be closed. */
+const fitting = (text: string | undefined, parseMode: string): string | undefined => {
+  if (text === undefined || text.trim() === '') return undefined;
+  if (parseMode === '') return shorten(text, MAX_TEXT);
+  if (Buffer.byteLength(text) > MAX_BYTES) return undefined;
+  const shown = parseMode === 'HTML' ? text.replace(/<[^<>]*>/g, '').replace(/&#?\w+;/g, '&') : text;
+  return Array.from(shown).length <= MAX_TEXT ? text : undefined;
+};
 
 /** Telegram Bot API, `editMessageText`. */
 const UPDATES: Updates = {
   id: z
     .object({ result: z.object({ message_id: z.int() }) })
     .transform(({ result }) => String(result.message_id)),
+  unchanged: /message is not modified/,
   update:
     (id) =>
     ({ url, body }) => ({
@@ -87,22 +82,17 @@ export const telegram = defineReceiverType({
     withoutEffect: [],
   },
   request: (settings, message, write) => {
-    const isHtml = settings.parse_mode === 'HTML';
-    const written = write(settings.message, isHtml ? escapedMessage(message) : message);
-    const lines = alertLines(
-      message,
-      MAX_TEXT - 2 * MAX_TITLE,
-      (text, url) => `<a href="${toMarkup(url)}">${toMarkup(text)}</a>`,
-    );
+    const mode = settings.parse_mode;
+    const written = fitting(mode === 'HTML' ? write.html(settings.message) : write(settings.message), mode);
+    const title = `<b>${toMarkup(shorten(titleOf(message), MAX_TITLE))}</b>`;
+    const standard = {
+      text: [title, ...alertLines(message, MAX_TEXT - 2 * MAX_TITLE, HTML)].join('\n'),
+      parse_mode: 'HTML',
+    };
     const body = {
       chat_id: settings.chat_id,
       message_thread_id: settings.message_thread_id,
-      text:
-        written === undefined
-          ? [`<b>${toMarkup(shorten(titleOf(message), MAX_TITLE))}</b>`, ...lines].join('\n')
-          : shorten(written, MAX_TEXT),
-      parse_mode:
-        written === undefined ? 'HTML' : settings.parse_mode === '' ? undefined : settings.parse_mode,
+      ...(written === undefined ? standard : { text: written, parse_mode: mode || undefined }),
       link_preview_options: { is_disabled: true },
       disable_notification: settings.disable_notifications,
     };
@@ -114,6 +104,7 @@ export const telegram = defineReceiverType({
         (url) => ({ body: { ...body, reply_markup: { inline_keyboard: [[{ text: ACKNOWLEDGE, url }]] } } }),
         settings.message,
       ),
+      fallback: written === undefined ? undefined : { body: { ...body, ...standard } },
       updates: { ...UPDATES, chat: `${settings.chat_id}/${settings.message_thread_id ?? ''}` },
     };
   },

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import fc from 'fast-check';
+
+import { formatTime } from '#lib/alerting/rules/template/time-format.ts';
+
 import { expand, templateProblem } from './template.ts';
 import { firing } from './testdata/vendor.ts';
 
@@ -89,4 +93,43 @@ test('lists and maps can be built, and anything can be written as JSON', () => {
   is('{{ dict "a" }}', null);
   is('{{ dict 1 2 }}', null);
   is('{{ $all := list 1 }}{{ range 60 }}{{ $all = list $all $all }}{{ end }}{{ toJson $all }}', null);
+});
+
+test('the default messages of Alertmanager can be called, and HTML has the values as text', () => {
+  for (const name of [
+    'email.default.html',
+    'telegram.default.message',
+    'msteamsv2.default.text',
+    'opsgenie.default.description',
+  ])
+    assert.match(
+      expand(`{{ template "${name}" . }}`, firing, 0, { isHtml: true }) ?? '',
+      /Alerts Firing:.*summary = kv-1 is down &lt;1 min/s,
+    );
+});
+
+test('a later file replaces the definition of an earlier one', () => {
+  const files = ['first', 'second'].map((text) => `{{ define "a" }}${text}{{ end }}`);
+  assert.equal(expand('{{ template "a" }}', firing, 0, { files }), 'second');
+});
+
+test('now is the time of sending, and Base64 has the alphabet for URLs', () => {
+  is('{{ now.UnixMilli }} {{ now | addDuration "-1.5s" }}', '0 -1500');
+  is('{{ base64encode "??>é" }} {{ base64decode "Pz8-" }}', 'Pz8-w6k= ??>');
+  is('{{ base64decode "?" }}', null);
+});
+
+test('a time is read as it was written', () => {
+  const layouts = fc.constantFrom('2006-01-02T15:04:05.999Z07:00', 'Mon Jan _2 3:4:05.000 PM -0700 06');
+  fc.assert(
+    fc.property(
+      layouts,
+      fc.integer({ min: 0, max: 3e12 }),
+      fc.integer({ min: -720, max: 840 }),
+      (layout, at, offset) =>
+        is(`{{ (mustToDate "${layout}" "${formatTime(at, offset, layout)}").UnixMilli }}`, String(at)),
+    ),
+    { seed: 1 },
+  );
+  is('{{ mustToDate "2006-01-02" "2026-02-30" }}', null);
 });

@@ -1,6 +1,11 @@
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import { PLAIN } from './markup.ts';
+import type { Markup } from './markup.ts';
+
+type Alert = WebhookPayload['alerts'][number];
+
 /** The default texts of notifications for people. */
 
 /** Shortens a text to a number of characters (Unicode code points), which end in an ellipsis. */
@@ -13,15 +18,28 @@ export const shorten = (text: string, maxCharacters: number): string => {
 const MAX_NAMES = 3;
 const MAX_NAME = 100;
 const MAX_SENTENCE = 300;
+const MAX_DESCRIPTION = 1000;
 
-/** `[FIRING:2] NodeDown, DiskFull`: how many alerts fire (`2+` if the message has no room for all), and their names. */
-export const titleOf = ({ status, alerts, truncatedAlerts }: WebhookPayload): string => {
+/** The labels that say where an alert is, as names and values. */
+const placeOf = (labels: Labels): (readonly [string, string])[] =>
+  ['cluster', labels.node ? 'node' : 'instance'].flatMap((name) =>
+    labels[name] ? [[name, shorten(labels[name], MAX_NAME)] as const] : [],
+  );
+
+/**
+ * `[FIRING:2] NodeDown, DiskFull (kv, kv-1)`: how many alerts fire (`2+` if the message has no room for all), their
+ * names, and the cluster and node that they share.
+ */
+export const titleOf = ({ status, alerts, truncatedAlerts, commonLabels }: WebhookPayload): string => {
   const firing = alerts.filter((alert) => alert.status === 'firing').length;
   const names = [...new Set(alerts.map(({ labels }) => labels.alertname ?? 'alert'))];
   const shown = names.slice(0, MAX_NAMES).map((name) => shorten(name, MAX_NAME));
   const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
   const count = status === 'firing' ? `:${firing}${truncatedAlerts > 0 ? '+' : ''}` : '';
-  return `[${status.toUpperCase()}${count}] ${shown.join(', ')}${more}`;
+  const place = placeOf(commonLabels)
+    .map(([, value]) => value)
+    .join(', ');
+  return `[${status.toUpperCase()}${count}] ${shown.join(', ')}${more}${place === '' ? '' : ` (${place})`}`;
 };
 
 const labelText = (labels: Labels): string =>
@@ -29,9 +47,64 @@ const labelText = (labels: Labels): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join(', ');
 
-/** The summary of an alert, or what identifies it. */
-const sentenceOf = ({ labels, annotations }: WebhookPayload['alerts'][number]): string =>
-  shorten(annotations.summary ?? annotations.description ?? labelText(labels), MAX_SENTENCE);
+const oneLine = (text = ''): string => text.replace(/\s+/g, ' ').trim();
+
+/** The title with the summary that all alerts share, for services that page with a single line. */
+export const headlineOf = (message: WebhookPayload): string =>
+  [titleOf(message), oneLine(message.commonAnnotations.summary)].filter(Boolean).join(': ');
+
+/** How much of an alert its line has. */
+interface Detail {
+  /** The most characters of the summary, and of the description. */
+  readonly summary: number;
+  readonly description: number;
+  readonly hasLink: boolean;
+  readonly hasRunbook: boolean;
+}
+
+const FULL: Detail = { summary: MAX_SENTENCE, description: MAX_DESCRIPTION, hasLink: true, hasRunbook: true };
+const BRIEF: Detail = { ...FULL, description: 0, hasRunbook: false };
+/** What the first alert gives up, in this order, until it fits. */
+const SHRINKING: readonly Detail[] = [
+  FULL,
+  ...[true, false].flatMap((hasRunbook) =>
+    [MAX_DESCRIPTION, 600, 300, 200, 120, 60].map((size) => ({
+      summary: Math.min(size, MAX_SENTENCE),
+      description: size,
+      hasLink: false,
+      hasRunbook,
+    })),
+  ),
+];
+
+const runbookOf = ({ runbook_url: written }: Labels, { text, link }: Markup): string => {
+  const url = oneLine(written);
+  if (url === '') return '';
+  return /^https?:\/\//i.test(url) ? link('Runbook', url) : text(`Runbook: ${url}`);
+};
+
+/** What happened, where unless the summary says so, why, and what to do. */
+const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): string => {
+  const { labels, annotations, status } = alert;
+  const { text, link, summary: linked = link } = markup;
+  const description = oneLine(annotations.description);
+  const sentence = oneLine(annotations.summary) || description || labelText(labels);
+  const isSaid = sentence === description;
+  const summary = shorten(sentence, Math.max(detail.summary, isSaid ? detail.description : 0));
+  const words = summary.split(/[.:]?(?:[\s,=()[\]]|$)/);
+  const parts = [
+    detail.hasLink ? linked(summary, url) : text(summary),
+    ...placeOf(labels).flatMap(([name, value]) => (words.includes(value) ? [] : [text(`${name} ${value}`)])),
+  ];
+  // Its description tells of a state that is over.
+  if (status === 'resolved') return `Resolved: ${parts.join(' · ')}`;
+  if (!isSaid && detail.description > 0) parts.push(text(shorten(description, detail.description)));
+  if (detail.hasRunbook) parts.push(runbookOf(annotations, markup));
+  return parts.filter(Boolean).join(' · ');
+};
+
+const urgencyOf = ({ status, labels }: Alert): number =>
+  status === 'resolved' ? 0 : labels.severity === 'critical' ? 2 : 1;
 
 /** The text of the link to the page where alerts can be acknowledged. */
 export const ACKNOWLEDGE = 'Acknowledge or silence';
@@ -47,41 +120,51 @@ export const buttonFor = <Button>(
 ): Button | undefined =>
   acknowledgeURL === undefined || template !== '' ? undefined : build(acknowledgeURL);
 
+/** The most characters between two lines. */
+const LINE_BREAK = 2;
+
 /**
- * One line for each alert, as many as fit, and one for the page where they can be acknowledged.
- * @param link writes a link in the markup of the receiver. Alerts of other programs may have no page of their own, and
- * link to ours.
+ * One line for each alert, as many as fit and the most urgent first, and one for the page where they can be
+ * acknowledged. The first alert has its description and runbook, the others as far as room is left.
  */
 export const alertLines = (
   { alerts, truncatedAlerts, externalURL, acknowledgeURL }: WebhookPayload,
   maxCharacters: number,
-  link: (text: string, url: string) => string,
+  markup: Markup,
 ): string[] => {
-  const lines: string[] = [];
+  // Alerts of other programs may have no page of their own.
+  const write = (alert: Alert, detail: Detail): string =>
+    lineOf(alert, alert.generatorURL || `${externalURL}/alerts`, markup, detail);
   const lastLine = (left: number): string => `… and ${left} more`;
-  const response = acknowledgeURL === undefined ? [] : [link(ACKNOWLEDGE, acknowledgeURL)];
-  let room = maxCharacters - lastLine(alerts.length + truncatedAlerts).length - response.join('').length - 2;
-  for (const alert of alerts) {
-    const text = link(sentenceOf(alert), alert.generatorURL || `${externalURL}/alerts`);
-    const line = alert.status === 'resolved' ? `Resolved: ${text}` : text;
-    room -= line.length + 2; // at most two line breaks
-    if (room < 0) break;
-    lines.push(line);
+  const response = acknowledgeURL === undefined ? [] : [markup.link(ACKNOWLEDGE, acknowledgeURL)];
+  let room =
+    maxCharacters - lastLine(alerts.length + truncatedAlerts).length - response.join('').length - LINE_BREAK;
+  const listed: { readonly alert: Alert; readonly detail: Detail; readonly line: string }[] = [];
+  const fits = (line: string): boolean => line.length + LINE_BREAK <= room;
+  for (const alert of alerts.toSorted((a, b) => urgencyOf(b) - urgencyOf(a))) {
+    // A link with a long query must not take the room of other alerts.
+    const details =
+      listed.length === 0
+        ? SHRINKING
+        : [{ ...BRIEF, hasLink: alert.generatorURL.length < maxCharacters / 4 }];
+    const detail = details.find((each) => fits(write(alert, each)));
+    if (detail === undefined) break;
+    const line = write(alert, detail);
+    room -= line.length + LINE_BREAK;
+    listed.push({ alert, detail, line });
   }
+  const lines = listed.map(({ alert, detail, line }) => {
+    const full = write(alert, { ...FULL, hasLink: detail.hasLink });
+    if (full.length - line.length > room) return line;
+    room -= full.length - line.length;
+    return full;
+  });
   const left = alerts.length - lines.length + truncatedAlerts;
   return [...lines, ...(left === 0 ? [] : [lastLine(left)]), ...response];
 };
 
-/** The same without links, for receivers that show only text. */
+/** The same without links but that of the runbook, for receivers that show little text. */
 export const plainLines = (message: WebhookPayload, maxCharacters: number): string[] => {
   const { acknowledgeURL: _linked, ...others } = message;
-  return alertLines(others, maxCharacters, (text) => text);
+  return alertLines(others, maxCharacters, { ...PLAIN, summary: PLAIN.text });
 };
-
-/** A URL without the characters that end a link in markup. Other programs choose the URLs of their alerts. */
-export const linkTarget = (url: string): string =>
-  url.replace(/[\s<>|]/g, encodeURIComponent).replaceAll(')', '%29');
-
-/** A link in Markdown, with markup in the text escaped. */
-export const markdownLink = (text: string, url: string): string =>
-  `[${text.replace(/[\\`*_~|<>[\]()#]/g, '\\$&')}](${linkTarget(url)})`;

@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { createNotificationSender, isPassing } from '#lib/alerting/service/notification-sender.ts';
-import type { Delivery, Posted } from '#lib/alerting/service/notification-sender.ts';
+import type { Delivery, Posted } from '#lib/alerting/service/delivery.ts';
 
 import { startChat } from './testdata/chat.ts';
 import { firing, flood } from './testdata/vendor.ts';

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 
 import { byErrorCode } from './error-code.ts';
+import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
-import { alertLines, markdownLink, shorten, titleOf } from './text.ts';
+import { alertLines, shorten, titleOf } from './text.ts';
 
 /** A message may have 4096 bytes, and most characters have three. */
 const MAX_TEXT = 1200;
@@ -29,7 +30,7 @@ export const wecom = defineReceiverType({
       markdown: {
         content: [
           `**${shorten(titleOf(message), MAX_TITLE)}**`,
-          ...alertLines(message, MAX_TEXT, markdownLink),
+          ...alertLines(message, MAX_TEXT, MARKDOWN),
         ].join('\n'),
       },
     },

@@ -1,3 +1,4 @@
+import type { Access } from '#lib/model/access.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -17,6 +18,8 @@ export interface Integration {
   readonly maxAlerts: number;
   /** The value of the `Authorization` header; null: none. */
   readonly authorization: string | null;
+  /** TLS settings, proxy and so on; absent: a direct connection that trusts the usual authorities. */
+  readonly connection?: Omit<Access, 'authorization'>;
   readonly timeoutMs: Ms;
 }
 
@@ -25,6 +28,8 @@ export interface Receiver {
   readonly id: string;
   readonly name: string;
   readonly integrations: readonly Integration[];
+  /** The lists of the configuration file with entries that can't be used, such as `sns_configs`; absent: none. */
+  readonly leftOut?: readonly string[];
 }
 
 /** A node of the routing tree, including the settings it inherits from its parents. */

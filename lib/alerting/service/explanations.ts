@@ -3,6 +3,7 @@ import type { Decision } from '#lib/alerting/routing/decision.ts';
 import { matchersText } from '#lib/alerting/routing/matcher.ts';
 import type { Resolution } from '#lib/alerting/routing/resolutions.ts';
 import { shiftAt } from '#lib/alerting/routing/rotation.ts';
+import { routesFor } from '#lib/alerting/routing/route.ts';
 import type { Route } from '#lib/alerting/routing/route.ts';
 import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
 import { isWithin } from '#lib/alerting/routing/time-interval.ts';
@@ -166,7 +167,13 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       const { receivers } = now;
       const { labels } = routedAlertOf(alert, now);
       const taking = new Set(decisions.map(({ receiver }) => receiver));
+      const routed = new Set(
+        now.routes.flatMap((root) => routesFor(root, labels)).map(({ route }) => route.receiver),
+      );
       return [
+        ...[...receivers.values()]
+          .filter((receiver) => routed.has(receiver.id) && receiver.integrations.length === 0)
+          .map(({ name }) => ({ receiver: name, isSent: false, texts: [message('notified.sends-nothing')] })),
         ...decisions.map((decision) => ({
           receiver: receivers.get(decision.receiver)?.name ?? decision.receiver,
           isSent: decision.sentAt !== null,

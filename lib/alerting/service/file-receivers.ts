@@ -49,3 +49,24 @@ export const fileReceivers = (notify: NotifyConfig | null): FileReceiver[] => {
     }),
   );
 };
+
+/** A route of the configuration file whose receiver sends nothing. */
+export interface SilentRoute {
+  readonly receiver: string;
+  /** Those of all routes on its path. */
+  readonly matchers: string[];
+  /** The lists whose entries can't be used. None: the receiver is meant to be empty. */
+  readonly leftOut: string[];
+}
+
+export const silentRoutes = (notify: NotifyConfig | null): SilentRoute[] => {
+  const within = (route: Route, inherited: readonly string[]): SilentRoute[] => {
+    const matchers = [...inherited, ...route.matchers.map(matcherText)];
+    const receiver = notify?.receivers.find(({ id }) => id === route.receiver);
+    const below = route.routes.flatMap((child) => within(child, matchers));
+    return receiver?.integrations.length === 0
+      ? [{ receiver: receiver.name, matchers, leftOut: [...(receiver.leftOut ?? [])] }, ...below]
+      : below;
+  };
+  return notify === null ? [] : within(notify.route, []);
+};

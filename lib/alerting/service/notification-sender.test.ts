@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
 
 import { createNotificationSender } from './notification-sender.ts';
-import type { Delivery } from './notification-sender.ts';
+import type { Delivery } from './delivery.ts';
 
 const sender = createNotificationSender();
 after(() => sender.close());

@@ -11,8 +11,9 @@ import type { Attempt, OutboxRow, StateChange } from '#lib/storage/state/state-s
 
 import type { StateLog } from '#lib/storage/state-log.ts';
 import { CANARY_RECEIVER } from './canary.ts';
+import type { Posted } from './delivery.ts';
 import { isPassing } from './notification-sender.ts';
-import type { NotificationSender, Posted } from './notification-sender.ts';
+import type { NotificationSender } from './notification-sender.ts';
 import type { ResponseLinks } from './response-links.ts';
 
 /** Sends the messages in the outbox: one at a time to each integration, and those of a group in order. */

@@ -1,6 +1,10 @@
+import type { ReceiverRequest } from '#lib/alerting/receivers/receiver-type.ts';
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { shownSettings } from '#lib/alerting/receivers/secrets.ts';
+import { SettingError } from '#lib/alerting/receivers/writer.ts';
+import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Integration } from '#lib/alerting/routing/route.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import { SECRET } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -14,6 +18,22 @@ export interface ReceiverPreview {
 
 const MASK = encodeURIComponent(SECRET);
 
+const maskedRequest = (
+  kind: string,
+  settings: Integration['settings'],
+  message: WebhookPayload,
+  at: Ms,
+): ReceiverRequest => {
+  const masked = Object.entries(shownSettings(kind, settings)).filter(([, text]) => text.includes(SECRET));
+  // The user's own body for a webhook may have a token anywhere.
+  const payload = settings.payload === undefined ? undefined : [SECRET];
+  try {
+    return receiverTypeOf(kind).request({ ...settings, ...Object.fromEntries(masked), payload }, message, at);
+  } catch (cause) {
+    throw cause instanceof SettingError ? refusal('bad-request', cause.message) : cause;
+  }
+};
+
 /** The test message of an integration as it would be sent at a time, with secrets and signatures masked. */
 export const previewOf = (
   name: string,
@@ -22,8 +42,7 @@ export const previewOf = (
   externalUrl: string,
 ): ReceiverPreview => {
   const message = testMessage(name, 'preview', at, externalUrl);
-  const masked = Object.entries(shownSettings(kind, settings)).filter(([, text]) => text.includes(SECRET));
-  const request = receiverTypeOf(kind).request({ ...settings, ...Object.fromEntries(masked) }, message, at);
+  const request = maskedRequest(kind, settings, message, at);
   if ('mail' in request) {
     const { from, to, subject, headers, text, html } = request.mail;
     const head = Object.entries({ From: from, To: to, Subject: subject, ...headers }).map((pair) =>

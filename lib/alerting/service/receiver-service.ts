@@ -12,7 +12,7 @@ import type { ReceiverJson, Version } from '#lib/storage/state/state-store.ts';
 
 import type { ReceiversService, ReceiverTested } from './services.ts';
 import { storeFileReceivers } from './file-receiver-versions.ts';
-import { fileReceivers } from './file-receivers.ts';
+import { fileReceivers, silentRoutes } from './file-receivers.ts';
 import type { NotificationSender } from './notification-sender.ts';
 import type { Routing } from './outbox-row.ts';
 import type { Notifications } from './notifications.ts';
@@ -109,6 +109,10 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
           ...notifications.receiverState(receiver, webhook),
         })),
       ],
+      coverage: () => ({
+        silentRoutes: silentRoutes(config().notify),
+        forwardsAlerts: config().alerting.alertmanagers.length > 0,
+      }),
       listAt: async (at) => {
         await log.settle(at);
         return receiversAt(at, options.history());

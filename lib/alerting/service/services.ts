@@ -9,6 +9,7 @@ import type { Band } from '#lib/alerting/rules/backtest.ts';
 import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';
 
+import type { SilentRoute } from './file-receivers.ts';
 import type { ReceiverPreview } from './receiver-preview.ts';
 import type { ReceiverDraft } from './receivers.ts';
 import type { GroupDefaults } from './rule-sandbox.ts';
@@ -188,6 +189,8 @@ export interface AlertsService {
 /** Receivers of notifications. */
 export interface ReceiversService {
   list(): ReceiverView[];
+  /** Where alerts end besides those receivers: in routes that send nothing, and at `alerting.alertmanagers`. */
+  coverage(): { readonly silentRoutes: SilentRoute[]; readonly forwardsAlerts: boolean };
   /** The receivers that were in effect at a past time. */
   listAt(at: Ms): Promise<ReceiverView[]>;
   edit(edit: ReceiverEdit): Promise<string>;

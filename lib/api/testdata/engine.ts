@@ -509,6 +509,7 @@ export const engine: Engine = {
   },
   receivers: {
     list: async () => [receiver],
+    coverage: async () => ({ silentRoutes: [], forwardsAlerts: false }),
     listAt: async () => [receiver],
     edit: async () => 'x',
     test: async () => tested,

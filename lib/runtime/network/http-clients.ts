@@ -7,7 +7,10 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { proxyFor } from './proxy.ts';
 
-type KeepAlive = Pick<Client.Options, 'keepAliveTimeout' | 'keepAliveMaxTimeout' | 'maxResponseSize'>;
+type KeepAlive = Pick<
+  Client.Options,
+  'keepAliveTimeout' | 'keepAliveMaxTimeout' | 'maxResponseSize' | 'connectTimeout'
+>;
 
 /** As many as Go's HTTP client follows. */
 const MAX_REDIRECTIONS = 10;
@@ -37,7 +40,7 @@ export const createHttpClients = ({ connect, lookup, errorOf }: Ways) => {
       return new Client(origin, {
         ...options,
         connect: connect({
-          timeout: 0,
+          timeout: keepAlive.connectTimeout ?? 0,
           ...(socketPath === undefined ? {} : { socketPath }),
           ...tlsOptions(access),
         }),

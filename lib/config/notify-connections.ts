@@ -1,0 +1,46 @@
+import path from 'node:path';
+
+import type { Integration } from '#lib/alerting/routing/route.ts';
+
+import { createAccessReader } from './access.ts';
+import type { AccessReader, Path } from './access.ts';
+import { httpOptionsOf } from './http-keys.ts';
+import type { HttpKeys } from './http-keys.ts';
+import { warnOfUnused } from './notify-reading.ts';
+import type { NotifyReading } from './notify-reading.ts';
+
+/** How an integration reaches its server. */
+export type Connection = Pick<Integration, 'authorization' | 'connection'>;
+
+/** Reads settings whose mistakes are faults: a certificate that one receiver lacks must not stop all monitoring. */
+export const leniently = <T>({ access, fault }: NotifyReading, read: (access: AccessReader) => T): T => {
+  const lenient = createAccessReader(path.join(access.folder, 'quorate.yml'), fault);
+  const result = read(lenient);
+  access.follow(lenient.files);
+  return result;
+};
+
+const DIRECT: Connection = {
+  authorization: null,
+  connection: { tls: null, http: { followRedirects: true, headers: {}, proxy: null, oauth2: null } },
+};
+
+/** Reads an `http_config`. */
+export const httpConnection = (keys: HttpKeys | undefined, at: Path, reading: NotifyReading): Connection => {
+  if (keys === undefined) return DIRECT;
+  warnOfUnused(keys, ['enable_http2'], at, reading.warn);
+  return leniently(reading, (access) => {
+    const { authorization, tls } = access.read(keys, at);
+    return { authorization, connection: { tls, http: httpOptionsOf(keys, at, access) } };
+  });
+};
+
+/** Reads the TLS settings for a mail server. @param at the block that has them */
+export const mailConnection = (
+  keys: HttpKeys['tls_config'],
+  at: Path,
+  reading: NotifyReading,
+): Connection => ({
+  authorization: null,
+  connection: { tls: leniently(reading, (access) => access.read({ tls_config: keys }, at).tls) },
+});

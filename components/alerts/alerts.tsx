@@ -9,6 +9,7 @@ import { News, OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
+import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { Failure, Loading, LoadingChart } from '#components/shell/failure.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -229,6 +230,7 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
   return (
     <CursorProvider>
       <Summary data={data} />
+      <ReceiverNotice className="mb-3 text-suspect-ink" />
       {data.alerts.length > 0 && (
         <div className="mb-3 flex flex-wrap items-center gap-2.5">
           <SearchBox

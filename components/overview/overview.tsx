@@ -15,6 +15,7 @@ import { StateCount } from '#components/marks/state.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
+import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { useAlertCounts } from '#components/shell/alert-counts.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
@@ -183,6 +184,10 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   return (
     <>
       <OwnTrouble status={status} />
+      {/* On that line while it is empty, so that nothing moves. */}
+      {status?.monitor.degraded === false && (
+        <ReceiverNotice className="wide relative -mt-4 mr-40 h-4 truncate text-12 text-ink-3" />
+      )}
       <Notices status={status} />
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Verdict clusters={clusters} services={services} />

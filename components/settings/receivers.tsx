@@ -19,6 +19,7 @@ import { request } from '#lib/view/client/http.ts';
 import { StoredPreview } from './message-preview.tsx';
 import { ReceiverForm, settingsOf } from './receiver-form.tsx';
 import { Rotations } from './rotations.tsx';
+import { SilentRoutes } from './silent-routes.tsx';
 
 /** The outcome of the last notification, with the original error message. */
 const LastAttempt = ({ receiver }: { receiver: ReceiverDto }) => {
@@ -165,9 +166,11 @@ export const Receivers = ({ forms }: { forms: readonly ReceiverFormDto[] }) => {
     <>
       <div className="flex flex-wrap items-start gap-3">
         <h1 className="verdict">
-          {data !== undefined && receivers.length === 0
-            ? t('ui.receivers-none')
-            : t('ui.receivers-verdict', { count: receivers.length })}
+          {data === undefined
+            ? t('ui.receivers')
+            : receivers.length === 0
+              ? t('ui.receivers-none')
+              : t('ui.receivers-verdict', { count: receivers.length })}
         </h1>
         {!isReadOnly && (
           <Button className="primary ml-auto" onClick={() => setEditing('new')}>
@@ -181,6 +184,7 @@ export const Receivers = ({ forms }: { forms: readonly ReceiverFormDto[] }) => {
       {receivers.length > 0 && (
         <ReceiverTable forms={forms} receivers={receivers} onEdit={setEditing} onChange={refresh} />
       )}
+      <SilentRoutes routes={data?.silentRoutes} />
       {data !== undefined && <Rotations receivers={receivers} />}
       <Overlay
         open={editing !== null && !isReadOnly}

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
 import { jsonOrText, mapTexts, SettingError } from './writer.ts';
 
-/** Whoever can send an alert must not choose the host that gets the credentials. */
+/** The sender of an alert must not choose the host that gets the credentials. */
 const urlTemplate = httpUrl.refine(
   (text) => !/^(?:https?:\/\/)?[^/?]*\{\{/i.test(text),
   'only its path and query can be templates; use a receiver for each host',

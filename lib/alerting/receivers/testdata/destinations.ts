@@ -19,7 +19,7 @@ interface Request {
   readonly line: string;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
-  /** What the proxy was told in `X-Pass`; null: the request came directly. */
+  /** What the proxy got in `X-Pass`; null: the request came directly. */
   readonly proxy: string | null;
   readonly hasCertificate: boolean;
 }

@@ -146,8 +146,8 @@ interface Sent {
 }
 
 /** Sends a valid request to a route, except for what is given. */
-const send = ({ method, path, body, form }: Route, sent: Sent = {}): Promise<Response> => {
-  const needed = NEEDED[`${method} ${path}`] ?? NEEDED[path] ?? {};
+const send = ({ method, path, successor, body, form }: Route, sent: Sent = {}): Promise<Response> => {
+  const needed = NEEDED[`${method} ${successor ?? path}`] ?? NEEDED[path] ?? {};
   const query = sent.query ?? needed.query ?? '';
   const address = path
     .replace('{panel}', 'overview')
@@ -285,7 +285,7 @@ test('unknown paths get 404, other methods 405, and HEAD follows GET', async () 
     const response = await fetch(origin + path, { method });
     return [response.status, response.headers.get('allow')];
   };
-  for (const path of ['/api/nothing', '/api/nodes/x/y', '/api/nodes/', '/api'])
+  for (const path of ['/api/nothing', '/api/nodes/x/y', '/api/nothing/', '/api'])
     assert.deepEqual(await ask('GET', path), [404, null], path);
   assert.deepEqual(await ask('PATCH', '/api/rules'), [405, 'GET, HEAD, OPTIONS, POST']);
   assert.deepEqual(await ask('GET', '/api/rules/yaml'), [405, 'OPTIONS, POST'], 'no rule is called yaml');

@@ -10,6 +10,7 @@ import { audited, isAudited } from './audit.ts';
 import type { OwnApi } from './audit.ts';
 import { authenticate } from './authenticate.ts';
 import { alertmanagerRoutes } from './alertmanager/routes.ts';
+import { withFormerRoutes } from './deprecated.ts';
 import { live } from './live.ts';
 import { lokiRoutes } from './loki/routes.ts';
 import { tailRoute } from './loki/tail.ts';
@@ -57,7 +58,7 @@ import { watchdogRoutes } from './routes/watchdogs.ts';
 let document: Record<string, unknown> | null = null;
 
 /** Every operation of the HTTP API. */
-export const routes: readonly Route[] = [
+export const routes: readonly Route[] = withFormerRoutes([
   ...searchRoutes,
   ...stateRoutes,
   ...targetRoutes,
@@ -110,7 +111,7 @@ export const routes: readonly Route[] = [
     answer: z.record(z.string(), z.unknown()),
     handle: async () => (document ??= openApi(live().version, routes)),
   }),
-];
+]);
 
 interface Resource {
   readonly segments: readonly string[];
@@ -235,6 +236,9 @@ export const handle = async (
 ): Promise<Response> => {
   const found = find(pathname);
   if (found !== null) return respondFor(...found, request);
+  const bare = pathname.replace(/\/$/, '');
+  if (find(bare) !== null)
+    return new Response(null, { status: 308, headers: { location: bare + new URL(request.url).search } });
   return respond(async () => {
     throw new Problem('not-found', `the API has no ${pathname}; /api/openapi.json lists what it has`);
   });

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { Change } from '#lib/accounts/audit-log.ts';
 import { SECRET } from '#lib/model/secret.ts';
 
+import { currentPath } from './deprecated.ts';
 import { live } from './live.ts';
 import { principal } from './principal.ts';
 import { promptOr } from './prompt.ts';
@@ -101,7 +102,8 @@ export const audited = async (
   request: Request,
   run: () => Promise<Response>,
 ): Promise<Response> => {
-  const { pathname, search } = new URL(request.url);
+  const { pathname: requested, search } = new URL(request.url);
+  const pathname = currentPath(route, requested);
   const { collection, id: inPath } = subjectOf(own, route, pathname);
   // Alertmanager's API edits a silence by its ID in the body.
   const id = inPath ?? (route.path === '/api/v2/silences' ? await idIn(request) : null);

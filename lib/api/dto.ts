@@ -305,7 +305,8 @@ export const nodeDto = (
 };
 
 export const eventDto = (event: Event, lang: Lang): EventDto => {
-  const { status: _status, alerts: _alerts, ...shown } = event.detail; // long, and the API has them elsewhere
+  const { status: _status, alerts: _alerts, ...brief } = event.detail; // long, and the API has them elsewhere
+  const shown = event.kind.startsWith('notification.') ? event.detail : brief; // with the receiver's HTTP status
   return {
     id: event.id,
     key: event.key,

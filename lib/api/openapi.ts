@@ -1,11 +1,30 @@
 import { z } from 'zod';
 
+import { formerNameOf } from './deprecated.ts';
 import type { Parameters } from './query.ts';
 import type { Description } from './route.ts';
 import { ProblemSchema } from './schema.ts';
 
-const jsonSchema = (schema: z.ZodType, io: 'input' | 'output' = 'output'): Record<string, unknown> => {
-  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' });
+/** Documents the former names of an object's fields. */
+const addFormerFields = (
+  object: z.core.$ZodType,
+  { properties = {} }: z.core.JSONSchema.BaseSchema,
+): void => {
+  if (!(object instanceof z.ZodObject)) return;
+  for (const [name, field] of Object.entries<z.ZodType>(object.shape)) {
+    const former = formerNameOf(field);
+    if (former !== undefined)
+      properties[former] = { ...jsonSchema(field), deprecated: true, description: `Use \`${name}\`` };
+  }
+};
+
+/** The JSON Schema of what is sent (`input`) or returned (`output`). */
+export const jsonSchema = (schema: z.ZodType, io: 'input' | 'output' = 'output'): Record<string, unknown> => {
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
+    io,
+    unrepresentable: 'any',
+    override: (found) => addFormerFields(found.zodSchema, found.jsonSchema),
+  });
   return rest;
 };
 
@@ -37,7 +56,8 @@ export const openApi = (version: string, routes: readonly Description[]): Record
     description: 'What is wrong',
     content: { 'application/json': { schema: jsonSchema(ProblemSchema) } },
   };
-  for (const { method, path, summary, query = {}, form = false, body, answer, status = 200 } of routes) {
+  for (const route of routes) {
+    const { method, path, summary, successor, query = {}, form = false, body, answer, status = 200 } = route;
     if (summary === null) continue;
     const inPath = [...path.matchAll(/\{(\w+)\}/g)].map((match) => ({
       name: match[1],
@@ -47,6 +67,7 @@ export const openApi = (version: string, routes: readonly Description[]): Record
     }));
     (paths[path] ??= {})[method] = {
       summary,
+      ...(successor === undefined ? {} : { deprecated: true, description: `Use \`${successor}\`` }),
       parameters: [...inPath, ...inQuery(query)],
       ...(form ? { requestBody: formBody(query) } : {}),
       ...(body === undefined

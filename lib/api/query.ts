@@ -4,6 +4,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { parseFormerInstant } from './deprecated.ts';
 import { Problem } from './problem.ts';
 
 /**
@@ -66,7 +67,9 @@ export const text = (description: string) => parameter(description, (value) => v
 export type Time = Ms & { readonly isTime?: true };
 
 const parseTime = (value: string, reject: Reject): Time =>
-  parseInstant(value) ?? reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
+  parseInstant(value) ??
+  parseFormerInstant(value) ??
+  reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
 
 /** A timestamp outside of a query. */
 export const TimeSchema = parseWith(parseTime);

@@ -7,6 +7,7 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { ClusterScope } from '#lib/model/cluster-scope.ts';
 
+import { currentQuery, withFormerFields } from './deprecated.ts';
 import { requireLoopback } from './loopback.ts';
 import { requireEditor } from './principal.ts';
 import { problemOf, retryHeaders } from './problem.ts';
@@ -61,6 +62,8 @@ export interface Description {
   readonly path: string;
   /** Null: not documented, because only tests use it. */
   readonly summary: string | null;
+  /** It is deprecated, and the route at this path does the same. */
+  readonly successor?: string;
   /** Absent: `read` if it only reads, else `write`. */
   readonly access?: Access;
   /** It changes nothing, such as a test message: the audit log leaves it out. */
@@ -162,7 +165,7 @@ export const route = <
     // Another site's form can send anything but JSON without a CORS preflight. Pushes are checked by their token.
     if (body !== undefined && access !== 'push') requireJson(request);
     const version = versioned === true ? versionOf(request) : null;
-    const parsed = parseQuery(query, queryOf(request));
+    const parsed = parseQuery(query, currentQuery(path, queryOf(request)));
     const context = {
       request,
       params,
@@ -177,7 +180,9 @@ export const route = <
     if (clusterScope !== undefined) await requireEditor(() => clusterScope(context));
     const answered: Promise<unknown> = handle(context);
     const isPast = 'at' in parsed && typeof parsed.at === 'number';
-    return isPast ? inTime(answered) : answered;
+    const result = await (isPast ? inTime(answered) : answered);
+    const type: Answer = definition.answer ?? null;
+    return type === null || typeof type === 'string' ? result : withFormerFields(type, result);
   };
   return {
     ...definition,

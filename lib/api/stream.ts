@@ -7,12 +7,14 @@ import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 
+import { withFormerFields } from './deprecated.ts';
 import { clusterDto, clusterRowDto, eventDto, iso, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { openEventStream } from './event-stream.ts';
 import type { EventStream } from './event-stream.ts';
 import { statusDto } from './monitor-dto.ts';
 import { Problem } from './problem.ts';
+import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import { sortClusters, stripsOrNone } from './read.ts';
 import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import { snapshot } from './snapshot.ts';
@@ -268,9 +270,11 @@ const createFeed = (engine: Engine, scope: string, lang: Lang, onEnd: () => void
   const sendFrames = async (ready: readonly Subscriber[]): Promise<void> => {
     const joining = [...subscribers].filter(({ hasSnapshot }) => !hasSnapshot);
     const { delta, snapshot } = await nextFrames(joining.length > 0);
-    if (delta !== null) send(ready, `event: delta\ndata: ${JSON.stringify(delta)}\n\n`);
+    if (delta !== null)
+      send(ready, `event: delta\ndata: ${JSON.stringify(withFormerFields(StreamDeltaSchema, delta))}\n\n`);
     if (snapshot === null) return;
-    send(joining, `event: snapshot\ndata: ${JSON.stringify(snapshot)}\n\n`);
+    const data = JSON.stringify(withFormerFields(StreamSnapshotSchema, snapshot));
+    send(joining, `event: snapshot\ndata: ${data}\n\n`);
     for (const subscriber of joining) {
       if (subscriber.lastEventId !== null) send([subscriber], `id: ${subscriber.lastEventId}\n\n`);
       subscriber.hasSnapshot = true;

@@ -1,10 +1,12 @@
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { setTimeout as pause } from 'node:timers/promises';
+
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ThreadVitals } from './loop-heartbeat.ts';
 
-/** The metrics that Prometheus's client libraries have for every process. Those of the library would wake the thread often. */
+/** The metrics that Prometheus's client libraries have for every process. */
 const addProcessMetrics = (registry: Registry): void => {
   const registers = [registry];
   const cpu = new Counter({
@@ -25,6 +27,21 @@ const addProcessMetrics = (registry: Registry): void => {
   });
   const help = 'When the process started, in seconds since 1970.';
   new Gauge({ name: 'process_start_time_seconds', help, registers }).set(performance.timeOrigin / 1000);
+};
+
+/** The library measures the event loop every 10 ms, and has no values before its second measurement. */
+const LAG_STEP_MS = 11;
+
+/** Adds the library's metrics as `quorate_main_…`. They wake the thread, so they begin with the first scrape. */
+const addLibraryMetrics = async (registry: Registry): Promise<void> => {
+  const { user, system } = process.cpuUsage();
+  collectDefaultMetrics({ register: registry, prefix: 'quorate_main_' });
+  // The library counts CPU time only from now on.
+  for (const [name, micros] of Object.entries({ cpu_user: user, cpu_system: system, cpu: user + system })) {
+    const counter = registry.getSingleMetric(`quorate_main_process_${name}_seconds_total`);
+    if (counter instanceof Counter) counter.inc(micros / 1e6);
+  }
+  for (let step = 0; step < 3; step += 1) await pause(LAG_STEP_MS);
 };
 
 /** The main thread's own metrics, and those it collects about the other threads. */
@@ -57,10 +74,12 @@ export const createThreadMetrics = () => {
     labelNames: ['thread'],
     registers,
   });
+  let library: Promise<void> | null = null;
   return {
     called: (thread: string, method: string, ms: Ms): void => latency.observe({ thread, method }, ms / 1000),
     restarted: (thread: string): void => restarts.inc({ thread }),
-    text: (vitals: ReadonlyMap<string, ThreadVitals>): Promise<string> => {
+    text: async (vitals: ReadonlyMap<string, ThreadVitals>): Promise<string> => {
+      await (library ??= addLibraryMetrics(registry));
       for (const [thread, { loopDelayP99Ms, heapBytes }] of vitals) {
         loopDelay.set({ thread }, loopDelayP99Ms / 1000);
         heap.set({ thread }, heapBytes);

@@ -581,6 +581,8 @@ export interface MessageParams {
   'embed.bad-option': { field: string | null; value: string | null; wanted: string | null };
   'embed.bad-query': { error: string | null };
   'embed.refused': NoParams;
+  'embed.unsigned': NoParams;
+  'embed.unsigned-accounts': NoParams;
   'embed.invalid-token': NoParams;
   'embed.not-ready': NoParams;
   'embed.unavailable': NoParams;

@@ -17,6 +17,8 @@ export interface ConfigStatus extends ReturnType<ConfigManager['status']> {
   readonly externalUrl: string | null;
   readonly pushJobs: readonly PushJob[];
   readonly allowedOrigins: readonly string[];
+  /** Whether their pages may read the data of embeds without a token. */
+  readonly allowUnsigned: boolean;
   /** Where the Alertmanagers take alerts. */
   readonly alertmanagers: readonly string[];
   /** Sorted. */
@@ -45,6 +47,7 @@ export const configStatusOf = (
       push === null ? [] : { name, tokenHash: push.tokenHash },
     ),
     allowedOrigins: embed.allowedOrigins,
+    allowUnsigned: embed.allowUnsigned,
     alertmanagers: alertmanagersOf(alerting).map(({ url }) => url),
     scrapeJobs: scrapes.map(({ name }) => name).sort(),
     retention: storage,

@@ -82,7 +82,7 @@ export interface Config extends MonitorConfig {
   };
   /** Servers whose traces and logs pages also show. */
   readonly readFrom: { readonly traces: readonly TraceStore[]; readonly logs: readonly LogStore[] };
-  readonly embed: { readonly allowedOrigins: readonly string[] };
+  readonly embed: { readonly allowedOrigins: readonly string[]; readonly allowUnsigned: boolean };
   readonly auth: AuthConfig;
   readonly self: MonitorConfig['self'] & {
     readonly externalUrl: string | null;

@@ -261,7 +261,10 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
     listenPush: root.listen_push ?? { http: [], grpc: [], syslog: [], kafka: [] },
     forward: forwards(root.forward ?? forwardKeys.parse({}), reading),
     readFrom: readFrom(root.read_from ?? readFromKeys.parse({}), reading),
-    embed: { allowedOrigins: root.embed?.allowed_origins ?? [] },
+    embed: {
+      allowedOrigins: root.embed?.allowed_origins ?? [],
+      allowUnsigned: root.embed?.allow_unsigned ?? false,
+    },
     auth: authConfig(root.auth, access),
     self: {
       externalUrl: root.self?.external_url ?? null,
@@ -311,6 +314,10 @@ const configIn = (document: Document, lines: LineCounter, file: string | null, t
     if (blocked !== null) warnings.push(places(at, blocked));
   }
   const { files } = access;
+  if (config.embed.allowUnsigned && config.auth.accounts === true)
+    warnings.push(
+      places(['embed', 'allow_unsigned'], 'has no effect: with accounts, every embed needs a token'),
+    );
   return problems.length > 0 ? { ok: false, problems, files } : { ok: true, config, text, warnings, files };
 };
 

@@ -245,7 +245,9 @@ export const rootKeys = z.strictObject({
   forward: forwardKeys.nullish(),
   read_from: readFromKeys.nullish(),
   auth: authKeys.nullish(),
-  embed: z.strictObject({ allowed_origins: z.array(origin).default([]) }).nullish(),
+  embed: z
+    .strictObject({ allowed_origins: z.array(origin).default([]), allow_unsigned: flag.default(false) })
+    .nullish(),
   alerting: alertingKeys.nullish(),
   rule_files: z.array(z.string().min(1)).nullish(),
   objectives: objectiveKeys.nullish(),
@@ -331,7 +333,8 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   global: ['query_max_series', 'query_max_samples_read', 'query_max_duration'],
   // Our blocks are encoded in another way, and series that have ended leave memory by themselves.
   'storage.tsdb': ['chunk_encoding', 'stale_series_compaction_threshold'],
-  'scrape_configs.*': [...FOREIGN_SD, ...HTTP_INERT],
+  // The last one is a misspelling of `fallback_scrape_protocol` that a release accepted.
+  'scrape_configs.*': [...FOREIGN_SD, ...HTTP_INERT, 'scrape_fallback_protocol'],
   // The rest concerns the sign-in of three cloud providers.
   'remote_write.*': [
     'convert_nhcb_to_classic',

@@ -269,6 +269,7 @@ embed: { allowed_origins: ["https://wiki.example"] }
     configured: true,
     externalUrl: 'https://quorate.example',
     allowedOrigins: ['https://wiki.example'],
+    allowUnsigned: false,
     alertmanagers: [],
     scrapeJobs: added.scrapes.map(({ name }) => name).toSorted(),
     retention: added.storage,

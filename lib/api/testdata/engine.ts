@@ -312,6 +312,7 @@ export const engine: Engine = {
     externalUrl: null,
     pushJobs: [{ name: 'edge', tokenHash: null }],
     allowedOrigins: [],
+    allowUnsigned: false,
     alertmanagers: [],
     rejectedAt: null,
     scrapeJobs: ['x'],

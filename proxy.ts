@@ -1,7 +1,8 @@
 import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
-import { embedPageStatus } from '#lib/api/embed-token.ts';
+import { currentPageUrl } from '#lib/api/deprecated.ts';
+import { embedPageStatus } from '#lib/api/embed-access.ts';
 import { framingHeaders } from '#lib/api/framing.ts';
 import { guard } from '#lib/api/guard.ts';
 import { loginUrl, mayOpenPage } from '#lib/api/login-page.ts';
@@ -15,14 +16,17 @@ export const proxy = (request: NextRequest): NextResponse => {
   if (malformed !== null) return NextResponse.json(malformed, { status: 400 });
   const engine = engineOrNull();
   const rejection = guard(request, engine?.config().externalUrl ?? null, engine?.accounts.settings() ?? null);
+  const elsewhere = mayOpenPage(request, pathname)
+    ? currentPageUrl(request.nextUrl)
+    : loginUrl(request.nextUrl);
   const response =
     rejection !== null
       ? NextResponse.json(rejection.body, { status: rejection.status })
-      : mayOpenPage(request, pathname)
+      : elsewhere === null
         ? NextResponse.next({
-            status: engine === null ? 200 : embedPageStatus(engine.embeds, request.nextUrl),
+            status: engine === null ? 200 : embedPageStatus(engine, request.nextUrl, request.headers),
           })
-        : NextResponse.redirect(loginUrl(request.nextUrl));
+        : NextResponse.redirect(elsewhere);
   const framing = framingHeaders(pathname, engine?.config().allowedOrigins ?? null);
   for (const [name, value] of Object.entries(framing)) response.headers.set(name, value);
   response.headers.set('x-content-type-options', 'nosniff');

@@ -21,10 +21,14 @@ const root = path.join(import.meta.dirname, '..');
 const FIREFOX = '/usr/bin/firefox-esr';
 
 /** Replaces the list of sites that may frame panels. */
-const allow = async ({ url, dataDir }: Product, origins: readonly string[]): Promise<void> => {
+const allow = async (
+  { url, dataDir }: Product,
+  origins: readonly string[],
+  unsigned = false,
+): Promise<void> => {
   await writeFile(
     path.join(dataDir, 'quorate.yml'),
-    `embed: { allowed_origins: ${JSON.stringify(origins)} }\n`,
+    `embed: { allowed_origins: ${JSON.stringify(origins)}, allow_unsigned: ${unsigned} }\n`,
   );
   expect((await fetch(`${url}/-/reload`, { method: 'POST' })).ok).toBe(true);
 };
@@ -223,8 +227,8 @@ test('a panel that has nothing valid to show displays one sentence in its frame,
     [overview.replace('lang=en', 'lang=zh').replace('refresh=5s', 'refresh=1s'), 'refresh=“1s” 无效', 200],
     [`${overview}&cluster=kv`, INVALID_TOKEN, 403],
     [chart.replace('lang=en', 'lang=zh').replace('range=5m', 'range=7d'), '此嵌入代码已被撤销或修改', 403],
-    ['/embed/overview?lang=en', INVALID_TOKEN, 403],
-    ['/embed/weather?lang=en', INVALID_TOKEN, 403],
+    ['/embed/overview?lang=en&token=x', INVALID_TOKEN, 403],
+    ['/embed/weather?lang=en&token=x', INVALID_TOKEN, 403],
   ] as const) {
     const response = await page.goto(product.url + address);
     expect(response?.status(), address).toBe(status);
@@ -272,6 +276,28 @@ test('a sandboxed frame on any page can read what its snippet shows, but can’t
   const [own] = await readSandboxed(page, [chart]);
   expect(own?.[0]).toBe(200);
   expect(own?.[1]).toContain('quorate_node_suspicion_phi');
+});
+
+test('an address without a token shows in every frame of an allowed page, which reads its data only if that is allowed', async ({
+  page,
+}) => {
+  const address = `${product.url}/embed/cluster?cluster=kv&lang=en`;
+  for (const site of [allowed, foreign]) site.put('/unsigned', hostPage([address, address, address]));
+  const statusOfData = (): Promise<number> =>
+    page.evaluate(async (data) => (await fetch(data)).status, dataOf(address));
+  await framedBy(page, `${allowed.crossSite}/unsigned`, 3);
+  for (const frame of framesOf(page)) await expect(frame.getByTestId('snapshot-age')).toHaveText(/ ago$/);
+  expect(await statusOfData()).toBe(403);
+
+  await allow(product, [allowed.sameSite, allowed.crossSite], true);
+  expect(await statusOfData()).toBe(200);
+  await framedBy(page, `${foreign.crossSite}/unsigned`, 3);
+  await expect.poll(() => framesOf(page).every(isRefused)).toBe(true);
+  expect(await statusOfData()).toBe(403);
+  expect(await readSandboxed(page, [dataOf(address)])).toEqual([
+    [403, expect.stringContaining('embed.allow_unsigned')],
+  ]);
+  await allow(product, [allowed.sameSite, allowed.crossSite]);
 });
 
 test('a panel for a past time names that time', async ({ page }) => {

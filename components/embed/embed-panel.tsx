@@ -69,9 +69,13 @@ interface EmbedPanelProps {
   /** The snapshot to show until the panel has fetched its own. If it is null, `problem` contains the reason. */
   readonly first: EmbedDto | null;
   readonly problem: string | null;
+  /** Whether `address` has a key of this page instead of a token. The key ends when Quorate restarts. */
+  readonly isUnsigned?: boolean;
 }
 
-const Polled = ({ address, refreshMs, first, problem }: EmbedPanelProps) => {
+const isRefusal = (error: unknown): boolean => error instanceof ApiError && error.status === 403;
+
+const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: EmbedPanelProps) => {
   const t = useTranslations();
   const isPast = first?.past ?? false;
   const { data, error } = useSWR<PanelSnapshot, Error>(address, readSnapshot, {
@@ -79,10 +83,13 @@ const Polled = ({ address, refreshMs, first, problem }: EmbedPanelProps) => {
     errorRetryInterval: refreshMs,
     revalidateOnFocus: !isPast,
     keepPreviousData: true,
+    onError: (cause) => {
+      // Gets a new key, but no more often than the panel refreshes.
+      if (isUnsigned && isRefusal(cause) && performance.now() > refreshMs) location.reload();
+    },
     ...(first === null ? {} : { fallbackData: { data: first, receivedAt: null } }),
   });
-  const isRejected = error instanceof ApiError && error.status === 403;
-  if (data === undefined || isRejected)
+  if (data === undefined || isRefusal(error))
     return (
       <PanelFrame
         title="Quorate"

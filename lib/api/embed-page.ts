@@ -1,14 +1,17 @@
 import 'server-only';
+import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
+import { engineOrNull } from '#lib/engine/handle.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { address } from './client.ts';
 import type { Address } from './client.ts';
+import { frameKey, isUnsigned } from './embed-access.ts';
 import { embedOptions, embedTheme } from './embed-options.ts';
 import type { EmbedTheme } from './embed-options.ts';
-import { readSignedEmbed } from './embed.ts';
+import { readFramedEmbed } from './embed.ts';
 import { readAcceptedLang } from './page.ts';
 import { problemOf } from './problem.ts';
 import { langIn } from './request.ts';
@@ -18,6 +21,7 @@ interface EmbedPage {
   readonly theme: EmbedTheme;
   /** Whether its frame follows its height (`<quorate-panel>`). Otherwise it fills the frame. */
   readonly isFitted: boolean;
+  readonly isUnsigned: boolean;
   readonly lang: Lang;
   /** URL that the panel loads its data from after the first render. */
   readonly address: Address<EmbedDto>;
@@ -42,14 +46,17 @@ export const readEmbedPage = async (panel: string, search: Search): Promise<Embe
   }
   const lang = langIn(query.get('lang') ?? '') ?? (await readAcceptedLang());
   query.set('lang', lang);
+  const engine = engineOrNull();
+  if (isUnsigned(query) && engine !== null) query.set('frame', frameKey(engine, panel, query));
   const page = {
+    isUnsigned: isUnsigned(query),
     theme: embedTheme(query),
     isFitted: query.has('fit'),
     lang,
     address: address('/embed/{panel}/data', { ...Object.fromEntries(query), panel }),
   };
   try {
-    const first = await readSignedEmbed(panel, query, lang);
+    const first = await readFramedEmbed(panel, query, lang, await headers());
     return { ...page, refreshMs: embedOptions(query, lang).refreshMs, first, problem: null };
   } catch (cause) {
     return { ...page, refreshMs: WHENEVER_MS, first: null, problem: problemOf(cause).body.message };

@@ -6,7 +6,9 @@ import { after, test } from 'node:test';
 
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 
-import { embedContent, embedPageStatus } from './embed-token.ts';
+import { embedPageStatus } from './embed-access.ts';
+import { embedContent } from './embed-token.ts';
+import { engine } from './testdata/engine.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'embed-token-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -14,7 +16,8 @@ const embeds = openEmbeds(folder, () => 0);
 
 const OPTIONS = 'cluster=kv&query=up&range=6h';
 const { token } = embeds.create(embedContent('chart', new URLSearchParams(OPTIONS)));
-const statusOf = (address: string) => embedPageStatus(embeds, new URL(address, 'http://127.0.0.1:9400'));
+const statusOf = (address: string) =>
+  embedPageStatus({ ...engine, embeds }, new URL(address, 'http://127.0.0.1:9400'), new Headers());
 const PAGE = `/embed/chart?${OPTIONS}&token=${token}`;
 
 test('accepts a different look and parameter order', () => {
@@ -27,7 +30,7 @@ test('accepts a different look and parameter order', () => {
     assert.equal(statusOf(address), 200, address);
 });
 
-test('rejects an embed with different content or without a token', () => {
+test('rejects an embed with different content, or without a token while accounts are on', () => {
   for (const address of [
     PAGE.replace('chart', 'alerts'),
     PAGE.replace('cluster=kv', 'cluster=px'),

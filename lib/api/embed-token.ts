@@ -1,7 +1,5 @@
 import type { EmbedContent, Embeds } from '#lib/embeds/embeds.ts';
 
-import { EMBED_PAGE } from './framing.ts';
-
 /**
  * The signed part of an embed URL. Theme, language and refresh interval only change the look, so the author of the
  * embedding page may edit them.
@@ -21,9 +19,3 @@ export const embedContent = (panel: string, query: URLSearchParams): EmbedConten
 /** Whether an embed URL has a token that was created for this content and hasn't been revoked. */
 export const hasValidToken = (embeds: Embeds, panel: string, query: URLSearchParams): boolean =>
   embeds.verify(query.get('token') ?? '', embedContent(panel, query));
-
-/** The HTTP status of a page: 403 for an embed without a valid token. Next pages can't set their own status. */
-export const embedPageStatus = (embeds: Embeds, { pathname, searchParams }: URL): 200 | 403 => {
-  const panel = EMBED_PAGE.exec(pathname)?.[1];
-  return panel === undefined || hasValidToken(embeds, panel, searchParams) ? 200 : 403;
-};

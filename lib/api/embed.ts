@@ -8,10 +8,11 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { readAlerts } from './alerts.ts';
 import { iso } from './dto.ts';
+import { dataRefusal, pageRefusal } from './embed-access.ts';
+import type { EmbedRefusal } from './embed-access.ts';
 import { embedOptions, embedProblem, frameOf } from './embed-options.ts';
 import type { EmbedOptions } from './embed-options.ts';
 import { hasValidToken } from './embed-token.ts';
-import { mayReadEmbed } from './framing.ts';
 import { readIncidents } from './incidents.ts';
 import { live } from './live.ts';
 import { readChart } from './embed-chart.ts';
@@ -312,19 +313,35 @@ export const requireToken = (panel: string, query: URLSearchParams, lang: Lang):
     throw embedProblem('invalid-token', 'invalid-token', {}, lang, 'token');
 };
 
-/** Like `readEmbed`, but for embeds in other sites: requires a token for the requested content. */
+const refuse = (refusal: EmbedRefusal | null, lang: Lang): void => {
+  if (refusal === 'refused') throw embedProblem('foreign-origin', refusal, {}, lang);
+  if (refusal !== null) throw embedProblem('invalid-token', refusal, {}, lang, 'token');
+};
+
+/** Like `readEmbed`, but requires a token for the requested content. */
 export const readSignedEmbed = (panel: string, query: URLSearchParams, lang: Lang): Promise<EmbedDto> =>
   inLanguage(lang, async () => {
     requireToken(panel, query, lang);
     return readEmbed(panel, query, lang);
   });
 
-/** Like `readSignedEmbed`, but also rejects pages whose origin may not embed panels. */
+/** Like `readEmbed`, for the page of a panel, if it may be opened. */
+export const readFramedEmbed = (
+  panel: string,
+  query: URLSearchParams,
+  lang: Lang,
+  headers: Pick<Headers, 'get'>,
+): Promise<EmbedDto> =>
+  inLanguage(lang, async () => {
+    refuse(pageRefusal(live(), panel, query, headers), lang);
+    return readEmbed(panel, query, lang);
+  });
+
+/** Like `readEmbed`, for a request of a panel's data, if its sender may read it. */
 export const readEmbedFor = (request: Request, panel: string): Promise<EmbedDto> => {
-  const lang = langOf(request);
+  const [query, lang] = [queryOf(request), langOf(request)];
   return inLanguage(lang, async () => {
-    if (!mayReadEmbed(request, live().config().allowedOrigins))
-      throw embedProblem('foreign-origin', 'refused', {}, lang);
-    return readSignedEmbed(panel, queryOf(request), lang);
+    refuse(dataRefusal(live(), panel, query, request), lang);
+    return readEmbed(panel, query, lang);
   });
 };

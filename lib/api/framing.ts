@@ -25,14 +25,19 @@ export const framingHeaders = (
   return { 'content-security-policy': policy(ancestors) };
 };
 
+/** Whether a request comes from one of our own pages, or from no browser. */
+export const isOwnOrigin = ({ headers }: Request): boolean => {
+  const origin = headers.get('origin');
+  return origin === null || URL.parse(origin)?.host === headers.get('host');
+};
+
 /**
- * Whether a request may read embed data. Our own pages and non-browser clients (`Origin` missing or ours) always
+ * Whether a request may read the data of a signed embed. Our own pages and non-browser clients always
  * may. Pages of another origin may if that origin is allowed to frame us. Sandboxed frames have no origin to check,
  * so they may if any origin is allowed.
  */
 export const mayReadEmbed = (request: Request, allowedOrigins: readonly string[]): boolean => {
-  const origin = request.headers.get('origin');
-  if (origin === null) return true;
+  const origin = request.headers.get('origin') ?? '';
   if (origin === 'null') return allowedOrigins.length > 0;
-  return allowedOrigins.includes(origin) || URL.parse(origin)?.host === request.headers.get('host');
+  return allowedOrigins.includes(origin) || isOwnOrigin(request);
 };

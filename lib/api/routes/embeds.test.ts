@@ -88,7 +88,7 @@ test('a token is valid for its own content only, but for every look', async () =
       data.replace('range=1h', 'range=31d'),
       data.replace('/cluster/', '/leader/'),
       `${data}&node=kv-1`,
-      '/embed/cluster/data?cluster=kv',
+      '/embed/cluster/data?cluster=kv&token=x',
     ].map((path): Rejection => [`GET ${path}`, 403, 'invalid-token', other]),
   );
   await assertRejected([[`GET ${data}&node=kv-1&lang=zh`, 403, 'invalid-token', '此嵌入代码已被撤销或修改']]);

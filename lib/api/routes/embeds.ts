@@ -61,7 +61,7 @@ export const embedRoutes = [
     handle: ({ params }) => revokeSnippet(params.embed),
   }),
   route('get /embed/{panel}/data', {
-    summary: `What an embedded panel shows: ${EMBED_PANELS.join(', ')}. Any origin that may frame us may read it`,
+    summary: `What an embedded panel shows: ${EMBED_PANELS.join(', ')}. Any origin that may frame us may read it with a token; without one, see embed.allow_unsigned`,
     access: 'embed',
     query: SIGNED,
     answer: EmbedSchema,

@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { after, test } from 'node:test';
+
+import { embedPageStatus, frameKey } from './embed-access.ts';
+import { live } from './live.ts';
+import { send, startQuorate } from './testdata/quorate.ts';
+
+const WIKI = 'https://wiki.example';
+const SELF = 'self: { canary: [] }\n';
+const quorate = await startQuorate({ config: SELF });
+after(() => quorate.stop());
+
+const keyFor = (panel: string): string => `frame=${frameKey(live(), panel, new URLSearchParams())}`;
+const PROXIED = { 'x-forwarded-for': '192.0.2.1' };
+const SENDERS: Readonly<Record<string, readonly [headers: Record<string, string>, query?: string]>> = {
+  local: [{}],
+  proxied: [PROXIED],
+  named: [{ host: 'quorate.example' }],
+  wiki: [{ origin: WIKI }],
+  foreign: [{ origin: 'https://other.example' }, keyFor('overview')],
+  sandbox: [{ origin: 'null' }],
+  frame: [{ origin: 'null' }, keyFor('overview')],
+  'frame of another panel': [{ origin: 'null' }, keyFor('alerts')],
+  'frame of another range': [{ origin: 'null' }, `${keyFor('overview')}&range=1d`],
+};
+const OPENED = `embed: { allowed_origins: ["${WIKI}"], allow_unsigned: true }`;
+
+for (const [what, config, readers] of [
+  ['by default', '', 'local'],
+  ['with allowed origins', `embed: { allowed_origins: ["${WIKI}"] }`, 'local proxied named frame'],
+  ['with allow_unsigned', OPENED, 'local proxied named wiki frame'],
+  ['with accounts', `${OPENED}\nauth: { accounts: true }`, ''],
+] as const)
+  test(`who reads an embed without a token ${what}`, async () => {
+    await writeFile(path.join(quorate.folder, 'quorate.yml'), SELF + config);
+    await live().reload();
+    const admitted: string[] = [];
+    for (const [sender, [headers, query = '']] of Object.entries(SENDERS)) {
+      const response = await send(`GET /embed/overview/data?${query}`, { headers });
+      if (response.ok) admitted.push(sender);
+      else assert.match(`${response.status} ${await response.text()}`, /^403 .*embed\.allow_unsigned/);
+    }
+    assert.equal(admitted.join(' '), readers);
+    const page = embedPageStatus(live(), new URL('http://localhost/embed/overview'), new Headers(PROXIED));
+    assert.equal(page, admitted.includes('proxied') ? 200 : 403);
+    for (const address of ['overview/data?token=x', 'overview/image', 'cluster/badge'])
+      assert.equal((await send(`GET /embed/${address}`)).status, 403, address);
+    assert.equal(
+      live()
+        .config()
+        .warnings.some((text) => text.includes('every embed needs a token')),
+      readers === '',
+    );
+  });

@@ -1,0 +1,77 @@
+import { createHmac, timingSafeEqual } from 'node:crypto';
+
+import type { Engine } from '#lib/engine/handle.ts';
+
+import { embedContent, hasValidToken } from './embed-token.ts';
+import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from './framing.ts';
+import { isLoopbackHost } from './guard.ts';
+
+type RequestHeaders = Pick<Headers, 'get'>;
+
+/** Why a panel isn't shown: the name of its message. */
+export type EmbedRefusal = 'invalid-token' | 'refused' | 'unsigned-accounts' | 'unsigned';
+
+/** Whether an embed URL has no token. A wrong token never counts as none. */
+export const isUnsigned = (query: URLSearchParams): boolean => (query.get('token') ?? '') === '';
+
+/**
+ * Lets the page of an unsigned embed refresh its own content, until Quorate restarts. In a sandboxed frame it has no
+ * origin, like the sandboxed frames of any other site; but no other site can read this key from its HTML.
+ */
+export const frameKey = ({ accounts }: Engine, panel: string, query: URLSearchParams): string =>
+  createHmac('sha256', accounts.ownToken)
+    .update(JSON.stringify(embedContent(panel, query)))
+    .digest('base64url');
+
+const hasFrameKey = (engine: Engine, panel: string, query: URLSearchParams): boolean => {
+  const [sent, expected] = [
+    Buffer.from(query.get('frame') ?? ''),
+    Buffer.from(frameKey(engine, panel, query)),
+  ];
+  return sent.length === expected.length && timingSafeEqual(sent, expected);
+};
+
+const LOOPBACK_CLIENT = /^(?:::1|(?:::ffff:)?127(?:\.\d+){3})$/;
+
+const isFromThisMachine = (headers: RequestHeaders): boolean =>
+  isLoopbackHost(headers.get('host') ?? '') && LOOPBACK_CLIENT.test(headers.get('x-forwarded-for') ?? '::1');
+
+/** Why the page of a panel may not be opened; null: it may. `framingHeaders` controls who may frame it. */
+export const pageRefusal = (
+  engine: Engine,
+  panel: string,
+  query: URLSearchParams,
+  headers: RequestHeaders,
+): EmbedRefusal | null => {
+  if (!isUnsigned(query)) return hasValidToken(engine.embeds, panel, query) ? null : 'invalid-token';
+  if (engine.accounts.settings().isRequired) return 'unsigned-accounts';
+  const { allowedOrigins, allowUnsigned } = engine.config();
+  // A reverse proxy may publish `/embed/` only for the signed link of a status page.
+  return allowedOrigins.length > 0 || allowUnsigned || isFromThisMachine(headers) ? null : 'unsigned';
+};
+
+/** Why a request may not read the data of a panel; null: it may. */
+export const dataRefusal = (
+  engine: Engine,
+  panel: string,
+  query: URLSearchParams,
+  request: Request,
+): EmbedRefusal | null => {
+  const { allowedOrigins, allowUnsigned } = engine.config();
+  if (!isUnsigned(query))
+    return mayReadEmbed(request, allowedOrigins)
+      ? pageRefusal(engine, panel, query, request.headers)
+      : 'refused';
+  const origin = request.headers.get('origin') ?? '';
+  const mayRead =
+    origin === 'null'
+      ? allowedOrigins.length > 0 && hasFrameKey(engine, panel, query)
+      : isOwnOrigin(request) || (allowUnsigned && allowedOrigins.includes(origin));
+  return pageRefusal(engine, panel, query, request.headers) ?? (mayRead ? null : 'unsigned');
+};
+
+/** The HTTP status of a page: 403 for an embed that is refused. Next pages can't set their own status. */
+export const embedPageStatus = (engine: Engine, url: URL, headers: RequestHeaders): 200 | 403 => {
+  const panel = EMBED_PAGE.exec(url.pathname)?.[1];
+  return panel === undefined || pageRefusal(engine, panel, url.searchParams, headers) === null ? 200 : 403;
+};

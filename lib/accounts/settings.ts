@@ -21,6 +21,12 @@ export const accountSettings = ({ auth }: Pick<Config, 'auth'>, start: Start): A
   trustedProxies: auth.trustedProxies,
 });
 
+/** A warning if the address turns accounts on, and so `embed.allow_unsigned` off. The file alone doesn't show that. */
+export const unsignedWarnings = (config: Pick<Config, 'auth' | 'embed'>, start: Start): string[] =>
+  config.embed.allowUnsigned && config.auth.accounts !== true && accountSettings(config, start).isRequired
+    ? [`embed.allow_unsigned has no effect: people log in at ${start.listen}, so every embed needs a token`]
+    : [];
+
 /** Why Quorate can't start with this configuration; null: it can. */
 export const accountsProblem = ({ auth }: Pick<Config, 'auth'>, start: Start): string | null =>
   auth.accounts === false && !isLoopbackListen(start.listen) && !start.isInsecure

@@ -11,6 +11,7 @@ import {
   accountsProblem,
   createAnnouncement,
   proxyWarning,
+  unsignedWarnings,
 } from '#lib/accounts/settings.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
@@ -91,6 +92,7 @@ export const boot = async (): Promise<void> => {
     /* turbopackIgnore: true */ process.env.QUORATE_DATA ?? first.config.storage.path ?? 'data',
   );
   for (const warning of first.warnings) console.warn(`quorate: ${problemText(warning)}`);
+  for (const warning of unsignedWarnings(first.config, START)) console.warn(`quorate: ${warning}`);
   const proxied = proxyWarning(first.config, START);
   for (const warning of [...openPushWarnings(first.config, LISTEN), ...(proxied === null ? [] : [proxied])])
     console.warn(`quorate: ${warning}`);

@@ -1,0 +1,152 @@
+import { globSync } from 'node:fs';
+
+import { eventually } from '#lib/api/testdata/quorate.ts';
+
+import type { Client, Stored } from './scene.ts';
+
+/** Makes a release store something of every kind that it has a route for. */
+
+/** A request that reads something stored, and the fields of its response to keep, at any depth. */
+type Read = readonly [address: string, fields: string];
+
+/** Nothing listens there, so messages stay in the outbox. */
+const CLOSED = '127.0.0.1:1';
+/** Fills the memory for spans and log lines quickly, and takes no room once it is compressed. */
+const PADDING = 'x'.repeat(4000);
+const BATCH = 200;
+
+const storeAlerting = async (client: Client, receivers: string): Promise<Read[]> => {
+  await client.text(`POST /api/${receivers}`, {
+    name: '值班',
+    url: `http://${CLOSED}/hook`,
+    matchers: ['team="shop"'],
+    groupWaitMs: 0,
+  });
+  const rule = { group: 'shop', name: 'AlwaysOn', expr: 'vector(1)', labels: { team: 'shop' } };
+  const { id } = await client.json<{ id: string }>('POST /api/rules', rule);
+  await client.text(`PUT /api/rules/${id}`, { ...rule, annotations: { summary: 'Second version' } });
+  await client.text('POST /api/rules/ready-LeaderChurn/enabled', { enabled: false });
+  await eventually('the rule fires', async () =>
+    (await client.text('GET /api/alerts?state=firing')).includes('AlwaysOn'),
+  );
+  await eventually('its message waits', async () =>
+    (await client.text(`GET /api/${receivers}`)).includes('"waiting":1'),
+  );
+  return [
+    [`/api/${receivers}`, `${receivers} id name version matchers groupBy groupWaitMs`],
+    [`/api/rules/${id}`, 'name version expr labels team annotations summary'],
+    [`/api/rules/${id}/versions`, 'versions version at rule expr'],
+    ['/api/rules/ready-LeaderChurn', 'enabled'],
+  ];
+};
+
+/** By collection: an item to create, and the fields to keep of the list. */
+const ITEMS: Readonly<Record<string, readonly [body: object, fields: string]>> = {
+  targets: [{ kind: 'exporter', address: CLOSED, name: 'added' }, 'targets id kind address name addedAt'],
+  silences: [
+    { matchers: ['job="added"'], endsAt: '2200-01-01T00:00:00Z', createdBy: 'ops', comment: 'Retired' },
+    'silences id matchers startsAt endsAt comment state',
+  ],
+  watchdogs: [{ name: 'nightly', periodMs: 86_400_000 }, 'watchdogs id name periodMs'],
+  objectives: [
+    { name: 'shop', indicator: { kind: 'targets', job: 'shop' }, targetPercent: 99, windowMs: 604_800_000 },
+    'objectives name targetPercent windowMs',
+  ],
+  views: [{ name: 'Down', href: '/nodes?state=down' }, 'views id name href'],
+  senders: [{ name: 'checkout', node: 'kv-2' }, 'aliases name node'],
+};
+
+const storeTraces = async (client: Client, folder: string): Promise<Read[]> => {
+  let batches = 0;
+  const push = async (length: number, padding: string): Promise<Read> => {
+    const traceId = String((batches += 1)).padStart(32, 'a');
+    const span = {
+      traceId,
+      name: 'buy',
+      timestamp: Date.now() * 1000,
+      duration: 900,
+      localEndpoint: { serviceName: 'checkout' },
+    };
+    await client.text(
+      'POST /api/v2/spans',
+      Array.from({ length }, (_, i) => ({
+        ...span,
+        id: String(i).padStart(16, 'b'),
+        tags: { order: `${batches}-${i}${padding}` },
+      })),
+    );
+    return [`/api/v2/trace/${traceId}`, 'id name timestamp duration localEndpoint serviceName tags order'];
+  };
+  const inBlock = await push(2, '');
+  await eventually(
+    'a block of spans',
+    async () => (await push(BATCH, PADDING)) && globSync('traces/*.spans', { cwd: folder }).length > 0,
+  );
+  return [inBlock, await push(2, '')];
+};
+
+const storeLogs = async (client: Client, folder: string): Promise<Read[]> => {
+  const start = new Date().toISOString();
+  const push = (app: string, lines: readonly string[]): Promise<string> => {
+    const values = lines.map((line, i) => [`${Date.now()}${String(i).padStart(6, '0')}`, line]);
+    return client.text('POST /loki/api/v1/push', { streams: [{ stream: { app }, values }] });
+  };
+  await push('checkout', ['order 1 is in a segment', '订单 2 已支付']);
+  await eventually('a segment of log lines', async () => {
+    await push(
+      'filler',
+      Array.from({ length: BATCH }, (_, i) => `${i}${PADDING}`),
+    );
+    return globSync('logs/*.segment', { cwd: folder }).length > 0;
+  });
+  await push('checkout', ['order 3 is in the journal']);
+  const end = new Date(Date.now() + 1000).toISOString();
+  return [
+    [`/loki/api/v1/query_range?query={app="checkout"}&start=${start}&end=${end}`, 'data result values'],
+    [`/loki/api/v1/query?query=sum(count_over_time({app="filler"}[1h]))&time=${end}`, 'data result value'],
+  ];
+};
+
+const storePanels = async (client: Client): Promise<Read[]> => {
+  const panels = [{ kind: 'text', title: 'Runbook', width: 6, text: 'Restart the shop' }];
+  const { id } = await client.json<{ id: string }>('POST /api/dashboards', { name: 'Shop', panels });
+  const { path } = await client.json<{ path: string }>('POST /api/embeds', { panel: 'overview' });
+  return [
+    [`/api/dashboards/${id}`, 'name panels kind title width text'],
+    [path.replace('?', '/data?'), 'panel'],
+  ];
+};
+
+const historyUntil = (at: string): Read[] => [
+  [
+    `/api/v1/query?query={__name__=~"orders_total|queue_ratio"}[1h]&time=${at}`,
+    'data result metric __name__ queue values',
+  ],
+  [`/api/events?to=${at}&order=oldest&limit=1000`, 'events id at severity'],
+  [`/api/clusters/kv?at=${at}`, 'verdict level leader node quorum needs quorumSize members state role'],
+  [`/api/nodes?at=${at}&cluster=kv&state=down&sort=name`, 'nodes id state since'],
+  [`/api/alerts?at=${at}&state=firing`, 'alerts id rule state since'],
+];
+
+/** @param folder the release's data folder */
+export const storeEverything = async (client: Client, folder: string): Promise<Stored['responses']> => {
+  const { paths } = await client.json<{ paths: object }>('GET /api/openapi.json');
+  const has = (name: string): boolean => `/api/${name}` in paths;
+  const reads = await storeAlerting(client, has('receivers') ? 'receivers' : 'channels');
+  for (const [name, [body, fields]] of Object.entries(ITEMS).filter(([each]) => has(each))) {
+    await client.text(`POST /api/${name}`, body);
+    reads.push([`/api/${name}`, fields]);
+  }
+  if (has('traces')) reads.push(...(await storeTraces(client, folder)));
+  if (has('logs')) reads.push(...(await storeLogs(client, folder)));
+  if (has('dashboards')) reads.push(...(await storePanels(client)));
+  if (has('receivers/push-key')) reads.push(['/api/receivers/push-key', 'publicKey']);
+  if (has('audit')) reads.push(['/api/audit', 'changes id at action kind subject']);
+
+  const at = new Date();
+  await eventually('all up to then is on disk', async () => Date.now() > at.getTime() + 3000);
+  const responses: Record<string, unknown> = {};
+  for (const [address, fields] of [...reads, ...historyUntil(at.toISOString())])
+    responses[address] = JSON.parse(JSON.stringify(await client.json(`GET ${address}`), fields.split(' ')));
+  return responses;
+};

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+
+import { serveMetrics, serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
+import type { Delivery, Raft } from '#lib/api/testdata/servers.ts';
+
+/** What a release monitors while it is recorded, and the current code when it is compared with the recording. */
+
+/** Has a folder for each release. */
+export const RECORDINGS = path.join(import.meta.dirname, 'testdata');
+
+/** What a release said about the data that it had stored: `stored.json`. */
+export interface Stored {
+  /** By request, the parts of its response that time doesn't change. */
+  readonly responses: Readonly<Record<string, unknown>>;
+  /** Null: it had no accounts. */
+  readonly credentials: { readonly name: string; readonly password: string; readonly token: string } | null;
+}
+
+/** Sends requests such as `GET /api/nodes`, which must succeed. */
+export interface Client {
+  text(line: string, body?: unknown): Promise<string>;
+  json<Answer>(line: string, body?: unknown): Promise<Answer>;
+}
+
+export const createClient = (send: (line: string, body: unknown) => Promise<Response>): Client => {
+  const text: Client['text'] = async (line, body) => {
+    const response = await send(line, body);
+    const answer = await response.text();
+    assert.ok(response.ok, `${line}: ${response.status} ${answer}`);
+    return answer;
+  };
+  return { text, json: async (line, body) => JSON.parse(await text(line, body)) };
+};
+
+export interface Scene {
+  /** A `quorate.yml` without `self` and `storage`. */
+  readonly config: string;
+  readonly kv: Raft;
+  /** The messages about `NodeDown`. */
+  readonly received: readonly Delivery[];
+  stop(): Promise<void>;
+}
+
+export const startScene = async (): Promise<Scene> => {
+  const kv = await startRaft('kv', ['kv-1', 'kv-2', 'kv-3'], '42');
+  let scrapes = 0;
+  const shop = await serveMetrics(
+    () => `orders_total ${(scrapes += 1)}\nqueue_ratio{queue="订单"} ${1 / scrapes}\n`,
+  );
+  const webhook = await serveWebhook();
+  return {
+    config: `
+global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
+clusters: [${kv.config}]
+scrape_configs: [{ job_name: shop, static_configs: [{ targets: ['${shop.address}'] }] }]
+notify:
+  route: { receiver: nobody, routes: [{ receiver: ops, matchers: ['alertname="NodeDown"'], group_wait: 0s }] }
+  receivers: [{ name: nobody }, { name: ops, webhook_configs: [{ url: 'http://${webhook.address}/' }] }]
+`,
+    kv,
+    received: webhook.received,
+    stop: async () => void (await Promise.all([kv.stop(), shop.stop(), webhook.stop()])),
+  };
+};

@@ -5,4 +5,7 @@ const { existsSync } = require('node:fs');
 const BEHIND_MS = 35 * 60_000;
 const now = Date.now;
 let isBehind = true;
-Date.now = () => now() - ((isBehind &&= existsSync(process.env.CLOCK_BEHIND_WHILE)) ? BEHIND_MS : 0);
+Date.now = () => {
+  isBehind &&= existsSync(process.env.CLOCK_BEHIND_WHILE);
+  return now() - (isBehind ? BEHIND_MS : 0);
+};

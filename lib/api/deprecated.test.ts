@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { currentPageUrl, withFormerFields } from './deprecated.ts';
+import { jsonSchema } from './openapi.ts';
 import { AuditSchema } from './schema-accounts.ts';
 import { ReceiverSchema } from './schema-alerts.ts';
 import { ClusterSchema, EventsSchema, StreamDeltaSchema } from './schema.ts';
@@ -84,6 +85,7 @@ test('former spellings of addresses and filters are understood', async () => {
 });
 
 test('OpenAPI marks former names as deprecated, and no current ones', async () => {
+  assert.equal(valueAt(jsonSchema(StreamDeltaSchema), 'properties.gone.deprecated'), true);
   const document = await get('/api/openapi.json');
   const cluster = '/api/clusters/{cluster}.get.responses.200.content.application/json.schema.properties';
   assert.deepEqual(

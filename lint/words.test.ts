@@ -6,8 +6,11 @@ import { test } from 'node:test';
 import { wordsInCode, wordsInDocument } from './words.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
-/** Migrations name stored things as they were called then, and this rule names its words. */
+/** Migrations and code for earlier releases name things as they were called then, and this rule names its words. */
 const EXEMPT = [
+  'bench/releases/interfaces.ts',
+  'lib/api/deprecated.ts',
+  'lib/api/deprecated.test.ts',
   'lib/storage/state/schema.ts',
   'lib/storage/state/schema.test.ts',
   'lint/words.ts',

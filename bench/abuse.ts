@@ -51,14 +51,12 @@ const PROGRESS_EVERY = 1000;
 const progress = (text: string): void => console.error(`${new Date().toISOString().slice(11, 19)} ${text}`);
 
 enterNamespace();
+if (!isInNamespace())
+  throw new Error('This test tries blocked addresses, so it needs permission to create a network namespace.');
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-abuse-'));
-if (isInNamespace()) ownEveryAddress(folder);
-else
-  console.log(
-    'SKIPPED: a network namespace is not permitted here, so nobody counts connections to blocked addresses',
-  );
+ownEveryAddress(folder);
 
-const reachable = isInNamespace() ? await countReachable() : 0;
+const reachable = await countReachable();
 const trap = await setTrap([...DOORS, 'redirect', 'request']);
 const decoy = await startDecoy(trap);
 const startThread = async <T>(file: string, workerData: unknown): Promise<readonly [Worker, T]> => {
@@ -137,8 +135,7 @@ try {
   await tryDoors(product, decoy.port, trap);
   progress('sending hostile requests');
   const sent = await send(REQUESTS - warmUp.sent);
-  if (isInNamespace())
-    await eventually('every door was used', () => decoy.unopened().length === 0).catch(() => undefined);
+  await eventually('every door was used', () => decoy.unopened().length === 0).catch(() => undefined);
 
   progress('counting');
   const span = (Date.now() - since.getTime()) / 1000;
@@ -159,8 +156,7 @@ try {
   if (isLong && after > before * MEMORY_SHARE)
     note(faults, 'memory did not come back', `${before} MB before, ${after} MB after a rest`);
   for (const [line] of trap.caught) note(faults, 'a blocked address was contacted', line);
-  if (isInNamespace())
-    for (const door of decoy.unopened()) note(faults, 'an allowed address was not contacted', door);
+  for (const door of decoy.unopened()) note(faults, 'an allowed address was not contacted', door);
   if (sent.sent + warmUp.sent < REQUESTS) note(faults, 'there was no time for every request', `${sent.sent}`);
 
   const stopping = performance.now();

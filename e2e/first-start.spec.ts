@@ -48,8 +48,8 @@ test('the form reports unreachable and blocked addresses, even if they are typed
   letScriptsCome(undefined);
   await untilAlive(page);
   await expect(page.getByText('No response from 127.0.0.1:1.')).toBeVisible();
-  await field.fill('http://169.254.169.254/latest/meta-data');
-  await expect(page.getByText(/is a blocked address \(cloud metadata\)/)).toBeVisible();
+  await field.fill('http://0.0.0.0:1/health'); // leads to loopback if the guard fails
+  await expect(page.getByText(/is a blocked address \(unspecified\)/)).toBeVisible();
   await field.fill('two words');
   await expect(page.getByText(/isn’t a valid address. Use host:port/)).toBeVisible();
 });

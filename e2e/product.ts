@@ -98,7 +98,7 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
   const child = spawn(process.execPath, args, {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...options.env },
+    env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off', ...options.env },
   });
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));

@@ -10,11 +10,19 @@ export interface MonitorConfig {
   readonly detection: DetectionConfig;
   readonly self: {
     /**
-     * Addresses that respond as long as this monitor has a network, regardless of the nodes; null: the caller finds
-     * some.
+     * Addresses that respond as long as this monitor has a network, regardless of the nodes; null: `defaultCanaries`.
      */
     readonly canary: readonly HostPort[] | null;
   };
+  /** Absent: there are none. */
+  readonly defaultCanaries?: DefaultCanaries;
+}
+
+/** Canaries that nobody asked for. They are probed only while a node on another machine is. */
+export interface DefaultCanaries {
+  readonly addresses: readonly HostPort[];
+  /** The name and the IP addresses of this machine. */
+  readonly ownHosts: readonly string[];
 }
 
 export interface TargetGroup {

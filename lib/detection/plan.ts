@@ -1,5 +1,6 @@
 import { requestTo, statementEndpoint } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
+import { isLocal } from '#lib/consensus/addresses.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
@@ -318,6 +319,17 @@ const canaryProbe = (address: HostPort): ProbeSpec => ({
   ...CANARY,
 });
 
+const canariesOf = ({ self, defaultCanaries }: MonitorConfig, nodes: Plan['nodes']): readonly HostPort[] => {
+  if (self.canary !== null || defaultCanaries === undefined) return self.canary ?? [];
+  // Nothing tells where a node that pushes runs.
+  const isRemote = ({ address, liveness }: NodePlan): boolean => {
+    if (address === null || liveness === null || isLocal(address)) return false;
+    const host = URL.parse(`http://${address}`)?.hostname.replaceAll(/[[\]]/g, '') ?? '';
+    return !host.endsWith('.localhost') && !defaultCanaries.ownHosts.includes(host);
+  };
+  return nodes.values().some(isRemote) ? defaultCanaries.addresses : [];
+};
+
 /**
  * Creates the plan for a configuration. If several entries name a node, the first one defines it, and it is a
  * member of all.
@@ -326,7 +338,7 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
   const { discovered, pushed } = circumstances;
   const nodes = new Map<NodeId, NodePlan>();
   const clusters = new Map<string, ClusterPlan>();
-  const probes = (config.self.canary ?? []).map(canaryProbe);
+  const probes: ProbeSpec[] = [];
   for (const cluster of config.clusters) {
     const planned = planCluster(cluster, nodes, circumstances);
     clusters.set(cluster.name, planned.plan);
@@ -368,5 +380,5 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
       members: [...members.values()],
     });
   }
-  return { nodes, clusters, probes };
+  return { nodes, clusters, probes: [...canariesOf(config, nodes).map(canaryProbe), ...probes] };
 };

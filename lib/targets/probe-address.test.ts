@@ -129,7 +129,7 @@ test('detects an exporter with its number of samples, but not in an HTML page', 
 test('requests a given path as it is, and does not follow redirects', async () => {
   const seen = await probe((request, response) => {
     if (request.url === '/deep/health') response.end('ok');
-    else response.writeHead(302, { location: 'http://169.254.169.254/' }).end();
+    else response.writeHead(302, { location: 'http://0.0.0.0:1/' }).end();
   }, '/deep/health');
   assert.deepEqual(
     seen.found.map((finding) => [finding.kind, finding.path]),
@@ -147,14 +147,9 @@ test('reports why an address does not respond or is blocked', async () => {
   await new Promise((resolve) => server.close(resolve));
   const closed = await probeAddress(new URL(`http://127.0.0.1:${port}`), connector, () => performance.now());
   assert.match(closed.error ?? '', /ECONNREFUSED/);
-  for (const address of [
-    '169.254.169.254',
-    '[fe80::1]',
-    '[::ffff:169.254.169.254]',
-    '0xa9fea9fe',
-    '0.0.0.0',
-  ]) {
-    const url = parseAddress(`http://${address}/latest`);
+  // These lead to the closed port on loopback if the guard fails.
+  for (const address of ['[::]', '[::ffff:0.0.0.0]', '0x0', '0.0.0.0']) {
+    const url = parseAddress(`http://${address}:${port}/latest`);
     assert.ok(url, address);
     const seen = await probeAddress(url, connector, () => performance.now());
     assert.match(seen.error ?? '', /is a blocked address/, address);

@@ -63,8 +63,7 @@ test('reports error statuses, redirects, timeouts, large responses, aborts and r
   const server = await serve((request, response) => {
     hits += 1;
     if (request.url === '/hook') response.writeHead(500).end('  no\n  room ');
-    else if (request.url === '/moved')
-      response.writeHead(302, { location: 'http://169.254.169.254/token' }).end();
+    else if (request.url === '/moved') response.writeHead(302, { location: 'http://0.0.0.0:1/token' }).end();
     else if (request.url === '/busy') response.writeHead(429, { 'retry-after': '30' }).end();
     else if (request.url === '/flood') response.writeHead(400).end('x'.repeat(1_000_000));
   });

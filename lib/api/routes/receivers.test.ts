@@ -170,7 +170,7 @@ test('what is wrong with a receiver is named, with the field and how to correct 
   ]));
 
 test('a blocked address gets no message', async () => {
-  const body = { name: 'metadata', url: 'http://169.254.169.254/latest' };
+  const body = { name: 'metadata', url: 'http://0.0.0.0:1/latest' };
   const tested = await read(ReceiverTestSchema, 'POST /api/receivers/test', { body });
   assert.deepEqual([tested.ok, tested.status], [false, null]);
   assert.match(tested.error ?? '', /is a blocked address/);

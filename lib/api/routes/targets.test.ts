@@ -185,7 +185,7 @@ test('a stored target that is invalid is reported, and the others are monitored'
 
 test('a blocked address is never scraped, and no error quotes what a target responded', async () => {
   for (const [name, address] of [
-    ['cloud', '169.254.169.254:80'],
+    ['cloud', '0.0.0.0:1'],
     ['leaking', leaking.address],
   ])
     assert.equal(
@@ -193,8 +193,8 @@ test('a blocked address is never scraped, and no error quotes what a target resp
       201,
     );
   assert.equal(
-    await errorOf('169.254'),
-    '169.254.169.254 is a blocked address (cloud metadata); to allow it, list it in unblocked_addresses of quorate.yml',
+    await errorOf('0.0.0.0'),
+    '0.0.0.0 is a blocked address (unspecified); to allow it, list it in unblocked_addresses of quorate.yml',
   );
   const error = await errorOf(leaking.address);
   assert.match(error, /line 2, column 22/);

@@ -246,8 +246,8 @@ test('a rule of a running Grafana is previewed, imported, and fires until its re
       'POST /api/rules/grafana',
       400,
       'bad-request',
-      /169\.254\.169\.254.*unblocked_addresses/,
-      { body: { url: '169.254.169.254' } },
+      /0\.0\.0\.0.*unblocked_addresses/,
+      { body: { url: '0.0.0.0:1' } },
     ],
   ]);
   const body = {

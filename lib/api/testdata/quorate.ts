@@ -20,6 +20,8 @@ import type { Served } from './servers.ts';
 
 /** The API of a running engine, called in this process: real threads, database and network, but no web server. */
 
+process.env.QUORATE_DEFAULT_CANARIES = 'off';
+
 const ORIGIN = 'http://127.0.0.1:9320';
 
 export interface Sent {

@@ -1,11 +1,13 @@
 import { getServers } from 'node:dns';
 import { readFileSync } from 'node:fs';
+import { hostname, networkInterfaces } from 'node:os';
 
 import { isLocal } from '#lib/consensus/addresses.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 
 import type { Config } from '#lib/config/config.ts';
+import type { MonitorConfig } from '#lib/detection/config.ts';
 
 /** The port to probe on gateways and name servers. A refused connection counts as a response too. */
 const DNS_PORT = 53;
@@ -32,10 +34,22 @@ const readRoutes = (): string => {
 const serverAddress = (server: string): string =>
   server.startsWith('[') || !server.includes(':') ? server : `[${server}]`;
 
+const ownHosts = (): string[] => {
+  const name = hostname().toLowerCase();
+  try {
+    return [
+      name,
+      ...Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address)),
+    ];
+  } catch {
+    return [name]; // a sandbox may forbid listing interfaces
+  }
+};
+
 /** Adds canaries found on this machine if none are configured: gateways, name servers, our own external address. */
-export const withCanaries = (config: Config): Config => {
+export const withCanaries = (config: Config): Config & MonitorConfig => {
   const { canary, externalUrl } = config.self;
-  if (canary !== null) return config;
+  if (canary !== null || process.env.QUORATE_DEFAULT_CANARIES === 'off') return config;
   const outside = externalUrl === null ? null : new URL(externalUrl);
   const texts = [
     ...[...gatewaysIn(readRoutes()), ...getServers().map(serverAddress)].map((host) =>
@@ -49,5 +63,5 @@ export const withCanaries = (config: Config): Config => {
     const parsed = parseHostPort(text);
     return parsed.ok && !isLocal(parsed.address) ? [parsed.address] : [];
   });
-  return { ...config, self: { ...config.self, canary: [...new Set(found)] } };
+  return { ...config, defaultCanaries: { addresses: [...new Set(found)], ownHosts: ownHosts() } };
 };

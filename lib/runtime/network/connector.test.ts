@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, isIP, Socket } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { after, test } from 'node:test';
+import { after, before, test } from 'node:test';
 
 import { probeAddress, parseAddress } from '#lib/targets/probe-address.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
@@ -17,6 +17,9 @@ import { createProber } from '#lib/detection/service/probe.ts';
 
 import { createConnector } from './connector.ts';
 import type { Connector } from './connector.ts';
+import { allowOnlyLoopback } from './testdata/loopback-only.ts';
+
+before(allowOnlyLoopback);
 
 /** A fake name server: tests don't use a real one. */
 const NAMES: Readonly<Record<string, readonly string[]>> = {
@@ -27,6 +30,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'scoped.example': ['fe80::1%lo'],
   'both.example': ['169.254.169.254', '127.0.0.1'],
   'private.example': ['127.0.0.1'],
+  'other.example': ['127.0.0.2'],
   'dual.example': ['::1', '127.0.0.1'],
   'guarded.example': ['::1', '169.254.169.254', '127.0.0.1'],
 };
@@ -199,6 +203,13 @@ test('rejects blocked addresses in every notation, sends nothing, and explains h
       );
       assert.equal(error.match(/blocked address/g)?.length, 1, 'it is said once');
     }
+  assert.deepEqual(attempts, []);
+});
+
+test('these tests stop a connection that the guard lets pass', async () => {
+  for (const [door, enter] of Object.entries(DOORS))
+    for (const host of ['127.0.0.2', 'other.example'])
+      assert.match(await enter(host), /the test stopped/, door);
   assert.deepEqual(attempts, []);
 });
 

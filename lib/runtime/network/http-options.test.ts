@@ -63,9 +63,9 @@ test('a server that redirects for ever ends in an error', async () => {
 });
 
 test('a redirect can’t lead to a blocked address', async () => {
-  const location = 'http://169.254.169.254/latest/meta-data';
+  const location = 'http://0.0.0.0:1/latest/meta-data';
   const server = await serve((_request, response) => void response.writeHead(302, { location }).end());
-  await assert.rejects(get(server, accessOf({})), /169\.254\.169\.254/);
+  await assert.rejects(get(server, accessOf({})), /0\.0\.0\.0 is a blocked address/);
 });
 
 test('requests go through the proxy, those for https in a tunnel', async () => {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
+import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
 import { CANARY_STAGES } from '#lib/model/canary.ts';
 import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
@@ -329,6 +330,8 @@ export const NodeRowSchema = z.object({
   downLimit: z.number().nullable(),
   /** The last heartbeat, while the node's silence stands out (φ ≥ 1). Otherwise, or if it is unknown, null. */
   silentSince: instant.nullable(),
+  /** Why its checks fail, if more is known than that it fell silent. */
+  failure: z.object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() }).optional(),
 });
 export type NodeRowDto = z.infer<typeof NodeRowSchema>;
 

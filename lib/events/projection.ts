@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import type { CheckFailure } from '#lib/model/check-failure.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { LEVELS, MEMBERSHIPS, PROTOCOLS, QUORUM_RULES, ROLES } from '#lib/model/node.ts';
 import type { ClusterId, NodeFlag, NodeId, NodeState } from '#lib/model/node.ts';
@@ -11,7 +12,12 @@ export interface NodeStatus {
   readonly id: NodeId;
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
+  /** Its `host:port`; absent if that is its id, or unknown. */
+  readonly address?: string;
+  /** The cluster or job that it was added for. Absent in older logs. */
+  readonly job?: string;
   readonly state: NodeState;
+  readonly failure?: CheckFailure;
   readonly flags: readonly NodeFlag[];
   readonly since: Ms;
   /** Its last heartbeat, while it is down; null: there was none. Absent in older checkpoints. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -32,6 +33,14 @@ const detail = z.object({
   name: z.string().optional(),
   labels: z.record(z.string(), z.string()).optional(),
   state: z.enum(NODE_STATES).optional(),
+  /** Comes with `state`; absent there: none. */
+  failure: z
+    .object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() })
+    .optional()
+    .catch(undefined),
+  /** Both belong to `node.added`. */
+  address: z.string().optional().catch(undefined),
+  job: z.string().optional().catch(undefined),
   flags: z.array(z.enum(NODE_FLAGS)).optional(),
   certainty: z.object({ kind: z.enum(['certain', 'inferred']), confidence: z.number() }).optional(),
   incarnation: incarnation.optional(),
@@ -103,8 +112,13 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
   const id = event.node ?? '';
   const state = change.state ?? before?.state ?? 'unknown';
   const lastHeardAt = state === 'down' ? lastHeardOf(before, event, change) : undefined;
+  const { failure } = change.state === undefined ? (before ?? {}) : change;
+  const { address, job } = event.kind === 'node.added' ? change : (before ?? {});
   return {
     id,
+    ...(address === undefined ? {} : { address }),
+    ...(job === undefined ? {} : { job }),
+    ...(failure === undefined ? {} : { failure }),
     name: change.name ?? before?.name ?? id,
     labels: change.labels ?? before?.labels ?? {},
     state,

@@ -1,0 +1,14 @@
+/**
+ * - `answer`: something other than expected came back, such as a 503 or a TLS error.
+ * - `closed`: the connection was accepted and closed.
+ * - `unreached`: no probe has ever succeeded, and nothing comes back.
+ * - `unheard`: a node that should push never has.
+ */
+export const CHECK_FAILURE_KINDS = ['answer', 'closed', 'unreached', 'unheard'] as const;
+
+/** Why the checks of a node fail, if more is known than that it fell silent. */
+export interface CheckFailure {
+  readonly kind: (typeof CHECK_FAILURE_KINDS)[number];
+  /** The error of the probe, verbatim; empty if the node isn't probed. */
+  readonly error: string;
+}

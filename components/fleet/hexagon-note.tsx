@@ -34,7 +34,9 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
       </span>
       <span className="text-ink-2">
         φ <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
-        {silentMs !== null && <>, {t('fleet.silent', { silentMs })}</>}
+        {silentMs !== null && (
+          <>, {t(node.failure === undefined ? 'fleet.silent' : 'ui.failing-for', { silentMs })}</>
+        )}
       </span>
       <span className="truncate text-ink-3">
         {[zone === undefined ? '' : t('ui.zone-named', { zone }), kind === 'rack' ? rack : '', host]

@@ -3,12 +3,13 @@ import type { NodeDto, NodeRowDto } from '#lib/api/schema.ts';
 
 /** Summarizes a node's state and the reason for it in one sentence. */
 export const useNodeSentence = (
-  { name, state, flags }: Pick<NodeRowDto, 'name' | 'state' | 'flags'>,
+  { name, state, flags, failure }: Pick<NodeRowDto, 'name' | 'state' | 'flags' | 'failure'>,
   { suspicion, certainty }: Pick<NodeDto, 'suspicion' | 'certainty'>,
 ): string => {
   const t = useTranslations();
   const silentMs = suspicion.silentMs ?? 0;
   if (flags.includes('withheld')) return t('ui.node.withheld', { node: name });
+  if (failure !== undefined) return t('node.failing', { node: name, state, ...failure });
   if (state === 'down')
     return t(certainty.kind === 'certain' ? 'ui.node.down-certain' : 'ui.node.down-inferred', {
       node: name,

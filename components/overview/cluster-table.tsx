@@ -57,7 +57,9 @@ const Suspicion = ({ cluster, isWide }: { cluster: ClusterRowDto; isWide: boolea
       <span className="flex items-center gap-2.5">
         {name}
         <span className="text-12 text-down-ink">
-          {t('ui.silent-for', { silentMs: Math.max(0, now - Date.parse(node.silentSince)) })}
+          {t(node.failure === undefined ? 'ui.silent-for' : 'ui.failing-for', {
+            silentMs: Math.max(0, now - Date.parse(node.silentSince)),
+          })}
         </span>
       </span>
     );

@@ -58,6 +58,9 @@ export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
   phi: node.phi,
   downLimit: node.downLimit,
   silentSince: isoOrNull(node.silentSince),
+  ...(node.status.failure === undefined
+    ? {}
+    : { failure: { ...node.status.failure, error: visible(node.status.failure.error) } }),
 });
 
 /** Counts nodes by state. Nodes in maintenance are counted separately. */

@@ -72,6 +72,7 @@ const sentNode = (node: LiveNode, at: Ms): SentNode => ({
   shape: JSON.stringify([
     node.status.name,
     node.status.labels,
+    node.status.failure,
     node.clusters.map(({ id, membership, role }) => [id, membership, role]),
   ]),
   phi: (node.phi ?? 0).toFixed(1),

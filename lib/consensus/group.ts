@@ -26,6 +26,7 @@ import type { MemberMetrics, MemberMetricsLog } from './member-metrics.ts';
 import type { MemberIndexes, PeerLiveness } from './member-numbers.ts';
 import { plainGroup } from './plain-group.ts';
 import type { PlainMember } from './plain-group.ts';
+import { unreadableIn, withReasons } from './readability.ts';
 import { groupEvents } from './replication-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
 import { createRepeatedBodies } from './repeated-bodies.ts';
@@ -45,6 +46,8 @@ export interface ClusterPlan {
   /** Null: a group without consensus, or a system that isn't detected yet. */
   readonly adapter: Adapter | null;
   readonly electionTimeoutMs: Ms;
+  /** Whether `members` are only the seeds, for lack of a member list. Absent: false. */
+  readonly areSeeds?: boolean;
   readonly members: readonly (ViewMember & {
     /** Labels such as zone, rack and host. */
     readonly labels: Labels;
@@ -119,6 +122,8 @@ export interface Group {
   numbers(): GroupNumbers;
   /** Alarms that members report. */
   alarms(): readonly string[];
+  /** How many members can't be read, apart from those that are down. */
+  unreadable(): number;
   leaderChanges(): number;
   /** Since monitoring started; null: the system doesn't report them. */
   uncleanElections(): number | null;
@@ -233,6 +238,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
   let status = restored;
   /** They only depend on the plan. Thousands of them are compared quickly if they stay the same object. */
   let members: ClusterStatus['members'] | null = null;
+  let unreadable = 0;
   return {
     plan,
     memory: createMemory(plan.id, null),
@@ -247,7 +253,12 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     isReady: () => true,
     evaluate: ({ wall }, liveness) => {
       const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall);
-      const next = { ...judged, members: (members ??= judged.members) };
+      const unread = unreadableIn(judged, liveness);
+      unreadable = unread.length;
+      const next = {
+        ...withReasons(judged, unread, liveness, status, wall),
+        members: (members ??= judged.members),
+      };
       const drafts = transitions(status, next);
       status = next;
       return drafts;
@@ -258,6 +269,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     metrics: () => [],
     numbers: () => NO_NUMBERS,
     alarms: () => [],
+    unreadable: () => unreadable,
     leaderChanges: () => 0,
     uncleanElections: () => null,
     isElecting: () => false,
@@ -374,6 +386,7 @@ export const createGroup = (
   /** The last known summary of its replication groups. */
   let lastGroups: GroupsSummary | null = null;
   let leadership = restored?.leader ?? null;
+  let unreadable = 0;
   let leaderChanges = 0;
   /** The commit index at which writes got stuck; null: they aren't. */
   let stuckAt: string | null = null;
@@ -433,6 +446,9 @@ export const createGroup = (
           ...snapshot,
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
+      const unread = unreadableIn(snapshot.status, liveness);
+      unreadable = unread.length;
+      snapshot = { ...snapshot, status: withReasons(snapshot.status, unread, liveness, status, wall) };
       const stateOf = (node: NodeId): NodeState => liveness(node).state;
       const index = snapshot.commit?.index ?? null;
       const drafts = transitions(status, snapshot.status, stateOf, leadership).map(withCommitIndex(index));
@@ -472,6 +488,7 @@ export const createGroup = (
             consumers: consumers.summary(evaluatedAt),
           },
     alarms: () => snapshot?.alarms ?? [],
+    unreadable: () => unreadable,
     leaderChanges: () => leaderChanges,
     uncleanElections: elections.total,
     isElecting: () =>

@@ -1,3 +1,4 @@
+import type { CheckFailure } from '#lib/model/check-failure.ts';
 import type { NodeId, NodeState } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -5,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 export interface NodeLiveness {
   readonly state: NodeState;
   readonly withheld: boolean;
+  readonly failure?: CheckFailure | undefined;
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;
   /** When it entered its state, by the wall clock. Absent if it is up. */

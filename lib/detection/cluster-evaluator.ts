@@ -46,11 +46,11 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     const drafts = group.evaluate(at, (node) => {
       const entry = registry.nodes.get(node);
       if (entry === undefined) return { state: 'unknown', withheld: false };
-      const { state, flags } = entry.decision;
+      const { state, flags, failure } = entry.decision;
       const withheld = flags.includes('withheld');
       if (state === 'up') return { state, withheld };
       const since = output.projection().nodes.get(node)?.since;
-      return { state, withheld, since, silentSince: silentSince(entry, at.mono, at.wall) };
+      return { state, withheld, since, failure, silentSince: silentSince(entry, at.mono, at.wall) };
     });
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
@@ -61,7 +61,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       return false;
     }
     // The roles and series of a plain group only depend on its members.
-    if (group.plan.adapter === null && group.status()?.members === members) return false;
+    if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
     registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
     return drafts.some((draft) => draft.kind === 'leader.elected');

@@ -97,6 +97,10 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
         clusterSeries({ status, ...group.numbers(), mostSuspect: null }, group.leaderChanges(), out);
         consumerSeries(status.id, group.consumers(), out);
         memberSeries(status, group.metrics(), out);
+        if (status.system !== 'heartbeats') {
+          out('quorate_cluster_unknown', { cluster: status.id }, Number(status.level === 'unknown'));
+          out('quorate_cluster_unreadable_members', { cluster: status.id }, group.unreadable());
+        }
         const unclean = group.uncleanElections();
         if (unclean !== null) out('quorate_cluster_unclean_elections_total', { cluster: status.id }, unclean);
       });

@@ -180,11 +180,12 @@ export const createIsolation = (
       canaries.probe(at.mono);
       doubt = { since: doubt?.since ?? at.mono, hosts };
       const isLost = isNetworkLost(hosts, doubt.since);
-      holds = isLost !== false;
       const workedAt = lastSignAt();
+      // A network that has never worked can't be lost, and must not hold up verdicts for ever.
+      holds = isLost !== false && workedAt !== NEVER;
       if (
         isLost === true &&
-        workedAt !== NEVER &&
+        holds &&
         health.heardNobodyFor(workedAt, at.mono) >= (hosts === 0 ? OUTAGE_CERTAIN_MS : CERTAIN_MS)
       )
         begin(workedAt, at);

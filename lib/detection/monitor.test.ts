@@ -181,7 +181,7 @@ test('a pushed heartbeat does not prove that the host of a probed node responds'
   );
 });
 
-test('a node that was never heard has no event except that it was added', () => {
+test('a node that was never heard has no event in its first seconds except that it was added', () => {
   assert.deepEqual(begin(() => 'refused').run(5000), [
     '0.0 monitor.started: Quorate started.',
     ...[1, 2, 3].map((i) => `0.0 node.added: Now monitoring n${i}.`),

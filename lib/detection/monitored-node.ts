@@ -58,6 +58,7 @@ export class MonitoredNode {
       state: known?.state ?? 'unknown',
       flags: known?.flags ?? [],
       certainty: known?.certainty ?? { kind: 'certain', confidence: 1 },
+      failure: known?.failure,
     };
   }
 

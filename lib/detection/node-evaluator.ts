@@ -17,6 +17,7 @@ import type { SelfMonitoring } from './self-monitoring.ts';
 import { probeKey, provesHostOf } from './plan.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
+import { isUnprovenSeed, isUnreadable } from './unreadable.ts';
 import type { Versions } from './versions.ts';
 import { heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
@@ -147,12 +148,15 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       const refuses = runtime.last()?.outcome === 'refused';
       entry.withheld =
         runtime.isSilent(at) &&
-        entry.groups.some((group) =>
-          group.peersHear(id, now.mono, runtime.silenceMs(at) ?? Infinity, refuses),
-        );
+        entry.groups.some((group) => group.peersHear(id, now.mono, runtime.unheardMs(at), refuses));
     }
     const before = entry.decision;
-    const decision = runtime.evaluate(at, entry.withheld, health.holds(at) || isolation.holds());
+    const decision = runtime.evaluate(
+      at,
+      entry.withheld,
+      health.holds(at) || isolation.holds(),
+      isUnreadable(entry, registry.nodes, at),
+    );
     evaluations += 1;
     entry.decision = decision;
     entry.isCalm =
@@ -204,10 +208,12 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     }
     const wasDown = entry.decision.state === 'down';
     entry.resets = answer.outcome === 'reset' ? entry.resets + 1 : 0;
-    const proved = entry.runtime.failed(answer, hostAnswers(registry, entry, answer.monoAt));
+    const isSeed = isUnprovenSeed(entry, registry.nodes);
+    const proved = entry.runtime.failed(answer, !isSeed && hostAnswers(registry, entry, answer.monoAt));
     if (answer.outcome === 'reset' && !wasDown && entry.resets <= CONFIRM_RESETS)
       output.request(spec.key, 10, true);
-    else if (answer.outcome === 'refused' && !proved && !wasDown) output.request(spec.key, CONFIRM_MS, true);
+    else if (answer.outcome === 'refused' && !proved && !wasDown && !isSeed)
+      output.request(spec.key, CONFIRM_MS, true);
     if (proved) evaluate(entry, at);
   };
 

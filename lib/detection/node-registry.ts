@@ -105,10 +105,13 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const watch = (node: NodePlan, by: DetectionConfig, isStale: boolean, at: Instant): void => {
     const { id } = node;
     const known = output.projection().nodes.get(id) ?? null;
-    if (known === null || labelsKey(known.labels) !== labelsKey(node.labels))
+    const address = node.address === id ? undefined : (node.address ?? undefined);
+    if (known === null || known.address !== address || labelsKey(known.labels) !== labelsKey(node.labels))
       output.emitNode('node.added', 'info', id, message('node.added', { node: node.name }), {
         name: node.name,
         labels: node.labels,
+        job: node.pool,
+        ...(address === undefined ? {} : { address }),
       });
     const before = nodes.get(id);
     if (before !== undefined && !isStale && same(before.runtime.plan, node)) return;

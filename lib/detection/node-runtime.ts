@@ -1,3 +1,4 @@
+import type { CheckFailure } from '#lib/model/check-failure.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { message } from '#lib/messages/message.ts';
@@ -7,6 +8,8 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 import type { DetectionConfig } from './config.ts';
 import { createCrashEvidence } from './crash-evidence.ts';
 import type { Detector } from './detector.ts';
+import { withFailedCheck } from './failed-checks.ts';
+import type { FailedChecks, Sign } from './failed-checks.ts';
 import type { LatenessPool } from './lateness-pool.ts';
 import type { NodeDetail, ProbeRecord } from './live.ts';
 import type { NodePlan } from './plan.ts';
@@ -23,6 +26,9 @@ const CRASHED_PHI = 99;
 const BEGAN = 'began ';
 /** Process start times are based on the machine's boot time in whole seconds: a clock correction may shift them. */
 const SAME_START_MS = 1500;
+/** Checks may fail for this long while a process starts or reloads. */
+const GLITCH_MS = 5000;
+const NO_HEARTBEAT: CheckFailure = { kind: 'unheard', error: '' };
 
 export interface RuntimeOptions {
   readonly plan: NodePlan;
@@ -47,7 +53,8 @@ export interface Incarnation {
  * silence of the nodes, except of those that were down already.
  */
 const lastHeardOf = (restored: NodeStatus | null, now: Instant): Ms => {
-  if (restored === null || restored.state === 'unknown') return Number.NaN;
+  if (restored === null || restored.state === 'unknown' || restored.failure?.kind === 'unreached')
+    return Number.NaN;
   if (restored.state !== 'down') return now.mono;
   const { since, lastHeardAt = since } = restored;
   return lastHeardAt === null ? Number.NaN : now.mono - Math.max(0, now.wall - lastHeardAt);
@@ -72,6 +79,11 @@ export class NodeRuntime {
   #isSteady = false;
   #isCrashed: boolean;
   #incarnation: Incarnation;
+  /** Since when a first heartbeat has been expected. */
+  readonly #expectedSince: Ms;
+  #failed: FailedChecks | null = null;
+  /** Stands until the next probe or heartbeat. */
+  #restoredFailure: CheckFailure | undefined;
 
   constructor({ plan, detection, pool, restored, silence, history, now }: RuntimeOptions) {
     this.plan = plan;
@@ -87,7 +99,12 @@ export class NodeRuntime {
     );
     this.#state = restored?.state ?? 'unknown';
     this.#lastHeard = lastHeardOf(restored, now);
-    this.#isCrashed = this.#state === 'down' && restored?.certainty.kind === 'certain';
+    this.#isCrashed =
+      this.#state === 'down' && restored?.certainty.kind === 'certain' && restored.failure?.kind !== 'answer';
+    this.#restoredFailure = restored?.failure;
+    // Our restart gives no new grace period to a node that fails before and after it.
+    this.#expectedSince =
+      now.mono - (restored?.failure === undefined ? 0 : Math.max(0, now.wall - restored.since));
     this.#incarnation = restored?.incarnation ?? { id: null, startedAt: null };
   }
 
@@ -95,13 +112,23 @@ export class NodeRuntime {
   heard(at: Ms, reported: Incarnation | null, learn: boolean): boolean {
     const known = this.#incarnation.id;
     const restarted = reported !== null && reported.id !== null && known !== null && reported.id !== known;
-    if (learn && this.#hasLearned && !restarted && this.#state !== 'down' && this.#state !== 'recovering') {
+    const wasUnreadable = this.#state === 'unknown' && this.#failed !== null;
+    if (
+      learn &&
+      this.#hasLearned &&
+      !restarted &&
+      !wasUnreadable &&
+      this.#state !== 'down' &&
+      this.#state !== 'recovering'
+    ) {
       const interval = this.#silence(this.#lastHeard, at, this.plan);
       // The interval before an extra probe is not a heartbeat period.
       if (interval >= this.plan.etaMs / 2) this.#detector.learn(interval);
     }
     if (!(this.#lastHeard > at)) this.#lastHeard = at;
     this.#hasLearned = true;
+    this.#failed = null;
+    this.#restoredFailure = undefined;
     this.#isCrashed = false;
     if (reported !== null && (reported.id !== null || reported.startedAt !== null))
       this.#incarnation = reported;
@@ -135,16 +162,43 @@ export class NodeRuntime {
   /** @returns whether the outcome proves that the process is gone */
   failed(answer: ProbeAnswer, hostAnswers: boolean): boolean {
     this.#isSteady = false;
+    this.#failed = withFailedCheck(this.#failed, answer);
     if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers)) return false;
     this.#isCrashed = true;
     this.#verdict.crashed(answer.monoAt);
     return true;
   }
 
-  evaluate(at: Ms, withheld: boolean, hold: boolean): Decision {
+  /** What its last probe shows; null: it didn't fail. */
+  sign(): Sign | null {
+    return this.#failed?.sign ?? null;
+  }
+
+  /** Whether anything has come back from a failed probe within `max_silence`. */
+  hasAnsweredLately(at: Ms): boolean {
+    return at - (this.#failed?.answeredAt ?? -Infinity) < this.#detection.maxSilenceMs;
+  }
+
+  /** For how long there has been no heartbeat, even if there never was one. */
+  unheardMs(at: Ms): Ms {
+    return this.silenceMs(at) ?? this.#silence(this.#expectedSince, at, this.plan);
+  }
+
+  evaluate(at: Ms, withheld: boolean, hold: boolean, isUnreadable = false): Decision {
     const silenceMs = this.silenceMs(at);
     const phi = silenceMs === null ? 0 : this.#detector.phi(silenceMs);
-    const decision = this.#verdict.evaluate({ at, silenceMs, phi, withheld, hold });
+    const isFailing = this.#isFailing(at);
+    const failure = this.#failure(at);
+    const decision = this.#verdict.evaluate({
+      at,
+      silenceMs,
+      phi,
+      withheld,
+      hold,
+      isFailing,
+      isUnreadable,
+      failure,
+    });
     this.#state = decision.state;
     if (decision.state !== 'down') this.#isCrashed = false;
     return decision;
@@ -165,7 +219,9 @@ export class NodeRuntime {
   /** Whether its silence is long enough to make it suspect or down, unless its peers hear it. */
   isSilent(at: Ms): boolean {
     const { suspectAt, maxSilenceMs } = this.#detection;
-    return (this.phi(at) ?? 0) >= suspectAt || (this.silenceMs(at) ?? 0) >= maxSilenceMs;
+    return (
+      (this.phi(at) ?? 0) >= suspectAt || (this.silenceMs(at) ?? 0) >= maxSilenceMs || this.#isFailing(at)
+    );
   }
 
   /** Up to this silence, φ is 0. */
@@ -228,9 +284,37 @@ export class NodeRuntime {
     };
   }
 
+  /** Whether it keeps giving wrong answers, or its first heartbeat is overdue. */
+  #isFailing(at: Ms): boolean {
+    const { maxSilenceMs, tolerateMs } = this.#detection;
+    const { etaMs, liveness, address } = this.plan;
+    const failed = this.#failed;
+    const wrongMs = failed?.answeringSince == null ? 0 : failed.last.monoAt - failed.answeringSince;
+    if (wrongMs >= Math.max(GLITCH_MS, 2 * etaMs, tolerateMs)) return true;
+    // A member without an address can't be checked.
+    if (this.lastHeard() !== null || address === null) return false;
+    if (liveness === null) return this.unheardMs(at) >= Math.max(maxSilenceMs, tolerateMs, 2 * etaMs);
+    return failed !== null && this.unheardMs(at) >= Math.max(maxSilenceMs, tolerateMs);
+  }
+
+  #failure(at: Ms): CheckFailure | undefined {
+    if (this.#failed === null)
+      return this.#restoredFailure ?? (this.#isFailing(at) ? NO_HEARTBEAT : undefined);
+    const { failure, sign } = this.#failed;
+    if (this.#isCrashed && (sign === 'refused' || failure.kind === 'unreached')) return undefined;
+    if (failure.kind === 'unreached')
+      return (this.lastHeard() === null || this.#state === 'unknown') &&
+        (this.#restoredFailure !== undefined || this.unheardMs(at) >= GLITCH_MS)
+        ? failure
+        : undefined;
+    return failure;
+  }
+
   #timeTo(at: Ms, silentAtMs: Ms): Ms | null {
     const silent = this.silenceMs(at);
-    return silent === null || this.#state === 'down' ? null : Math.max(0, silentAtMs - silent);
+    return silent === null || this.#state === 'down' || (this.#state === 'unknown' && this.#failed !== null)
+      ? null
+      : Math.max(0, silentAtMs - silent);
   }
 
   #downAfter(): ReturnType<Verdict['downAfter']> {
@@ -240,6 +324,8 @@ export class NodeRuntime {
   #explain(at: Ms, withheld: boolean): Text {
     const silentMs = this.silenceMs(at);
     const level = this.phi(at);
+    const failure = this.#failure(at);
+    if (failure !== undefined) return message('check.reason', { ...failure });
     if (this.#isCrashed) return message('suspicion.crashed');
     if (silentMs === null || level === null) return message('suspicion.never');
     return withheld ? message('suspicion.withheld', { silentMs }) : this.#suspicion.explain(silentMs, level);

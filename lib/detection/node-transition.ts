@@ -30,10 +30,16 @@ const draft = (
 ): readonly [EventKind, Severity, Text] => {
   const isNew = (flag: 'flapping' | 'withheld'): boolean =>
     after.flags.includes(flag) && !before.flags.includes(flag);
+  const { state, failure } = after;
+  if (failure !== undefined && (state !== before.state || failure.error !== before.failure?.error)) {
+    const [kind, severity] = state === before.state ? EVENT.unknown : EVENT[state];
+    return [kind, severity, message('node.failing', { node, state, ...failure })];
+  }
   if (after.state !== before.state) {
     const [kind, severity] = EVENT[after.state];
     if (after.state === 'down')
       return [kind, severity, message(`node.down.${after.certainty.kind}`, { node, silentMs })];
+    if (state === 'unknown') return [kind, severity, message('why.unreadable', { nodes: node })];
     if (after.state === 'up' && before.state === 'suspect')
       return ['node.cleared', 'info', message('node.cleared', { node })];
     return [kind, severity, { code: kind, params: { node, silentMs } }];
@@ -41,6 +47,8 @@ const draft = (
   // A probe has shown why the node is silent.
   if (after.state === 'down' && after.certainty.kind === 'certain' && before.certainty.kind === 'inferred')
     return ['node.flag', 'info', message('node.down.certain', { node })];
+  if (state === 'down' && failure === undefined && before.failure !== undefined)
+    return ['node.flag', 'info', message(`node.down.${after.certainty.kind}`, { node, silentMs })];
   if (isNew('flapping')) return ['node.flapping', 'warning', message('node.flapping', { node })];
   if (isNew('withheld')) return ['node.flag', 'warning', message('node.withheld', { node })];
   return after.flags.length === 0
@@ -58,6 +66,7 @@ export const nodeTransition = (
   if (
     after.state === before.state &&
     after.certainty.kind === before.certainty.kind &&
+    after.failure?.error === before.failure?.error &&
     after.flags.join() === before.flags.join()
   )
     return null;
@@ -70,7 +79,9 @@ export const nodeTransition = (
     title,
     detail: {
       ...title.params,
+      ...(kind === 'node.down' ? { silentMs: moment.silentMs } : {}),
       state: after.state,
+      ...(after.failure === undefined ? {} : { failure: { ...after.failure } }),
       flags: [...after.flags],
       certainty: { ...after.certainty },
       phi: moment.phi === null ? null : Number(moment.phi.toFixed(2)),

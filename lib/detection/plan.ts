@@ -239,6 +239,7 @@ const planCluster = (
       id: cluster.name,
       system,
       adapter,
+      ...(cluster.seeds.length > 0 && found?.members == null ? { areSeeds: true } : {}),
       electionTimeoutMs: cluster.electionTimeoutMs ?? adapter?.electionTimeoutMs ?? 0,
       members: members.map((member) => ({
         node: toNodeId(member.node),

@@ -24,10 +24,10 @@ const observed = (
 });
 
 void describe('verdict', () => {
-  void test('a node is unknown until it is heard, however long the silence', () => {
+  void test('a node is unknown until it is heard or its checks fail', () => {
     const verdict = createVerdict(options);
     assert.equal(verdict.evaluate(observed(0, null, 0)).state, 'unknown');
-    assert.equal(verdict.evaluate(observed(99_999, 99_999, 50)).state, 'unknown');
+    assert.equal(verdict.evaluate(observed(99_999, null, 0)).state, 'unknown');
     verdict.heard(100_000, false);
     assert.equal(verdict.evaluate(observed(100_000, 0, 0)).state, 'up');
   });

@@ -1,3 +1,4 @@
+import type { CheckFailure } from '#lib/model/check-failure.ts';
 import type { NodeFlag, NodeState } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -22,6 +23,11 @@ export interface Observed {
   readonly withheld: boolean;
   /** This monitor is degraded: delays suspicion by up to five seconds and DOWN by up to half a minute. */
   readonly hold: boolean;
+  /** Its checks have failed for long enough for DOWN, whatever φ is. Absent: false. */
+  readonly isFailing?: boolean;
+  /** Its failed checks don't show whether it works: it is UNKNOWN instead of DOWN. Absent: false. */
+  readonly isUnreadable?: boolean;
+  readonly failure?: CheckFailure | undefined;
 }
 
 export interface Certainty {
@@ -33,6 +39,7 @@ export interface Decision {
   readonly state: NodeState;
   readonly flags: readonly NodeFlag[];
   readonly certainty: Certainty;
+  readonly failure?: CheckFailure | undefined;
 }
 
 /** Decides the state of one node: UNKNOWN → UP ⇄ SUSPECT → DOWN → RECOVERING → UP, with hysteresis. */
@@ -70,7 +77,8 @@ export const createVerdict = (
   const { etaMs, suspectAt, downAt, maxSilenceMs, tolerateMs } = options;
   const floorMs = Math.max(2 * etaMs, tolerateMs);
   let { state } = restored;
-  let certain = state === 'down' && restored.certainty.kind === 'certain';
+  let certain =
+    state === 'down' && restored.certainty.kind === 'certain' && restored.failure?.kind !== 'answer';
   let restartedUntil = Number.NEGATIVE_INFINITY;
   let recovery: { readonly from: Ms; count: number } | null = null;
   /** Since when the silence has been long enough for DOWN; null: it isn't. */
@@ -131,16 +139,17 @@ export const createVerdict = (
     // A peer that was frozen itself reads old messages first, so it must hear the node for longer than that takes.
     if (state === 'down' && observed.withheld && observed.at - (witnessedSince ?? observed.at) >= floorMs)
       becomes('suspect', observed.phi);
-    if (observed.silenceMs === null || state === 'down' || state === 'unknown') return;
-    const isDue = isDown(observed, observed.silenceMs);
+    const { silenceMs, isFailing = false, isUnreadable = false } = observed;
+    if (state === 'down' && !(isUnreadable && isFailing)) return;
+    const isDue = isFailing || (silenceMs !== null && isDown(observed, silenceMs));
     dueSince = isDue ? (dueSince ?? observed.at) : null;
     quietSince = observed.phi >= suspectAt ? (quietSince ?? observed.at) : null;
     if (dueSince !== null && !(observed.hold && observed.at - dueSince < MAX_HELD_MS)) {
       // A node that is flapping or heard by its peers stays suspect: see the flags. A lossy link may interrupt a
       // peer briefly.
-      const spared =
-        observed.at - witnessedAt < 2 * floorMs || isWitnessedBefore(observed.at) || isFlapping(observed.at);
-      becomes(spared ? 'suspect' : 'down', observed.phi);
+      const isWitnessed = observed.at - witnessedAt < 2 * floorMs || isWitnessedBefore(observed.at);
+      if (isUnreadable && !isWitnessed) becomes('unknown', observed.phi);
+      else becomes(isWitnessed || isFlapping(observed.at) ? 'suspect' : 'down', observed.phi);
       certain = false;
       recovery = null;
     } else if (state === 'up' && quietSince !== null) {
@@ -177,9 +186,16 @@ export const createVerdict = (
     evaluate: (observed) => {
       judgeSilence(observed);
       const flags = flagsOf(observed);
-      const certainty = state === 'suspect' || (state === 'down' && !certain) ? inferred : CERTAIN;
-      if (decision.state !== state || decision.flags !== flags || decision.certainty !== certainty)
-        decision = { state, flags, certainty };
+      const failure = state === 'up' || state === 'recovering' ? undefined : observed.failure;
+      const isProven = certain || failure?.kind === 'answer';
+      const certainty = state === 'suspect' || (state === 'down' && !isProven) ? inferred : CERTAIN;
+      if (
+        decision.state !== state ||
+        decision.flags !== flags ||
+        decision.certainty !== certainty ||
+        decision.failure !== failure
+      )
+        decision = { state, flags, certainty, ...(failure === undefined ? {} : { failure }) };
       return decision;
     },
     downAfter: (timeToDownPhi) => {

@@ -1,6 +1,6 @@
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/events/event.ts';
-import type { ClusterStatus, DiagnosisStatus } from '#lib/events/projection.ts';
+import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
 import type { ClusterId } from '#lib/model/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -10,6 +10,7 @@ import type { CauseKind } from './cause.ts';
 import type { Atom } from './evidence.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis, Ended } from './diagnose.ts';
+import { isGuess, withFailingChecks } from './failing-checks.ts';
 import { gather, scopeOf } from './gather.ts';
 import { correctionOf, headlineOf } from './headline.ts';
 import type { HeadlineInput } from './headline.ts';
@@ -56,24 +57,28 @@ const SILENCING: readonly CauseKind[] = ['frozen', 'host-gone', 'cut-off'];
  * The findings to report. A node that a peer still hears from is neither frozen nor down: the fault lies between it
  * and the monitor.
  */
-const reportable = ({ diagnosis }: Patient, { nodes }: Snapshot): Diagnosis => {
+const reportable = (
+  { diagnosis }: Patient,
+  { nodes }: Snapshot,
+  statuses: Projection['nodes'],
+): Diagnosis => {
   const heard = new Set(nodes.flatMap(({ peers }) => peers.flatMap(({ id, up }) => (up === true ? id : []))));
   return diagnosis.filter(
     ({ isConfirmed, isMissing, cause }) =>
       isConfirmed &&
       !isMissing &&
+      !isGuess(cause, statuses) &&
       !OWN.includes(cause.kind) &&
       !(SILENCING.includes(cause.kind) && cause.subjects.some((node) => heard.has(node))),
   );
 };
 
 const statusOf = (
-  patient: Patient,
+  diagnosis: Diagnosis,
   snapshot: Snapshot,
   cluster: ClusterStatus,
   nameOf: HeadlineInput['nameOf'],
 ): DiagnosisStatus | null => {
-  const diagnosis = reportable(patient, snapshot);
   if (diagnosis.length === 0) return null;
   const { news, next } = headlineOf({
     diagnosis,
@@ -163,7 +168,9 @@ export const createDiagnoser = (state: MonitorState) => {
     patient.diagnosis = diagnosis;
     if (snapshot.monitor.canaryAnswers === false) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
-    const now = statusOf(patient, snapshot, cluster, nameOf);
+    const { nodes } = state.projection();
+    const findings = reportable(patient, snapshot, nodes);
+    const now = withFailingChecks(statusOf(findings, snapshot, cluster, nameOf), cluster, nodes);
     const [first] = now?.news ?? [];
     if (now === null || first === undefined) {
       // Keep the reported diagnosis while another cause awaits confirmation.
@@ -179,7 +186,7 @@ export const createDiagnoser = (state: MonitorState) => {
     const quoted = quotedIn(atoms);
     if (isSame && quoted.isSubsetOf(patient.quoted)) return [];
     patient.quoted = isSame ? quoted.union(patient.quoted) : quoted;
-    const ranking = rank(scopeOf([snapshot]), atoms, reportable(patient, snapshot));
+    const ranking = rank(scopeOf([snapshot]), atoms, findings);
     const title = isSame ? strongestQuote(ranking, nameOf) : first;
     return title === null ? [] : [draftOf(cluster.id, title, now, ranking)];
   };

@@ -1,3 +1,4 @@
+import { isWrongAnswer } from '#lib/detection/failed-checks.ts';
 import type { ClockOffset } from '#lib/detection/remote-clock.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { heardBeforeSilence } from '#lib/detection/monitored-node.ts';
@@ -41,7 +42,9 @@ const observedNode = (
   at: Ms,
 ): ObservedNode => {
   const { id, host, labels, liveness } = runtime.plan;
-  const isSilent = heardBeforeSilence(runtime, at) !== null;
+  // A wrong answer is no heartbeat, but no silence either.
+  const answers = isWrongAnswer(runtime.last()?.outcome);
+  const isSilent = !answers && heardBeforeSilence(runtime, at) !== null;
   const machine = machineOf(host, at);
   return {
     id,
@@ -50,11 +53,11 @@ const observedNode = (
     zone: labels.zone ?? null,
     // Nodes that push aren't probed: their records are heartbeats.
     probes: liveness === null ? [] : runtime.recent(),
-    phi: runtime.phi(at),
+    phi: answers ? 0 : runtime.phi(at),
     downLimit: runtime.downLimit(),
     silentMs: runtime.silenceMs(at),
     accepts: runtime.last()?.accepted ?? null,
-    hostAnswers: hostAnswers(runtime.plan, neighbours, at),
+    hostAnswers: answers || hostAnswers(runtime.plan, neighbours, at),
     isRebooted: vitals.isRebooted(at),
     workedWhileSilent: vitals.workedWhileSilent(at),
     incarnation: runtime.incarnation().id,

@@ -1,0 +1,66 @@
+import type { CheckFailure } from '#lib/model/check-failure.ts';
+import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+/**
+ * What a failed probe shows:
+ * - `bad-news`: the process itself says that it doesn't work.
+ * - `denied`: something answers, but turns us away or isn't understood.
+ * - `closed`: what a connection limit causes, but also a proxy in front of a dead process.
+ */
+export type Sign = 'bad-news' | 'denied' | 'closed' | 'refused' | 'nothing';
+
+const signOf = ({ outcome, status }: ProbeAnswer): Sign => {
+  if (outcome === 'reset' || status === 502 || status === 504) return 'closed';
+  if (outcome === 'http-status') return status === 500 || status === 503 ? 'bad-news' : 'denied';
+  if (outcome === 'tls') return 'denied';
+  return outcome === 'refused' ? 'refused' : 'nothing';
+};
+
+/** Whether a probe failed because of what came back, which rules out host and network. */
+export const isWrongAnswer = (outcome: string | undefined): boolean =>
+  outcome === 'http-status' || outcome === 'tls';
+
+const failureOf = ({ outcome, error }: ProbeAnswer): CheckFailure => ({
+  kind: isWrongAnswer(outcome) ? 'answer' : outcome === 'reset' ? 'closed' : 'unreached',
+  error: error ?? outcome,
+});
+
+/** Another reason replaces the reported one after this many probes in a row, since each change is an event. */
+const REPEATS = 3;
+
+/** The probes of a node that have failed since its last heartbeat. Times are monotonic. */
+export interface FailedChecks {
+  readonly last: ProbeAnswer;
+  readonly sign: Sign;
+  /** How many in a row have ended like the last one. */
+  readonly repeats: number;
+  /** Since when something has come back each time; null: nothing did the last time. */
+  readonly answeringSince: Ms | null;
+  /** When something last came back; -Infinity: never. */
+  readonly answeredAt: Ms;
+  readonly failure: CheckFailure;
+}
+
+/** Adds a failed probe. @param before null: it is the first */
+export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer): FailedChecks => {
+  const sign = signOf(last);
+  const isAnswered = sign !== 'refused' && sign !== 'nothing';
+  const isSame = before?.last.outcome === last.outcome && before.last.status === last.status;
+  const repeats = isSame ? before.repeats + 1 : 1;
+  const failure = failureOf(last);
+  // A dying process closes connections, too, so a refusal after that says more.
+  const isNews =
+    before === null ||
+    repeats === REPEATS ||
+    (sign === 'refused' && before.failure.kind === 'closed') ||
+    (failure.kind === 'answer' && before.failure.kind !== 'answer');
+  return {
+    last,
+    sign,
+    repeats,
+    answeringSince: isAnswered ? (before?.answeringSince ?? last.monoAt) : null,
+    answeredAt: isAnswered ? last.monoAt : (before?.answeredAt ?? -Infinity),
+    failure: isNews && failure.error !== before?.failure.error ? failure : (before?.failure ?? failure),
+  };
+};

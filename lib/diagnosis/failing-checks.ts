@@ -1,0 +1,69 @@
+import type { ClusterStatus, DiagnosisStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+
+import type { Cause, CauseKind } from './cause.ts';
+
+/** Causes that the error of a probe can show by itself. */
+const SHOWN: readonly CauseKind[] = [
+  'errors',
+  'rejected',
+  'certificate',
+  'dns',
+  'disk-full',
+  'restart',
+  'crash-loop',
+  'clock-skew',
+];
+const MAX_QUOTED = 2;
+
+/** Whether a cause guesses at host, network or load, although its nodes answer or aren't known to have ever run. */
+export const isGuess = ({ kind, subjects }: Cause, nodes: Projection['nodes']): boolean =>
+  !SHOWN.includes(kind) &&
+  subjects.some((id) => nodes.has(id)) &&
+  subjects.every((id) => {
+    const node = nodes.get(id);
+    if (node === undefined) return true; // the monitor's side of a partition
+    return node.failure !== undefined && (node.failure.kind !== 'unreached' || node.state !== 'down');
+  });
+
+const NEXT = {
+  answer: 'next.logs',
+  closed: 'next.logs',
+  unreached: 'next.address',
+  unheard: 'next.push',
+} as const;
+
+/** Adds what was observed to a diagnosis: the nodes whose checks fail, and their errors. Null: nothing is wrong. */
+export const withFailingChecks = (
+  found: DiagnosisStatus | null,
+  { members, level }: ClusterStatus,
+  nodes: Projection['nodes'],
+): DiagnosisStatus | null => {
+  const isExplained = ({ id }: NodeStatus): boolean => found?.nodes.includes(id) === true;
+  const failing = members.flatMap(({ node }) => {
+    const status = nodes.get(node);
+    return status?.failure !== undefined && (status.state === 'down' || isExplained(status))
+      ? { ...status, failure: status.failure }
+      : [];
+  });
+  const [first] = failing;
+  // The verdict on a cluster that can't be read has the reason already.
+  if (first === undefined || level === 'unknown') return found;
+  const others = failing.filter((node) => !isExplained(node));
+  const since = Math.min(...others.map((node) => node.lastHeardAt ?? node.since));
+  const params = { nodes: others.map(({ name }) => name).join(', '), count: others.length };
+  const reasons = [...new Map(failing.map(({ failure }) => [failure.error, failure])).values()];
+  return {
+    since: Math.min(since, found?.since ?? since),
+    nodes: [...(found?.nodes ?? []), ...others.map(({ id }) => id)],
+    news: [
+      ...(found?.news ?? []),
+      ...(others.length === 0
+        ? []
+        : [message('cause.failing', { ...params, sinceAt: new Date(since).toISOString() })]),
+      ...reasons.slice(0, MAX_QUOTED).map((failure) => message('check.reason', { ...failure })),
+    ],
+    next: found === null ? message(NEXT[first.failure.kind], params) : found.next,
+    isQuiet: false,
+  };
+};

@@ -42,12 +42,14 @@ const RANGES = ['1h', '6h', '24h', '7d'] as const;
 const GROUPINGS = ['incident', 'cluster', 'time'] as const;
 const BANDS_DRAWN = 40;
 
-/** An alert that names only a node belongs to the node's cluster. */
-const useClusterOf = () => {
+/** An alert that names only a node belongs to the node's clusters. */
+const useClustersOf = () => {
   const { nodes } = useSnapshot();
   return useCallback(
-    (labels: Readonly<Record<string, string>>): string | null =>
-      labels.cluster ?? nodes.get(labels.node ?? '')?.clusters[0]?.id ?? null,
+    (labels: Readonly<Record<string, string>>): string[] | undefined =>
+      labels.cluster === undefined
+        ? nodes.get(labels.node ?? labels.instance ?? '')?.clusters.map(({ id }) => id)
+        : [],
     [nodes],
   );
 };
@@ -135,7 +137,7 @@ const BandsSection = ({
   const t = useTranslations();
   const { name, spanMs } = useRange(RANGES);
   const { data, error, isTooMany } = useBands(spanMs, changed);
-  const clusterOf = useClusterOf();
+  const clustersOf = useClustersOf();
   const bands = useMemo(() => {
     if (data === undefined) return undefined;
     const listed = new Set(alerts.map(({ id }) => id));
@@ -145,14 +147,14 @@ const BandsSection = ({
           listed.has(lane.id) ||
           matches({
             ...lane,
-            cluster: clusterOf(lane.labels),
+            clusters: clustersOf(lane.labels),
             state: lane.bands.find(({ to }) => to === Infinity)?.state ?? '',
           }),
       ),
       alerts,
     );
     return { marks: data.marks, lanes: lanes.slice(0, BANDS_DRAWN), more: lanes.length - BANDS_DRAWN };
-  }, [data, matches, alerts, clusterOf]);
+  }, [data, matches, alerts, clustersOf]);
   return (
     <section className="mt-3.5 border-t border-line-2 pt-2.5">
       <SectionHead title={t(`alerts.bands-of.${name}`)} className="flex-wrap">
@@ -216,10 +218,9 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
       if (alert !== undefined && !isPast && mayChangeAlerts([alert])) setSilenced(matchersFor([alert]));
     },
   });
-  const matches = useMemo(() => alertFilter(query), [query]);
-  const clusterOf = useClusterOf();
+  const matches = useMemo(() => alertFilter(query, data.externalLabels), [query, data.externalLabels]);
   const alerts = page.alerts
-    .map((alert) => ({ ...alert, cluster: alert.cluster ?? clusterOf(alert.labels) }))
+    .map((alert) => ({ ...alert, cluster: alert.cluster ?? alert.clusters[0] ?? null }))
     .filter(matches);
   const opened: Opened = {
     open,

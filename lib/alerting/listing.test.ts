@@ -15,10 +15,14 @@ const alert = (id: string, changes: Partial<AlertStatus> = {}): AlertStatus => (
   ...changes,
 });
 const list = (alerts: readonly AlertStatus[], query: Partial<ListQuery>) =>
-  listAlerts({ alerts: new Map(alerts.map((each) => [each.id, each])), clusters: new Map() }, [], {
-    ...ALL_ACTIVE,
-    ...query,
-  });
+  listAlerts(
+    { alerts: new Map(alerts.map((each) => [each.id, each])), clusters: new Map(), nodes: new Map() },
+    [],
+    {
+      ...ALL_ACTIVE,
+      ...query,
+    },
+  );
 
 test('a short list is the beginning of the whole one, and counts the same', () => {
   const changes = fc.record({

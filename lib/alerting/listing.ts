@@ -1,8 +1,11 @@
+import type { Labels } from '#lib/model/labels.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { alertFilter } from '#lib/model/alert-filter.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { nodeClusters } from './node-clusters.ts';
+import type { Topology } from './node-clusters.ts';
 import { clusterOf } from './rules/cluster-label.ts';
 
 /** An alert in a list. */
@@ -10,6 +13,8 @@ export interface Listed {
   readonly status: AlertStatus;
   /** Null: it is active. */
   readonly resolvedAt: Ms | null;
+  /** In a `Listing`: the clusters of its node, if it names none itself. */
+  readonly clusters?: readonly ClusterId[] | undefined;
 }
 
 export type ListedState = AlertStatus['state'] | 'resolved';
@@ -26,6 +31,7 @@ export interface ListQuery extends Scope {
   readonly states: readonly ListedState[];
   /** See `alertFilter`. */
   readonly filter: string;
+  readonly externalLabels?: Labels;
   /** How many of the most urgent ones are returned. */
   readonly limit: number;
   /** If no more than this many match, all are returned. */
@@ -115,29 +121,23 @@ const countsOf = (alerts: readonly Listed[]): Pick<Listing, 'counts' | 'silenced
   return { counts, silenced: Object.fromEntries(silenced) };
 };
 
-const isInScope = ({ clusters }: Pick<Projection, 'clusters'>, { ids, incident, cluster }: Scope) => {
+const isInScope = (topology: Topology, { ids, incident, cluster }: Scope) => {
   const only = ids === null ? null : new Set(ids);
-  const members = new Set(clusters.get(cluster ?? '')?.members.map(({ node }) => node));
-  const isOfCluster = ({ labels }: AlertStatus): boolean => {
-    const named = clusterOf(labels);
-    return named === null ? labels.node !== undefined && members.has(labels.node) : named === cluster;
-  };
+  const isOfCluster = ({ labels }: AlertStatus): boolean =>
+    clusterOf(labels) === cluster || nodeClusters(topology, labels).includes(cluster ?? '');
   return ({ status }: Listed): boolean =>
     (only?.has(status.id) ?? true) &&
     (incident === null || status.incident === incident) &&
     (cluster === null || isOfCluster(status));
 };
 
-const matchesFilter = ({ clusters }: Pick<Projection, 'clusters'>, filter: string) => {
+const matchesFilter = (topology: Topology, { filter, externalLabels }: ListQuery) => {
   if (filter === '') return () => true;
-  const matches = alertFilter(filter);
-  const clusterOfNode = new Map<NodeId, ClusterId>();
-  for (const { id, members } of clusters.values())
-    for (const { node } of members) if (!clusterOfNode.has(node)) clusterOfNode.set(node, id);
+  const matches = alertFilter(filter, externalLabels);
   return (alert: Listed): boolean => {
     const { rule, labels, incident = null } = alert.status;
-    const cluster = clusterOf(labels) ?? clusterOfNode.get(labels.node ?? '') ?? null;
-    return matches({ rule, labels, cluster, incident, state: stateOf(alert) });
+    const clusters = nodeClusters(topology, labels);
+    return matches({ rule, labels, clusters, incident, state: stateOf(alert) });
   };
 };
 
@@ -147,13 +147,13 @@ const matchesFilter = ({ clusters }: Pick<Projection, 'clusters'>, filter: strin
  * @param resolved alerts that are no longer in the projection
  */
 export const listAlerts = (
-  projection: Pick<Projection, 'alerts' | 'clusters'>,
+  projection: Pick<Projection, 'alerts' | 'clusters' | 'nodes'>,
   resolved: readonly Listed[],
   query: ListQuery,
 ): Listing => {
   const active = Array.from(projection.alerts.values(), (status): Listed => ({ status, resolvedAt: null }));
   const inScope = active.concat(resolved).filter(isInScope(projection, query));
-  const matches = matchesFilter(projection, query.filter);
+  const matches = matchesFilter(projection, query);
   const matching = inScope.filter((alert) => query.states.includes(stateOf(alert)) && matches(alert));
   const alerts = mostUrgent(matching, matching.length <= (query.whole ?? 0) ? matching.length : query.limit);
   const inhibitors = alerts.flatMap(({ status }) => projection.alerts.get(status.inhibitedBy ?? '') ?? []);
@@ -161,7 +161,7 @@ export const listAlerts = (
     ...countsOf(inScope),
     total: matching.length,
     names: namesOf(matching),
-    alerts,
+    alerts: alerts.map((alert) => ({ ...alert, clusters: nodeClusters(projection, alert.status.labels) })),
     inhibitors: new Map(inhibitors.map(({ id, rule }) => [id, rule])),
   };
 };

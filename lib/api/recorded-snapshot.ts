@@ -139,7 +139,7 @@ export const recordedSnapshot = (
       const node = state.nodes.get(id);
       return node === undefined ? null : detailAt(node, numbers, await phiHistory(engine, id, at), at);
     },
-    places: async () => placesOf((await recorded()).projection.alerts.values()),
+    places: async () => placesOf((await recorded()).projection),
     alerts: async (query, resolved = []) => {
       const listing = listAlerts((await recorded()).projection, resolved, query);
       const notifications = await lastNotifications(engine, at, listing.alerts);

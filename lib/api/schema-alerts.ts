@@ -33,6 +33,8 @@ export const AlertSchema = z.object({
   annotations: strings,
   severity: z.enum(['critical', 'warning', 'info']),
   cluster: z.string().nullable(),
+  /** The clusters of its node, if it names none itself. A matcher of `cluster` selects it by them. */
+  clusters: z.array(z.string()),
   node: z.string().nullable(),
   state: z.enum(['pending', 'firing', 'suppressed', 'resolved']),
   /** When its expression became true. */
@@ -79,6 +81,8 @@ export const AlertsSchema = z.object({
   silenced: z.record(z.string(), z.number()),
   /** How many alerts match the request, on all pages. */
   total: z.number(),
+  /** What matchers see where an alert lacks a label. */
+  externalLabels: z.record(z.string(), z.string()),
   /** The same by name, for the 50 most urgent names. */
   names: z.array(AlertSchema.pick({ rule: true, state: true, severity: true }).extend({ count: z.number() })),
   /** Firing first, critical before warning, then newest first. */

@@ -11,12 +11,12 @@ const ALERTS: readonly Filtered[] = [
   {
     rule: 'NodeDown',
     labels: { node: 'kv-2', severity: 'critical' },
-    cluster: 'kv',
+    clusters: ['kv'],
     state: 'firing',
     incident: '7',
   },
-  { rule: 'NodeDown', labels: { node: 'px-1', severity: 'critical' }, cluster: 'px', state: 'pending' },
-  { rule: 'LeaderChurn', labels: { cluster: 'kv', severity: 'warning' }, cluster: 'kv', state: 'firing' },
+  { rule: 'NodeDown', labels: { node: 'px-1', severity: 'critical' }, clusters: ['px'], state: 'pending' },
+  { rule: 'LeaderChurn', labels: { cluster: 'kv', severity: 'warning' }, state: 'firing' },
 ];
 const found = (text: string): number[] => ALERTS.flatMap((alert, i) => (alertFilter(text)(alert) ? [i] : []));
 
@@ -34,11 +34,8 @@ test('finds words in names and labels, matches label="value" exactly, and requir
 
 test('accepts any text, even an incomplete matcher', () => {
   for (const text of ['cluster=', 'cluster="', '="', '!=', '{', 'a="b" '])
-    alertFilter(text)({ rule: '', labels: {}, cluster: null });
+    alertFilter(text)({ rule: '', labels: {} });
   fc.assert(
-    fc.property(
-      fc.string(),
-      (text) => typeof alertFilter(text)({ rule: 'A', labels: {}, cluster: null }) === 'boolean',
-    ),
+    fc.property(fc.string(), (text) => typeof alertFilter(text)({ rule: 'A', labels: {} }) === 'boolean'),
   );
 });

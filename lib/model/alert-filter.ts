@@ -1,47 +1,61 @@
-import { labelOf } from './labels.ts';
+import { satisfies } from './alert-matching.ts';
+import type { AlertContext } from './alert-matching.ts';
 import type { Labels } from './labels.ts';
+import { compileRegex, regexSize } from './regex.ts';
+import type { TextTest } from './regex.ts';
 
 /** The fields of a current or past alert that a filter evaluates. */
-export interface Filtered {
+export interface Filtered extends AlertContext {
   readonly rule: string;
   readonly labels: Labels;
-  readonly cluster: string | null;
-  readonly state?: string;
-  readonly incident?: string | null;
 }
 export type AlertFilter = (alert: Filtered) => boolean;
 
 const TERM =
-  /(?<label>[A-Za-z_]\w*)\s*(?<sign>!?=)\s*(?:"(?<quoted>[^"]*)"|(?<bare>[^\s,{}"]+))|(?<word>[^\s,{}]+)/g;
+  /(?<name>[A-Za-z_]\w*)\s*(?<sign>[=!]~|!?=)\s*(?:"(?<quoted>(?:[^"\\]|\\.)*)"|(?<bare>[^\s,{}"]+))|(?<word>[^\s,{}]+)/g;
+const OPS = ['=', '!=', '=~', '!~'] as const;
+/** A pattern is compiled at each keystroke, and tried on all alerts. */
+const MAX_PATTERN_SIZE = 2000;
 
 /** Each term reads all labels of all alerts. */
 export const MAX_FILTER_TERMS = 10;
 
 export const countTerms = (text: string): number => text.match(TERM)?.length ?? 0;
 
-const valueOf = ({ rule, labels, cluster, state, incident }: Filtered, label: string): string => {
-  if (label === 'alertname') return rule;
-  if (label === 'state') return state ?? '';
-  if (label === 'incident' && incident != null) return incident;
-  return labelOf(labels, label) || (label === 'cluster' ? (cluster ?? '') : '');
+/** The escapes of Alertmanager's matchers. Other backslashes stay. */
+const unescaped = (text: string): string =>
+  text.replaceAll(/\\(["\\n])/g, (_all, char: string) => (char === 'n' ? '\n' : char));
+
+/** An invalid pattern, such as one that is still being typed, fits nothing. */
+const patternTest = (pattern: string): TextTest => {
+  const compiled = regexSize(pattern) > MAX_PATTERN_SIZE ? null : compileRegex(pattern);
+  return compiled !== null && 'test' in compiled ? compiled.test : () => false;
 };
 
-const termOf = ({ label, sign, quoted, bare, word }: Record<string, string | undefined>): AlertFilter => {
-  if (label !== undefined) {
-    const wanted = quoted ?? bare ?? '';
-    return (alert) => (valueOf(alert, label) === wanted) === (sign === '=');
-  }
-  const part = (word ?? '').toLowerCase();
+const wordFilter = (word: string): AlertFilter => {
+  const part = word.toLowerCase();
   const contains = (value: string): boolean => value.toLowerCase().includes(part);
-  return ({ rule, labels, cluster }) =>
-    contains(rule) || contains(cluster ?? '') || Object.values(labels).some(contains);
+  return ({ rule, labels, clusters = [] }) =>
+    contains(rule) || clusters.some(contains) || Object.values(labels).some(contains);
 };
 
 /**
- * Parses a user's alert filter: words that the name or any label must contain, and `label="value"` or
- * `label!="value"` as in Prometheus selectors. All terms must match; an empty filter matches every alert.
+ * Parses a user's alert filter: words that the name or any label must contain, and matchers as in a silence. All terms
+ * must match; an empty filter matches every alert.
+ * @param externalLabels what alerts have where they lack a label of their own
  */
-export const alertFilter = (text: string): AlertFilter => {
-  const terms = [...text.matchAll(TERM)].map((match) => termOf(match.groups ?? {}));
+export const alertFilter = (text: string, externalLabels: Labels = {}): AlertFilter => {
+  const found = [...text.matchAll(TERM)].map(({ groups = {} }) => groups);
+  const all = found.map(({ name = '' }) => ({ name }));
+  const terms = found.map(({ name, sign, quoted, bare = '', word = '' }): AlertFilter => {
+    const op = OPS.find((each) => each === sign);
+    if (name === undefined || op === undefined) return wordFilter(word);
+    const matcher = { name, op, value: quoted === undefined ? bare : unescaped(quoted) };
+    const fits: TextTest = op.endsWith('~') ? patternTest(matcher.value) : (value) => value === matcher.value;
+    return (alert) => {
+      const labels = name === 'alertname' ? { alertname: alert.rule } : alert.labels;
+      return satisfies(matcher, fits, all, Object.hasOwn(labels, name) ? labels : externalLabels, alert);
+    };
+  });
   return (alert) => terms.every((term) => term(alert));
 };

@@ -4,6 +4,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
+import { routingContext } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 import { groupLabelsOf, routesFor } from './route.ts';
 import type { Receiver, Route } from './route.ts';
@@ -73,9 +74,9 @@ export const alertmanagerView = ({ routes, receivers }: Routing): AlertmanagerVi
   return {
     receivers: all,
     config: stringify(content, { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0 }),
-    placesOf: ({ labels, incident }) => {
+    placesOf: ({ labels, incident, clusters }) => {
       const places = routes
-        .flatMap((root) => routesFor(root, labels))
+        .flatMap((root) => routesFor(root, labels, routingContext({ clusters, incident })))
         .flatMap(({ route }) => {
           const receiver = names.get(route.receiver);
           return receiver === undefined ? [] : [{ receiver, labels: groupLabelsOf(route, labels, incident) }];

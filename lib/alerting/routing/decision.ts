@@ -1,3 +1,4 @@
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -86,14 +87,21 @@ export interface Diversion {
 }
 
 /** Finds the route that keeps an alert from a receiver; null: none does, or the receiver's matchers fail. */
-export const diversionOf = (route: Route, receiver: string, labels: Labels): Diversion | null => {
-  const matching = route.routes.filter(({ matchers }) => matchesAll(matchers, labels));
-  const index = matching.findIndex((child) => mismatchesOf(child, receiver, labels)?.length === 0);
+export const diversionOf = (
+  route: Route,
+  receiver: string,
+  labels: Labels,
+  context: AlertContext = {},
+): Diversion | null => {
+  const matching = route.routes.filter(({ matchers }) => matchesAll(matchers, labels, context));
+  const index = matching.findIndex((child) => mismatchesOf(child, receiver, labels, context)?.length === 0);
   const [first, wanted] = [matching[0], matching[index]];
   if (wanted === undefined)
     return route.receiver === receiver && first !== undefined ? { route: first, kind: 'child' } : null;
   const earlier = matching.slice(0, index).find((child) => !child.continue);
-  return earlier === undefined ? diversionOf(wanted, receiver, labels) : { route: earlier, kind: 'earlier' };
+  return earlier === undefined
+    ? diversionOf(wanted, receiver, labels, context)
+    : { route: earlier, kind: 'earlier' };
 };
 
 /** A matcher that an alert would have to satisfy to reach a receiver, and its value now. */
@@ -113,19 +121,20 @@ export const mismatchesOf = (
   route: Route,
   receiver: string,
   labels: Labels,
+  context: AlertContext = {},
   above: readonly Mismatch[] = [],
 ): readonly Mismatch[] | null => {
   if (!leadsTo(route, receiver)) return null;
   const failing = [
     ...above,
     ...route.matchers
-      .filter((matcher) => !matchesAll([matcher], labels))
+      .filter((matcher) => !matchesAll([matcher], labels, context))
       .map((matcher) => ({ matcher, value: labelOf(labels, matcher.name) })),
   ];
   const found = [
     ...(route.receiver === receiver ? [failing] : []),
     ...route.routes.flatMap((child) => {
-      const below = mismatchesOf(child, receiver, labels, failing);
+      const below = mismatchesOf(child, receiver, labels, context, failing);
       return below === null ? [] : [below];
     }),
   ];

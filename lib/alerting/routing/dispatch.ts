@@ -135,6 +135,8 @@ export const createDispatcher = (
   /** @param isStored the alert was restored; its row may exist only because another integration needs it */
   const update = (alert: RoutedAlert, now: Ms, isStored = false): void => {
     if (alert.endsAt === null) checks.resolutions?.forget(alert.id);
+    // Its routes may be others by now, if it has joined an incident.
+    else for (const group of groupsOf.get(alert.id) ?? []) hold(group, alert);
     for (const place of groupIds.of(alert)) {
       const { id, route } = place;
       let group = groups.get(id);

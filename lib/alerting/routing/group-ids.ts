@@ -1,6 +1,7 @@
 import { hashParts } from '#lib/model/fingerprint.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import { routingContext } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 import { groupKeyOf, groupLabelsOf, routesFor } from './route.ts';
 import type { Receiver, Route } from './route.ts';
@@ -45,7 +46,7 @@ export const createGroupIds = (routes: readonly Route[], receivers: ReadonlyMap<
         return found;
       };
       return routes.flatMap((root) =>
-        routesFor(root, alert.labels).flatMap(({ route, key }) =>
+        routesFor(root, alert.labels, routingContext(alert)).flatMap(({ route, key }) =>
           (receivers.get(route.receiver)?.integrations ?? []).map((_integration, webhook) => {
             const group = groupOf(route, key);
             return { id: idOf(route.receiver, webhook, group.key), route, webhook, ...group };

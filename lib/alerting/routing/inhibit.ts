@@ -1,3 +1,4 @@
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
@@ -14,40 +15,53 @@ export interface InhibitRule {
   readonly equal: readonly string[];
 }
 
-/** The sources of one rule, by the values of its `equal` labels. */
-type Sources = Map<string, Map<string, Labels>>;
+/** The sources of one rule, by the values of its `equal` labels: their ids, and whether they are targets, too. */
+type Sources = Map<string, Map<string, boolean>>;
+
+/** The values of an alert's `equal` labels, also with each cluster of its node. */
+const keysOf = ({ equal }: InhibitRule, labels: Labels, { clusters = [] }: AlertContext): string[] =>
+  [labelOf(labels, 'cluster'), ...(equal.includes('cluster') ? clusters : [])].map((cluster) =>
+    JSON.stringify(equal.map((name) => (name === 'cluster' ? cluster : labelOf(labels, name)))),
+  );
 
 /** Finds the alerts that inhibit others. */
 export const createInhibitor = (rules: readonly InhibitRule[]) => {
   const sources = new Map(rules.map((rule): [InhibitRule, Sources] => [rule, new Map()]));
   let version = 0;
-  const keyOf = ({ equal }: InhibitRule, labels: Labels): string =>
-    JSON.stringify(equal.map((name) => labelOf(labels, name)));
+  /** Where each source is filed. Its context may be another one when it resolves. */
+  const filed = new Map<string, readonly (readonly [Sources, string])[]>();
   return {
     /** Changes whenever another alert may be inhibited. */
     get version(): number {
       return version;
     },
     /** Adds an alert that started to fire, or removes one that resolved. */
-    update: (id: string, labels: Labels, isFiring: boolean): void => {
-      for (const [rule, found] of sources) {
-        if (!matchesAll(rule.sourceMatchers, labels)) continue;
-        const key = keyOf(rule, labels);
-        const same = found.get(key) ?? new Map<string, Labels>();
-        if (same.has(id) === isFiring) continue;
-        version += 1;
-        if (isFiring) found.set(key, same.set(id, labels));
-        else if (same.delete(id) && same.size === 0) found.delete(key);
+    update: (id: string, labels: Labels, isFiring: boolean, context: AlertContext = {}): void => {
+      if (filed.has(id) === isFiring) return;
+      for (const [found, key] of filed.get(id) ?? []) {
+        const same = found.get(key);
+        if (same?.delete(id) === true && same.size === 0) found.delete(key);
       }
+      const places: (readonly [Sources, string])[] = [];
+      for (const [rule, found] of isFiring ? sources : []) {
+        if (!matchesAll(rule.sourceMatchers, labels, context)) continue;
+        const isTarget = matchesAll(rule.targetMatchers, labels, context);
+        for (const key of keysOf(rule, labels, context)) {
+          found.set(key, (found.get(key) ?? new Map<string, boolean>()).set(id, isTarget));
+          places.push([found, key]);
+        }
+      }
+      if (filed.delete(id) || places.length > 0) version += 1;
+      if (places.length > 0) filed.set(id, places);
     },
     /** The id of a firing alert that inhibits alerts with these labels; null: none. */
-    inhibitedBy: (labels: Labels): string | null => {
+    inhibitedBy: (labels: Labels, context: AlertContext = {}): string | null => {
       for (const [rule, found] of sources) {
-        const same = found.get(keyOf(rule, labels));
-        if (same === undefined || !matchesAll(rule.targetMatchers, labels)) continue;
+        const alike = keysOf(rule, labels, context).flatMap((key) => found.get(key) ?? []);
+        if (alike.length === 0 || !matchesAll(rule.targetMatchers, labels, context)) continue;
         // An alert that is source and target can't be inhibited by another such alert, or by itself.
-        const isSource = matchesAll(rule.sourceMatchers, labels);
-        for (const [id, source] of same) if (!isSource || !matchesAll(rule.targetMatchers, source)) return id;
+        const isSource = matchesAll(rule.sourceMatchers, labels, context);
+        for (const same of alike) for (const [id, isTarget] of same) if (!isSource || !isTarget) return id;
       }
       return null;
     },

@@ -1,7 +1,8 @@
 import { RE2JS } from 're2js';
 
+import { satisfies } from '#lib/model/alert-matching.ts';
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
 /** A condition on one label of an alert. A missing label counts as empty. */
@@ -128,13 +129,17 @@ const patternOf = (matcher: LabelMatcher): RE2JS | null => {
   return pattern;
 };
 
-/** Whether the labels satisfy every matcher. */
-export const matchesAll = (matchers: readonly LabelMatcher[], labels: Labels): boolean =>
+/** Whether an alert satisfies every matcher. */
+export const matchesAll = (
+  matchers: readonly LabelMatcher[],
+  labels: Labels,
+  context: AlertContext = {},
+): boolean =>
   matchers.every((matcher) => {
-    const value = labelOf(labels, matcher.name);
     const pattern = patternOf(matcher);
-    const holds = pattern === null ? value === matcher.value : pattern.matches(value);
-    return matcher.op.startsWith('!') ? !holds : holds;
+    const fits = (value: string): boolean =>
+      pattern === null ? value === matcher.value : pattern.matches(value);
+    return satisfies(matcher, fits, matchers, labels, context);
   });
 
 /** Formats matchers as in Alertmanager's group keys: `{a="b",c!~"d"}`. */

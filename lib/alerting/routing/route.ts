@@ -1,4 +1,5 @@
 import type { Access } from '#lib/model/access.ts';
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -68,13 +69,18 @@ export interface TakenRoute {
  * The routes that a label set matches: the deepest ones; on each level only the first, and further ones after a
  * route with `continue` (Alertmanager documentation, "Configuration", `<route>`).
  */
-export const routesFor = (route: Route, labels: Labels, parentKey: string | null = null): TakenRoute[] => {
-  if (!matchesAll(route.matchers, labels)) return [];
+export const routesFor = (
+  route: Route,
+  labels: Labels,
+  context: AlertContext = {},
+  parentKey: string | null = null,
+): TakenRoute[] => {
+  if (!matchesAll(route.matchers, labels, context)) return [];
   const text = matchersText(route.matchers);
   const key = parentKey === null ? text : `${parentKey}/${text}`;
   const taken: TakenRoute[] = [];
   for (const child of route.routes) {
-    const found = routesFor(child, labels, key);
+    const found = routesFor(child, labels, context, key);
     taken.push(...found);
     if (found.length > 0 && !child.continue) break;
   }

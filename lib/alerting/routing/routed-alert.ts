@@ -1,3 +1,4 @@
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -14,4 +15,13 @@ export interface RoutedAlert {
   readonly generatorUrl: string;
   /** The incident that the alert belongs to, if any. */
   readonly incident?: string | undefined;
+  /** The clusters of its node when it began to fire. */
+  readonly clusters?: readonly string[] | undefined;
 }
+
+/** What routes select an alert by besides its labels. Its resolution takes the same way, so it counts as firing. */
+export const routingContext = ({ clusters, incident }: Omit<AlertContext, 'state'>): AlertContext => ({
+  clusters,
+  incident,
+  state: 'firing',
+});

@@ -1,3 +1,5 @@
+import { impliedValues } from '#lib/model/alert-matching.ts';
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';
@@ -79,14 +81,20 @@ export const keepsPast = (before: SilenceDraft, after: SilenceDraft, at: Ms): bo
 const NONE: readonly string[] = [];
 
 /** Files silences under their first `=` matcher, so that an alert is compared only with those that may select it. */
-const indexOf = (silences: readonly Silence[]): ((labels: Labels) => Silence[]) => {
+const indexOf = (silences: readonly Silence[]): ((labels: Labels, context: AlertContext) => Silence[]) => {
   const keyOf = ({ matchers }: Silence) => matchers.find(({ op }) => op === '=');
   const others = silences.filter((silence) => keyOf(silence) === undefined);
   const byLabel = [...Map.groupBy(silences, (silence) => keyOf(silence)?.name)].flatMap(([name, named]) =>
     name === undefined ? [] : [{ name, byValue: Map.groupBy(named, (silence) => keyOf(silence)?.value) }],
   );
-  return (labels) =>
-    others.concat(...byLabel.map(({ name, byValue }) => byValue.get(labelOf(labels, name)) ?? []));
+  return (labels, context) =>
+    others.concat(
+      ...byLabel.map(({ name, byValue }) =>
+        [...new Set([labelOf(labels, name), ...impliedValues(name, context)])].flatMap(
+          (value) => byValue.get(value) ?? [],
+        ),
+      ),
+    );
 };
 
 /**
@@ -113,10 +121,10 @@ export const createSilencer = (silences: readonly Silence[]) => {
     /** The same list as before, unless a silence started or ended. */
     active,
     /** The ids of the active silences that select a label set, sorted. */
-    silencedBy: (labels: Labels, at: Ms): readonly string[] => {
+    silencedBy: (labels: Labels, at: Ms, context: AlertContext = {}): readonly string[] => {
       if (active(at).length === 0) return NONE;
-      return candidatesOf(labels)
-        .filter(({ matchers }) => matchesAll(matchers, labels))
+      return candidatesOf(labels, context)
+        .filter(({ matchers }) => matchesAll(matchers, labels, context))
         .map(({ id }) => id)
         .sort();
     },

@@ -59,6 +59,9 @@ export interface Observed {
   readonly resolving: readonly VectorSample[] | null;
 }
 
+/** Adds what no rule can know to an alert. @param before its result at the previous evaluation */
+export type Enrich = (alert: Alert, before: Alert | null) => Alert;
+
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 
 function* activeOf(rule: Rule, sample: TemplateData, at: Ms, templates: Templates): Task<Active> {
@@ -196,6 +199,7 @@ export function* evaluateAlerts(
   templates: Templates,
   limit = 0,
   observed: Observed | null = null,
+  enrich: Enrich = (alert) => alert,
 ): Task<AlertsEvaluated> {
   const active = new Map<string, Active>();
   const failed = (error: string): AlertsEvaluated => ({
@@ -226,13 +230,14 @@ export function* evaluateAlerts(
   for (const [id, entry] of active) read.set(id, ['holds', entry]);
   for (const id of new Set([...before.keys(), ...read.keys()])) {
     const was = before.get(id) ?? null;
-    const alert = stepAlert(
+    const stepped = stepAlert(
       rule,
       was,
       read.get(id) ?? ['ended', null],
       at,
       observed?.missingData ?? 'resolve',
     );
+    const alert = stepped === null ? null : enrich(stepped, was);
     if (alert !== null) alerts.set(id, alert);
     const changed = transition(was, alert);
     transitions.push(...changed);

@@ -15,7 +15,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     severity: 'critical',
     summary: '{{ $labels.node }} is down.',
     description:
-      '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} is down. See its page for the evidence.',
+      'The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.',
   },
   {
     name: 'NodeSuspect',
@@ -25,12 +25,12 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     severity: 'warning',
     summary: '{{ $labels.node }} is suspect.',
     description:
-      '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s: its heartbeats are unusually late.',
+      '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s.',
   },
   {
     name: 'QuorumAtRisk',
     // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2',
+    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) quorate_cluster_unknown == 1',
     forMs: 15_000,
     severity: 'warning',
     summary: '{{ $labels.cluster }} can’t tolerate another failure.',
@@ -45,6 +45,22 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     summary: 'Too few members of {{ $labels.cluster }} are up and connected.',
     description:
       'Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.',
+  },
+  {
+    name: 'ClusterUnknown',
+    expr: 'quorate_cluster_unknown == 1',
+    forMs: 20_000,
+    severity: 'critical',
+    summary: 'Quorate can’t tell whether {{ $labels.cluster }} works.',
+    description: 'While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.',
+  },
+  {
+    name: 'MemberUnreadable',
+    expr: 'quorate_cluster_unreadable_members > 0 unless on (cluster) quorate_cluster_unknown == 1',
+    forMs: 30_000,
+    severity: 'warning',
+    summary: 'Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.',
+    description: 'Check the address, the credentials and the TLS settings.',
   },
   {
     name: 'NoLeader',

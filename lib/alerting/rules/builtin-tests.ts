@@ -16,7 +16,7 @@ export const TESTS: Readonly<Record<string, string>> = {
           - exp_labels: { node: kv-1, zone: a, state: down, severity: critical }
             exp_annotations:
               summary: kv-1 is down.
-              description: kv-1 in zone a is down. See its page for the evidence.
+              description: The page of kv-1 in zone a has the evidence.
       - { alertname: NodeDown, eval_time: 45s, exp_alerts: [] }
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -46,7 +46,7 @@ export const TESTS: Readonly<Record<string, string>> = {
           - exp_labels: { node: kv-1, zone: a, state: suspect, severity: warning }
             exp_annotations:
               summary: kv-1 is suspect.
-              description: "kv-1 in zone a has been suspect for 10 s: its heartbeats are unusually late."
+              description: "kv-1 in zone a has been suspect for 10 s."
       - { alertname: NodeSuspect, eval_time: 30s, exp_alerts: [] }
 `,
   QuorumAtRisk: `
@@ -69,6 +69,14 @@ export const TESTS: Readonly<Record<string, string>> = {
         values: -1x10
       - series: quorate_cluster_quorum_margin{cluster="lost", view="optimistic"}
         values: -1x10
+      - series: quorate_cluster_quorum_margin{cluster="unread", view="pessimistic"}
+        values: -2x10
+      - series: quorate_cluster_quorum_margin{cluster="unread", view="optimistic"}
+        values: 1x10
+      - series: quorate_cluster_voters{cluster="unread"}
+        values: 3x10
+      - series: quorate_cluster_unknown{cluster="unread"}
+        values: 1x10
       - series: quorate_cluster_voters{cluster="lost"}
         values: 3x10
     alert_rule_test:
@@ -97,6 +105,42 @@ export const TESTS: Readonly<Record<string, string>> = {
             exp_annotations:
               summary: Too few members of kv are up and connected.
               description: Bring back or reconnect at least 1 member of kv.
+`,
+  ClusterUnknown: `
+  - name: ClusterUnknown fires only if it lasts
+    interval: 5s
+    input_series:
+      - series: quorate_cluster_unknown{cluster="kv"}
+        values: 1x10
+    alert_rule_test:
+      - { alertname: ClusterUnknown, eval_time: 15s, exp_alerts: [] }
+      - alertname: ClusterUnknown
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: { cluster: kv, severity: critical }
+            exp_annotations:
+              summary: Quorate can’t tell whether kv works.
+              description: While this lasts, a failure of kv may go unnoticed.
+`,
+  MemberUnreadable: `
+  - name: MemberUnreadable fires only if it lasts
+    interval: 5s
+    input_series:
+      - series: quorate_cluster_unreadable_members{cluster="kv"}
+        values: 1x10
+      - series: quorate_cluster_unreadable_members{cluster="all"}
+        values: 1x10
+      - series: quorate_cluster_unknown{cluster="all"}
+        values: 1x10
+    alert_rule_test:
+      - { alertname: MemberUnreadable, eval_time: 15s, exp_alerts: [] }
+      - alertname: MemberUnreadable
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: { cluster: kv, severity: warning }
+            exp_annotations:
+              summary: Quorate can’t read 1 of the members of kv.
+              description: Check the address, the credentials and the TLS settings.
 `,
   NoLeader: `
   - name: an election shorter than 15 s doesn’t fire, a longer one does

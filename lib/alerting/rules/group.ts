@@ -5,7 +5,7 @@ import type { QueryResult } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
-import type { AlertTransition, Observed, Templates } from './alerting.ts';
+import type { AlertTransition, Observed, Enrich, Templates } from './alerting.ts';
 import { conditionsOf, withoutConditions } from './conditions.ts';
 import { withoutName } from './labelset.ts';
 import { labelsWithin } from './rule.ts';
@@ -34,6 +34,7 @@ export interface GroupSurroundings {
   /** A monotonic clock for durations. */
   readonly mono: () => Ms;
   readonly templates: Templates;
+  readonly enrich?: Enrich | undefined;
   /** When Quorate started, or continued after a long pause; absent: long ago. */
   readonly runsSince?: Ms;
 }
@@ -111,7 +112,7 @@ function* make(
   group: RuleGroup,
   before: RuleState,
   at: Ms,
-  { query, templates, runsSince = -Infinity }: GroupSurroundings,
+  { query, templates, enrich, runsSince = -Infinity }: GroupSurroundings,
 ): Task<Made> {
   try {
     const vector = vectorOf(yield* query(rule.expr, at - group.queryOffsetMs));
@@ -132,7 +133,7 @@ function* make(
       at - runsSince < WARM_UP_MS,
     );
     const plain = { ...rule, annotations: withoutConditions(rule.annotations) };
-    const made = yield* evaluateAlerts(plain, vector, before.alerts, at, templates, limit, observed);
+    const made = yield* evaluateAlerts(plain, vector, before.alerts, at, templates, limit, observed, enrich);
     return {
       ...made,
       present: observed?.next,

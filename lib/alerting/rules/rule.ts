@@ -103,6 +103,11 @@ export interface Alert extends Holding {
   readonly value: number;
   /** The incident that the alert belongs to, if any. */
   readonly incident?: string | undefined;
+  /**
+   * The clusters of its node when it began to fire. They decide its routes until it ends. Absent: it has none, or it has
+   * fired since before they were stored, and keeps the routes and labels that receivers know.
+   */
+  readonly clusters?: readonly string[] | undefined;
   /** For alerts of other programs: where they show the rule, or ''. */
   readonly generatorUrl?: string;
   /** For alerts of other programs: when we learned that it fires or resolved. They may name any time themselves. */

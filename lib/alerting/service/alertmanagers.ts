@@ -1,3 +1,4 @@
+import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
 import type { Alertmanager } from '#lib/config/alertmanagers.ts';
@@ -78,7 +79,7 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
   };
 
   const bodyOf = (alert: Alert, { relabel: relabelThere }: Followed, now: Ms): object[] => {
-    const shared = relabel({ ...config().externalLabels, ...alert.labels });
+    const shared = relabel(sentLabels(alert, config().externalLabels));
     const labels = shared === null ? null : relabelThere(shared);
     if (labels === null) return [];
     return [

@@ -1,9 +1,11 @@
+import { currentContext } from '#lib/alerting/context.ts';
+import type { Matched } from '#lib/alerting/context.ts';
+import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import { listAlerts } from '#lib/alerting/listing.ts';
 import { alertmanagerView } from '#lib/alerting/routing/alertmanager.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
@@ -20,8 +22,8 @@ export interface AlertsServiceOptions {
   /** The current state of an alert; null: there is none. */
   readonly alertOf: (id: string) => Alert | null;
   readonly leaseOf: (id: string) => Lease | null;
-  readonly suppressionOf: (labels: Labels, at: Ms) => Suppression;
-  readonly notifications: Pick<Notifications, 'lastOf' | 'incidentOf'>;
+  readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
+  readonly notifications: Pick<Notifications, 'lastOf' | 'placed'>;
   readonly projection: () => Projection;
   readonly routing: () => Routing;
 }
@@ -43,10 +45,10 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
     list: async (at, resolved, query) => {
       await log.settle(at);
       const listing = listAlerts(projection(), resolved, query);
-      const alerts = listing.alerts.map(({ status, resolvedAt }) =>
+      const alerts = listing.alerts.map(({ status, resolvedAt, clusters }) =>
         resolvedAt === null
-          ? { status: statusNow(status), resolvedAt, notification: notifications.lastOf(status.id) }
-          : { status, resolvedAt, notification: null },
+          ? { status: statusNow(status), resolvedAt, clusters, notification: notifications.lastOf(status.id) }
+          : { status, resolvedAt, clusters, notification: null },
       );
       return { ...listing, alerts };
     },
@@ -68,6 +70,7 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
         severity,
         cluster: clusterOf(labels),
         node: labels.node ?? null,
+        ...(labels.instance === undefined ? {} : { clusters: nodeClusters(projection(), labels) }),
       }));
       return { version: placesVersion, places };
     },
@@ -77,11 +80,12 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
       const firing = [...projection().alerts.values()].flatMap(({ id }) => {
         const alert = alertOf(id);
         if (alert?.state !== 'firing') return [];
-        const routed = routedAlertOf({ ...alert, incident: notifications.incidentOf(id) }, routing);
+        const routed = routedAlertOf(notifications.placed(alert), routing);
         return [
           {
             ...routed,
-            ...options.suppressionOf(alert.labels, clock.wall()),
+            clusters: currentContext(projection(), alert).clusters,
+            ...options.suppressionOf(alert, clock.wall()),
             lease: options.leaseOf(id),
             groups: placesOf(routed),
           },

@@ -1,3 +1,6 @@
+import type { Matched } from '#lib/alerting/context.ts';
+import { routingContext } from '#lib/alerting/routing/routed-alert.ts';
+import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
 import { diversionOf, mismatchesOf } from '#lib/alerting/routing/decision.ts';
 import type { Decision } from '#lib/alerting/routing/decision.ts';
 import { matchersText } from '#lib/alerting/routing/matcher.ts';
@@ -11,7 +14,6 @@ import type { TimeInterval } from '#lib/alerting/routing/time-interval.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -38,10 +40,10 @@ export interface ExplanationsOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly projection: () => Projection;
   readonly alertOf: (id: string) => Alert | null;
-  readonly notifications: Pick<Notifications, 'decisions' | 'resolutions' | 'receiverState'>;
+  readonly notifications: Pick<Notifications, 'decisions' | 'resolutions' | 'receiverState' | 'placed'>;
   readonly routing: () => Routing;
   readonly silence: (id: string) => SilenceDraft | undefined;
-  readonly suppressionOf: (labels: Labels, at: Ms) => Suppression;
+  readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
 }
 
 const iso = (at: Ms): string => new Date(at).toISOString();
@@ -62,8 +64,8 @@ const sentTexts = ({ sentAt, isUpdate }: Decision): Text[] =>
 export const createExplanations = (options: ExplanationsOptions): ExplanationsService => {
   const { clock, projection, alertOf, notifications, routing, silence, suppressionOf } = options;
 
-  const mutedText = ({ labels }: Alert, at: Ms): Text => {
-    const { silencedBy, inhibitedBy } = suppressionOf(labels, at);
+  const mutedText = (alert: Alert, at: Ms): Text => {
+    const { silencedBy, inhibitedBy } = suppressionOf(alert, at);
     const longest = silencedBy
       .flatMap((each) => silence(each) ?? [])
       .toSorted((a, b) => b.endsAt - a.endsAt)
@@ -133,17 +135,17 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
   });
 
   /** Why none of the routes to a receiver takes the alert. */
-  const unroutedText = (receiver: string, labels: Labels, now: Routing): Text => {
+  const unroutedText = (receiver: string, alert: RoutedAlert, now: Routing): Text => {
     const [closest] = now.routes
       .flatMap((route) => {
-        const found = mismatchesOf(route, receiver, labels);
+        const found = mismatchesOf(route, receiver, alert.labels, routingContext(alert));
         return found === null ? [] : [{ route, mismatches: found }];
       })
       .toSorted((a, b) => a.mismatches.length - b.mismatches.length);
     if (closest === undefined) return message('notified.no-route');
     const [first] = closest.mismatches;
     if (first === undefined) {
-      const diversion = diversionOf(closest.route, receiver, labels);
+      const diversion = diversionOf(closest.route, receiver, alert.labels, routingContext(alert));
       if (diversion === null) return message('notified.no-route');
       return message(`notified.diverted.${diversion.kind}`, {
         matchers: matchersText(diversion.route.matchers),
@@ -165,7 +167,7 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       const decisions = notifications.decisions(id, at);
       const now = routing();
       const { receivers } = now;
-      const { labels } = routedAlertOf(alert, now);
+      const routed = routedAlertOf(notifications.placed(alert), now);
       const taking = new Set(decisions.map(({ receiver }) => receiver));
       const routed = new Set(
         now.routes.flatMap((root) => routesFor(root, labels)).map(({ route }) => route.receiver),
@@ -184,7 +186,7 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
           .map((receiver) => ({
             receiver: receiver.name,
             isSent: false,
-            texts: [unroutedText(receiver.id, labels, now)],
+            texts: [unroutedText(receiver.id, routed, now)],
           })),
       ];
     },

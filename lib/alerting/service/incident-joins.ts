@@ -30,11 +30,11 @@ export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions
       seen = new Set(projection().incidents.values());
       if (entries.length === 0) return [];
       const reported = reportedIn(entries);
-      return [...alerts].flatMap(({ id, state, incident: known }) => {
+      return [...alerts].flatMap(({ id, state, clusters, incident: known }) => {
         const alert = state === 'firing' && known === undefined && !reported.has(id) ? current(id) : null;
         if (alert?.state !== 'firing') return [];
         const incident = incidentOfAlert(projection(), alert);
-        return incident === undefined ? [] : [{ ...alert, incident }];
+        return incident === undefined ? [] : [{ ...alert, clusters, incident }];
       });
     },
   };

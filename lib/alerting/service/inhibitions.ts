@@ -1,3 +1,5 @@
+import type { Matched } from '#lib/alerting/context.ts';
+import type { AlertContext } from '#lib/model/alert-matching.ts';
 import { createInhibitor } from '#lib/alerting/routing/inhibit.ts';
 import type { InhibitRule } from '#lib/alerting/routing/inhibit.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
@@ -7,11 +9,14 @@ import type { Labels } from '#lib/model/labels.ts';
  * Follows which firing alerts inhibit others.
  * @param labelsOf the labels of an alert as receivers see them
  */
-export const createInhibitions = (labelsOf: (alert: Alert) => Labels) => {
+export const createInhibitions = (
+  labelsOf: (alert: Alert) => Labels,
+  contextOf: (alert: Matched) => AlertContext,
+) => {
   let inhibitor = createInhibitor([]);
   let earlier = 0;
   const update = (alert: Alert): void =>
-    inhibitor.update(alert.id, labelsOf(alert), alert.state === 'firing');
+    inhibitor.update(alert.id, labelsOf(alert), alert.state === 'firing', contextOf(alert));
   return {
     /** An alert started to fire or resolved. */
     update,
@@ -22,7 +27,8 @@ export const createInhibitions = (labelsOf: (alert: Alert) => Labels) => {
       for (const alert of alerts) update(alert);
     },
     /** The id of the firing alert that inhibits alerts with these labels; null: none. */
-    inhibitedBy: (labels: Labels): string | null => inhibitor.inhibitedBy(labels),
+    inhibitedBy: (labels: Labels, alert: Matched): string | null =>
+      inhibitor.version === 0 ? null : inhibitor.inhibitedBy(labels, contextOf(alert)),
     /** Changes whenever another alert may be inhibited. */
     version: (): number => earlier + inhibitor.version,
   };

@@ -1,4 +1,7 @@
-import type { Labels } from '#lib/model/labels.ts';
+import { currentContext } from '#lib/alerting/context.ts';
+import type { Matched } from '#lib/alerting/context.ts';
+import { nodeClusters } from '#lib/alerting/node-clusters.ts';
+import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { isDeepStrictEqual } from 'node:util';
 
@@ -49,13 +52,13 @@ export interface Notifications {
   accepted(change: StateChange): void;
   /** Called when the store refused a change: its messages aren't sent, and their groups are due again later. */
   refused(change: StateChange): Promise<void>;
-  /** The firing alert that inhibits alerts with these labels; null: none. */
-  inhibitedBy(labels: Labels): string | null;
+  /** The firing alert that inhibits an alert; null: none. */
+  inhibitedBy(alert: Matched): string | null;
   /** Changes whenever another alert may be inhibited. */
   inhibitions(): number;
   lastOf(alertId: string): LastDelivery | null;
-  /** The incident under which a firing alert is grouped. */
-  incidentOf(alertId: string): string | undefined;
+  /** An alert with the incident and the clusters by which it is routed. */
+  placed(alert: Alert): Alert;
   /** What each receiver was and will be sent about a firing alert. */
   decisions(alertId: string, at: Ms): Decision[];
   /** What each receiver was sent about the end of an alert, if that was since the start. */
@@ -76,7 +79,7 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly links: ResponseLinks;
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
   /** The ids of the active silences of an alert. */
-  readonly silencedBy: (labels: Labels, at: Ms) => readonly string[];
+  readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
   /** When the acknowledgement of an alert ends; 0: nobody acknowledged it. */
   readonly acknowledgedUntil: (alertId: string) => Ms;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
@@ -130,13 +133,14 @@ const showsSameAlerts = (a: Routing, b: Routing): boolean =>
 export const routedAlertOf = (alert: Alert, { externalLabels, externalUrl }: Routing): RoutedAlert => ({
   id: alert.id,
   // Other programs add their own external labels.
-  labels: isExternal(alert) ? alert.labels : { ...externalLabels, ...alert.labels },
+  labels: isExternal(alert) ? alert.labels : sentLabels(alert, externalLabels),
   annotations: alert.annotations,
   startsAt: alert.firedAt ?? alert.activeAt,
   endsAt: alert.resolvedAt,
   changedAt: alert.learnedAt ?? alert.resolvedAt ?? alert.firedAt ?? alert.activeAt,
   generatorUrl: alert.generatorUrl ?? `${externalUrl}/rules/${encodeURIComponent(alert.ruleId)}`,
   incident: alert.incident,
+  ...(alert.clusters === undefined ? {} : { clusters: alert.clusters }),
 });
 
 /** Gives a firing alert its current annotations. */
@@ -145,6 +149,16 @@ const freshenBy =
   (alert: RoutedAlert): RoutedAlert => {
     const now = alert.endsAt === null ? current(alert.id) : null;
     return now === null ? alert : { ...alert, annotations: now.annotations };
+  };
+
+/** A firing alert stays in its groups, even if an incident opens or its node moves. They have to report its end. */
+const placeBy =
+  (alerts: ReadonlyMap<string, Alert>, { projection }: NotificationOptions) =>
+  (alert: Alert): Alert => {
+    const known = alerts.get(alert.id);
+    if (known?.state === 'firing') return { ...alert, incident: known.incident, clusters: known.clusters };
+    const clusters = isExternal(alert) ? nodeClusters(projection(), alert.labels) : [];
+    return clusters.length === 0 ? alert : { ...alert, clusters };
   };
 
 /**
@@ -156,13 +170,9 @@ const rowsOf = (
   transitions: readonly AlertTransition[],
   touched: readonly Alert[],
   alerts: ReadonlyMap<string, Alert>,
+  inPlace: (alert: Alert) => Alert,
   moved: (alert: Alert) => void,
 ): { readonly put: Map<string, Alert>; readonly remove: Set<string> } => {
-  /** A firing alert stays in its groups, even if an incident opens or is merged. They have to report its end. */
-  const inPlace = (alert: Alert): Alert => {
-    const known = alerts.get(alert.id);
-    return known?.state === 'firing' ? { ...alert, incident: known.incident } : alert;
-  };
   const put = new Map(touched.map((alert) => [alert.id, inPlace(alert)]));
   const remove = new Set<string>();
   for (const { alert, from, to } of transitions) {
@@ -218,9 +228,15 @@ export const createNotifications = (options: NotificationOptions): Notifications
   let isOnCall = createRoster([]);
   let reload = async (): Promise<Alert[]> => [];
 
-  const inhibitions = createInhibitions((alert) => routedAlertOf(alert, routing).labels);
-  const isMuted = ({ labels }: Pick<RoutedAlert, 'labels'>, at: Ms): boolean =>
-    silencedBy(labels, at).length > 0 || inhibitions.inhibitedBy(labels) !== null;
+  const placed = placeBy(alerts, options);
+  const inhibitions = createInhibitions(
+    (alert) => routedAlertOf(alert, routing).labels,
+    (alert) => currentContext(options.projection(), alert),
+  );
+  const isMuted = (routed: RoutedAlert, at: Ms): boolean => {
+    const alert = alerts.get(routed.id) ?? routed;
+    return silencedBy(alert, at).length > 0 || inhibitions.inhibitedBy(routed.labels, alert) !== null;
+  };
 
   const build = (before: TreeDispatchers | null): TreeDispatchers =>
     createTreeDispatchers(
@@ -292,7 +308,7 @@ export const createNotifications = (options: NotificationOptions): Notifications
     },
     changeFor: (transitions, touched, at) => {
       const now = Math.min(at, clock.wall()); // timestamps of the log never go back, but the clock may
-      const { put, remove } = rowsOf(transitions, touched, alerts, (alert) => {
+      const { put, remove } = rowsOf(transitions, touched, alerts, placed, (alert) => {
         alerts.set(alert.id, alert);
         inhibitions.update(alert);
         dispatcher.update(routedAlertOf(alert, routing), now);
@@ -318,9 +334,13 @@ export const createNotifications = (options: NotificationOptions): Notifications
       inhibitions.restart(routing.inhibitRules, alerts.values());
       dispatcher = build(null);
     },
-    inhibitedBy: (labels) => inhibitions.inhibitedBy({ ...routing.externalLabels, ...labels }),
+    inhibitedBy: (alert) => {
+      const known = alerts.get(alert.id);
+      const { labels } = known === undefined ? alert : routedAlertOf(known, routing);
+      return inhibitions.inhibitedBy({ ...routing.externalLabels, ...labels }, alert);
+    },
     inhibitions: inhibitions.version,
-    incidentOf: (alertId) => alerts.get(alertId)?.incident,
+    placed,
     resolutions: resolutions.of,
     decisions: (alertId, at) => dispatcher.decisions(alertId, at),
     lastOf: (alertId) => {

@@ -4,7 +4,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { restoreAlert } from '#lib/alerting/rules/alerting.ts';
-import type { AlertTransition, Templates } from '#lib/alerting/rules/alerting.ts';
+import type { AlertTransition, Enrich, Templates } from '#lib/alerting/rules/alerting.ts';
 import { evaluateGroup, retireRule, unevaluated } from '#lib/alerting/rules/group.ts';
 import type { QueryFunc, RuleState } from '#lib/alerting/rules/group.ts';
 import type { Alert, Rule, RuleGroup } from '#lib/alerting/rules/rule.ts';
@@ -51,6 +51,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly queryLogFile?: () => string | null;
   readonly scheduler: Scheduler;
   readonly templates: () => Templates;
+  readonly enrich?: Enrich;
   /** Runs after each evaluation of a group, in the same way. */
   readonly afterEvaluation?: (group: RuleGroup, at: Ms) => Task<void> | null;
   /** Stores the samples of a rule, and stale markers for series that ended. */
@@ -160,6 +161,7 @@ export const createRuleManager = (options: RuleManagerOptions): RuleManager => {
         write: (_rule, samples, ended, when) => write(samples, ended, when),
         mono: () => clock.mono(),
         templates: options.templates(),
+        enrich: options.enrich,
         runsSince: schedule.runsSince(),
       }),
       () => signal.throwIfAborted(),

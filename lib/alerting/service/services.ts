@@ -72,6 +72,8 @@ export interface LiveAlert extends Listed {
 export type AlertPlace = Pick<AlertStatus, 'state' | 'severity'> & {
   readonly cluster: string | null;
   readonly node: string | null;
+  /** Only with a label `instance`: the clusters of that node. */
+  readonly clusters?: readonly string[];
 };
 
 export interface ReceiverEdit {

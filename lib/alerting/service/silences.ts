@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto';
 
+import { currentContext } from '#lib/alerting/context.ts';
+import type { Matched } from '#lib/alerting/context.ts';
 import {
   createSilencer,
   endedAt,
@@ -52,10 +54,10 @@ export interface SilencesService {
 export interface Silences {
   readonly service: SilencesService;
   /** The ids of the active silences of an alert. */
-  silencedBy(labels: Labels, at: Ms): readonly string[];
+  silencedBy(alert: Matched, at: Ms): readonly string[];
   silence(id: string): SilenceDraft | undefined;
   /** Why nobody is notified of an alert. */
-  suppressionOf(labels: Labels, at: Ms): Suppression;
+  suppressionOf(alert: Matched, at: Ms): Suppression;
   restore(reader: Pick<StateReader, 'latest'>): Promise<void>;
   adopt(change: Pick<StateChange, 'silences'>): void;
   /** Follows the starts and ends of silences until the signal aborts. */
@@ -91,36 +93,49 @@ const editEvent = (change: 'created' | 'edited' | 'expired', id: string, draft: 
   };
 };
 
-const isSame = (a: readonly string[], b: readonly string[]): boolean =>
+const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((id, i) => id === b[i]);
 
 export const createSilences = (options: SilencesOptions): Silences => {
   const { clock, log, projection, externalLabels, notifications, pause } = options;
   const silences = createVersionedRepository<SilenceDraft>('silence');
   let silencer = createSilencer([]);
-  /** Alerts that are marked correctly while the same silences are active and the same alerts inhibit others. */
+  /** Alerts that are marked correctly until active silences, inhibiting alerts or members of clusters change. */
   let marked = new WeakSet<AlertStatus>();
   let active: readonly Silence[] = [];
   let inhibitions = 0;
+  let memberships: readonly unknown[] = [];
 
-  const silencedBy = (labels: Labels, at: Ms): readonly string[] =>
-    silencer.active(at).length === 0 ? [] : silencer.silencedBy({ ...externalLabels(), ...labels }, at);
+  const silencedBy = (alert: Matched, at: Ms): readonly string[] =>
+    silencer.active(at).length === 0
+      ? []
+      : silencer.silencedBy(
+          { ...externalLabels(), ...alert.labels },
+          at,
+          currentContext(projection(), alert),
+        );
 
-  const suppressionOf = (labels: Labels, at: Ms): Suppression => ({
-    silencedBy: silencedBy(labels, at),
-    inhibitedBy: notifications().inhibitedBy(labels),
+  const suppressionOf = (alert: Matched, at: Ms): Suppression => ({
+    silencedBy: silencedBy(alert, at),
+    inhibitedBy: notifications().inhibitedBy(alert),
   });
 
   /** The events for alerts whose suppression differs from that in the event log. */
   const changes = (at: Ms): EventDraft[] => {
-    if (silencer.active(at) !== active || notifications().inhibitions() !== inhibitions) {
+    const members = Array.from(projection().clusters.values(), (cluster) => cluster.members);
+    if (
+      !isSame(members, memberships) ||
+      silencer.active(at) !== active ||
+      notifications().inhibitions() !== inhibitions
+    ) {
       active = silencer.active(at);
       inhibitions = notifications().inhibitions();
+      memberships = members;
       marked = new WeakSet();
     }
     return [...projection().alerts.values()].flatMap((status) => {
       if (status.state === 'pending' || marked.has(status)) return [];
-      const suppression = suppressionOf(status.labels, at);
+      const suppression = suppressionOf(status, at);
       const isInhibitedAsBefore = suppression.inhibitedBy === (status.inhibitedBy ?? null);
       if (isInhibitedAsBefore && isSame(suppression.silencedBy, status.silencedBy ?? [])) {
         marked.add(status);
@@ -215,8 +230,15 @@ export const createSilences = (options: SilencesOptions): Silences => {
         await mark();
       },
       selected: (matchers) =>
-        [...projection().alerts.values()].filter(({ labels }) =>
-          matchesAll(matchers, { ...externalLabels(), ...labels }),
+        [...projection().alerts.values()].filter((alert) =>
+          matchesAll(
+            matchers,
+            { ...externalLabels(), ...alert.labels },
+            {
+              ...currentContext(projection(), alert),
+              state: alert.state === 'pending' ? 'pending' : 'firing',
+            },
+          ),
         ),
     },
     silencedBy,

@@ -1,3 +1,4 @@
+import type { Matched } from '#lib/alerting/context.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
@@ -5,7 +6,6 @@ import { severityOf } from '#lib/alerting/rules/severity-label.ts';
 import type { EventDraft, JsonObject } from '#lib/events/event.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
@@ -119,7 +119,7 @@ const alertEvents = (
   if (kind === null) return [];
   const status = alertStatus(transition.alert, rule, limitOf);
   const title = titleOf(status, kind, transition.from === 'pending', at);
-  const suppression = kind === 'firing' ? suppressionOf(status.labels, at) : null;
+  const suppression = kind === 'firing' ? suppressionOf(transition.alert, at) : null;
   return [
     statusEvent(kind, status, title),
     ...(suppression !== null && isSuppressed(suppression) ? [suppressionEvent(status, suppression)] : []),
@@ -131,7 +131,7 @@ export interface TransitionStoreOptions {
   readonly notifications: Pick<Notifications, 'changeFor'>;
   readonly limitOf: LimitOf;
   readonly incidentOf: (alert: Alert) => string | undefined;
-  readonly suppressionOf: (labels: Labels, at: Ms) => Suppression;
+  readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
 }
 
 /** Stores transitions of alerts, their events and their notifications as one change. */

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { routingContext } from '#lib/alerting/routing/routed-alert.ts';
 import { alertmanagerFingerprint } from '#lib/alerting/routing/fingerprint.ts';
 import { matchesAll, MatcherError, parseMatchers } from '#lib/alerting/routing/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/routing/matcher.ts';
@@ -158,7 +159,7 @@ const select = async (
         (query.silenced || alert.silencedBy.length === 0) &&
         (query.inhibited || alert.inhibitedBy === null) &&
         alert.groups.some(({ receiver }) => isWanted(receiver)) &&
-        matchesAll(matchers, alert.labels),
+        matchesAll(matchers, alert.labels, routingContext(alert)),
     );
   return { alerts: selected, isWanted };
 };

@@ -145,7 +145,7 @@ export const listOf =
   (alerts: readonly AlertStatus[]): Engine['alerts']['list'] =>
   async (_at, resolved, query) => {
     const clusters = new Map([['x', cluster]]);
-    const listing = listAlerts({ alerts: new Map(alerts.map((each) => [each.id, each])), clusters }, resolved, query);
+    const listing = listAlerts({ alerts: new Map(alerts.map((each) => [each.id, each])), clusters, nodes: new Map() }, resolved, query);
     return { ...listing, alerts: listing.alerts.map((each) => ({ ...each, notification: null })) };
   };
 

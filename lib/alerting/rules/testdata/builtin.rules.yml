@@ -8,7 +8,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.node }} is down."
-          description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} is down. See its page for the evidence."
+          description: The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.
       - alert: NodeSuspect
         expr: quorate_node_state{state="suspect"} == 1 unless on (node) quorate_node_withheld == 1
         for: 10s
@@ -16,9 +16,9 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} is suspect."
-          description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s: its heartbeats are unusually late."
+          description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s."
       - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) quorate_cluster_unknown == 1
         for: 15s
         labels:
           severity: warning
@@ -32,6 +32,22 @@ groups:
         annotations:
           summary: Too few members of {{ $labels.cluster }} are up and connected.
           description: Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.
+      - alert: ClusterUnknown
+        expr: quorate_cluster_unknown == 1
+        for: 20s
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t tell whether {{ $labels.cluster }} works.
+          description: While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.
+      - alert: MemberUnreadable
+        expr: quorate_cluster_unreadable_members > 0 unless on (cluster) quorate_cluster_unknown == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
+          description: Check the address, the credentials and the TLS settings.
       - alert: NoLeader
         expr: quorate_cluster_has_leader == 0
         for: 15s

@@ -1,0 +1,29 @@
+'use client';
+
+import { useTranslations } from '#components/translations.tsx';
+import { RUNBOOKS } from '#lib/model/runbooks.ts';
+
+/** What to do about each built-in alert. Notifications link to its section. */
+export const Runbooks = () => {
+  const t = useTranslations();
+  return (
+    <>
+      <h1 className="verdict mb-4">{t('runbooks.title')}</h1>
+      {RUNBOOKS.map((name) => (
+        <section
+          key={name}
+          id={name}
+          className="max-w-3xl scroll-mt-20 border-l-2 border-transparent px-3 py-3 target:border-ink"
+        >
+          <h2 className="font-semibold">{name}</h2>
+          <p className="text-ink-2">
+            {t(`runbook.${name}`)}{' '}
+            <a className="underline" href={`/rules/ready-${name}`}>
+              {t('runbooks.rule')}
+            </a>
+          </p>
+        </section>
+      ))}
+    </>
+  );
+};

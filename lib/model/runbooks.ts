@@ -1,0 +1,22 @@
+/** The built-in alerts with a section on the page `/runbooks` and in `docs/runbooks.md`. Its text is the message `runbook.<name>`. */
+export const RUNBOOKS = [
+  'NodeDown',
+  'NodeSuspect',
+  'QuorumAtRisk',
+  'QuorumLost',
+  'ClusterUnknown',
+  'MemberUnreadable',
+  'NoLeader',
+  'LeaderContested',
+  'LeaderChurn',
+  'GroupsWithoutLeader',
+  'GroupsBelowMinIsr',
+  'ConsumerGroupBehind',
+  'ScrapeFailing',
+  'MonitorIsolated',
+  'MonitorDegraded',
+  'HeartbeatFailing',
+  'WatchdogMissed',
+  'WatchdogFailed',
+  'WatchdogUnconfirmed',
+] as const;

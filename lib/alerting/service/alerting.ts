@@ -51,6 +51,7 @@ import type { ResponseLinks } from './response-links.ts';
 import { createRotations } from './rotations.ts';
 import type { RotationsService } from './rotations.ts';
 import { createRuleEdits } from './rule-edits.ts';
+import { enrichInEnglish } from './rule-enrichment.ts';
 import { createRuleFiles } from './rule-files.ts';
 import type { RuleFiles } from './rule-files.ts';
 import { createRuleManager } from './rule-manager.ts';
@@ -167,7 +168,14 @@ const createSources = (
     ...parts
   }: Pick<
     RuleManagerOptions,
-    'notifications' | 'suppressionOf' | 'limitOf' | 'parts' | 'query' | 'queryLogFile' | 'templates'
+    | 'notifications'
+    | 'suppressionOf'
+    | 'limitOf'
+    | 'parts'
+    | 'query'
+    | 'queryLogFile'
+    | 'templates'
+    | 'enrich'
   > & { readonly config: () => Config },
 ): { readonly external: ExternalAlerts; readonly manager: RuleManager } => {
   const options = {
@@ -276,6 +284,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     query,
     queryLogFile: () => settings.config().queryLogFile,
     templates: () => currentTemplates,
+    enrich: enrichInEnglish({ projection, externalUrl }),
   });
 
   const files = createRuleFiles({

@@ -65,6 +65,17 @@ const MAX_UNHEARD = 100;
 const idsOf = (alerts: readonly RoutedAlert[], isFiring: boolean): string[] =>
   alerts.filter((alert) => (alert.endsAt === null) === isFiring).map((alert) => alert.id);
 
+const withinOneFlush = (groups: Iterable<Group>): Group[] => {
+  const due: Group[] = [];
+  let inMessages = 0;
+  for (const group of groups) {
+    due.push(group);
+    inMessages += group.alerts.size;
+    if (inMessages >= ALERTS_PER_FLUSH) break;
+  }
+  return due;
+};
+
 /** Puts alerts into groups and takes them out, and knows the groups of each alert. */
 const createMemberships = () => {
   const groupsOf = new Map<string, readonly Group[]>();
@@ -236,13 +247,7 @@ export const createDispatcher = (
       [...groups.values()].flatMap(({ route, memory }) => (route.byIncident === true ? memory : [])),
     flush: (now, isHeld) => {
       groupIds.flushed();
-      const due: Group[] = [];
-      let inMessages = 0;
-      for (const group of dueGroups(now, isHeld)) {
-        due.push(group);
-        inMessages += group.alerts.size;
-        if (inMessages >= ALERTS_PER_FLUSH) break;
-      }
+      const due = withinOneFlush(dueGroups(now, isHeld));
       const orphans = Array.from(before.values().filter(isOrphan(now)), ({ id }) => id);
       for (const id of orphans) before.delete(id);
       if (due.length === 0 && orphans.length === 0) return NOTHING;

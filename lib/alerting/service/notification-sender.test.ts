@@ -74,10 +74,7 @@ test('reports error statuses, redirects, timeouts, large responses, aborts and r
     retryAfterMs: null,
   });
   assert.equal((await send(at('/busy'))).retryAfterMs, 30_000);
-  assert.match(
-    (await send(at('/moved'))).error ?? '',
-    /302, a redirect to http:\/\/169\.254\.169\.254; give/,
-  );
+  assert.match((await send(at('/moved'))).error ?? '', /302, a redirect to http:\/\/0\.0\.0\.0:1; give/);
   assert.equal((await send(at('/silent'), { timeoutMs: 50 })).error, 'no answer within 0.05 s');
   const flood = await send(at('/flood'));
   assert.ok(flood.error !== null && flood.error.length < 300);

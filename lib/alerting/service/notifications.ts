@@ -1,3 +1,4 @@
+import type { Labels } from '#lib/model/labels.ts';
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
@@ -142,6 +143,10 @@ export const routedAlertOf = (alert: Alert, { externalLabels, externalUrl }: Rou
   incident: alert.incident,
   ...(alert.clusters === undefined ? {} : { clusters: alert.clusters }),
 });
+
+/** The labels that inhibition rules compare. @param routed the same alert, if it is routed already */
+const labelsOf = (alert: Matched, routed: Alert | undefined, routing: Routing): Labels =>
+  routed === undefined ? sentLabels(alert, routing.externalLabels) : routedAlertOf(routed, routing).labels;
 
 /** Gives a firing alert its current annotations. */
 const freshenBy =
@@ -334,11 +339,7 @@ export const createNotifications = (options: NotificationOptions): Notifications
       inhibitions.restart(routing.inhibitRules, alerts.values());
       dispatcher = build(null);
     },
-    inhibitedBy: (alert) => {
-      const known = alerts.get(alert.id);
-      const { labels } = known === undefined ? alert : routedAlertOf(known, routing);
-      return inhibitions.inhibitedBy({ ...routing.externalLabels, ...labels }, alert);
-    },
+    inhibitedBy: (alert) => inhibitions.inhibitedBy(labelsOf(alert, alerts.get(alert.id), routing), alert),
     inhibitions: inhibitions.version,
     placed,
     resolutions: resolutions.of,

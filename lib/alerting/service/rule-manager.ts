@@ -98,7 +98,7 @@ const fateOf = (alert: Alert, downMs: Ms): 'known' | 'forgotten' =>
   restoreAlert(alert, downMs) === null ? 'forgotten' : 'known';
 
 export const createRuleManager = (options: RuleManagerOptions): RuleManager => {
-  const { clock, scheduler, write } = options;
+  const { clock, scheduler, write, enrich } = options;
   const states = new Map<string, RuleState>();
   const rules = new Map<string, Rule>();
   /** Group ids by rule id. */
@@ -151,17 +151,16 @@ export const createRuleManager = (options: RuleManagerOptions): RuleManager => {
   };
 
   const evaluate = async (group: RuleGroup, at: Ms, signal: AbortSignal): Promise<void> => {
-    const query = logged(options, group);
     const began = clock.mono();
     const before = new Map(group.rules.map(({ id }) => [id, states.get(id)]));
     const made = await scheduler.run(
       'rules',
       evaluateGroup(group, at, states, {
-        query: bounded(query, clock, () => !schedule.has(groupIdOf(group))),
+        query: bounded(logged(options, group), clock, () => !schedule.has(groupIdOf(group))),
         write: (_rule, samples, ended, when) => write(samples, ended, when),
         mono: () => clock.mono(),
         templates: options.templates(),
-        enrich: options.enrich,
+        enrich,
         runsSince: schedule.runsSince(),
       }),
       () => signal.throwIfAborted(),

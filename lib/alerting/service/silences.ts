@@ -96,6 +96,28 @@ const editEvent = (change: 'created' | 'edited' | 'expired', id: string, draft: 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((id, i) => id === b[i]);
 
+const checkSpan = ({ startsAt, endsAt }: SilenceDraft, at: Ms): void => {
+  if (startsAt >= endsAt) throw refusal('bad-request', 'start time must be before end time');
+  if (endsAt < at) throw refusal('bad-request', "end time can't be in the past");
+};
+
+const isOld = ({ draft }: Version<SilenceDraft>, at: Ms): boolean =>
+  draft.endsAt + SILENCE_RETENTION_MS <= at;
+
+const selectedBy = (
+  matchers: readonly LabelMatcher[],
+  projection: Projection,
+  externalLabels: Labels,
+): AlertStatus[] =>
+  [...projection.alerts.values()].filter((alert) => {
+    const state = alert.state === 'pending' ? 'pending' : 'firing';
+    return matchesAll(
+      matchers,
+      { ...externalLabels, ...alert.labels },
+      { ...currentContext(projection, alert), state },
+    );
+  });
+
 export const createSilences = (options: SilencesOptions): Silences => {
   const { clock, log, projection, externalLabels, notifications, pause } = options;
   const silences = createVersionedRepository<SilenceDraft>('silence');
@@ -156,8 +178,6 @@ export const createSilences = (options: SilencesOptions): Silences => {
 
   /** Removes silences that expired long ago. */
   const clean = async (): Promise<void> => {
-    const isOld = ({ draft }: Version<SilenceDraft>, at: Ms): boolean =>
-      draft.endsAt + SILENCE_RETENTION_MS <= at;
     if (!silences.all().some((silence) => isOld(silence, clock.wall()))) return;
     await log
       .apply((at) => ({
@@ -178,11 +198,6 @@ export const createSilences = (options: SilencesOptions): Silences => {
     const silence = silences.get(id);
     if (silence === undefined) throw refusal('not-found', `no silence has the id "${id}"`);
     return silence;
-  };
-
-  const checkSpan = ({ startsAt, endsAt }: SilenceDraft, at: Ms): void => {
-    if (startsAt >= endsAt) throw refusal('bad-request', 'start time must be before end time');
-    if (endsAt < at) throw refusal('bad-request', "end time can't be in the past");
   };
 
   /** The versions that an edit creates. The first one is what the user asked for. */
@@ -229,17 +244,7 @@ export const createSilences = (options: SilencesOptions): Silences => {
         });
         await mark();
       },
-      selected: (matchers) =>
-        [...projection().alerts.values()].filter((alert) =>
-          matchesAll(
-            matchers,
-            { ...externalLabels(), ...alert.labels },
-            {
-              ...currentContext(projection(), alert),
-              state: alert.state === 'pending' ? 'pending' : 'firing',
-            },
-          ),
-        ),
+      selected: (matchers) => selectedBy(matchers, projection(), externalLabels()),
     },
     silencedBy,
     silence: (id) => silences.get(id)?.draft,

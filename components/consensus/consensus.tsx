@@ -118,21 +118,21 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const { nodes } = useSnapshot();
   const { name, spanMs } = useRange(RANGES);
   const isLarge = cluster.protocol === 'none' && isFleet(cluster.members.length);
+  const isPlain = cluster.quorum === null && cluster.system !== 'auto';
   return (
     <>
       <Lead
         glyph={LEVEL_GLYPH[cluster.verdict.level]}
         headline={
-          cluster.quorum === null
-            ? t('consensus.no-consensus', { name: cluster.name })
-            : text(cluster.verdict.sentence)
+          isPlain ? t('consensus.no-consensus', { name: cluster.name }) : text(cluster.verdict.sentence)
         }
         className="mb-5"
       >
         <p className="lede col-start-2 mt-1">
-          {cluster.quorum === null
+          {isPlain
             ? t('consensus.no-consensus-lede', { verdict: text(cluster.verdict.sentence) })
-            : t('consensus.equal-lede')}
+            : cluster.quorum !== null && t('consensus.equal-lede')}
+          {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
         </p>
       </Lead>
       <section className="border-t border-line-2 pt-3">

@@ -245,7 +245,7 @@ const Page = ({ node }: { node: NodeDto }) => {
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead glyph={node.state} headline={sentence} className="flex-1 basis-72">
           <p className="lede col-start-2 mt-1">
-            {node.suspicion.explain.text}
+            {(node.failure === undefined || node.flags.includes('withheld')) && node.suspicion.explain.text}
             {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
               <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">
                 {t('ui.limited')}

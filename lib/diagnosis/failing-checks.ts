@@ -1,3 +1,4 @@
+import type { CheckFailure } from '#lib/model/check-failure.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 
@@ -26,12 +27,10 @@ export const isGuess = ({ kind, subjects }: Cause, nodes: Projection['nodes']): 
     return node.failure !== undefined && (node.failure.kind !== 'unreached' || node.state !== 'down');
   });
 
-const NEXT = {
-  answer: 'next.logs',
-  closed: 'next.logs',
-  unreached: 'next.address',
-  unheard: 'next.push',
-} as const;
+const nextOf = ({ kind, error }: CheckFailure): 'next.push' | 'next.logs' | 'next.address' => {
+  if (kind === 'unheard') return 'next.push';
+  return kind === 'closed' || /answered 5\d\d/.test(error) ? 'next.logs' : 'next.address';
+};
 
 /** Adds what was observed to a diagnosis: the nodes whose checks fail, and their errors. Null: nothing is wrong. */
 export const withFailingChecks = (
@@ -52,18 +51,19 @@ export const withFailingChecks = (
   const others = failing.filter((node) => !isExplained(node));
   const since = Math.min(...others.map((node) => node.lastHeardAt ?? node.since));
   const params = { nodes: others.map(({ name }) => name).join(', '), count: others.length };
+  const isObserved = found?.nodes.every((id) => nodes.get(id)?.failure?.kind === 'answer') === true;
   const reasons = [...new Map(failing.map(({ failure }) => [failure.error, failure])).values()];
   return {
     since: Math.min(since, found?.since ?? since),
     nodes: [...(found?.nodes ?? []), ...others.map(({ id }) => id)],
     news: [
-      ...(found?.news ?? []),
+      ...(found?.news ?? []).filter(({ code }) => !isObserved || code !== 'cause.likely'),
       ...(others.length === 0
         ? []
         : [message('cause.failing', { ...params, sinceAt: new Date(since).toISOString() })]),
       ...reasons.slice(0, MAX_QUOTED).map((failure) => message('check.reason', { ...failure })),
     ],
-    next: found === null ? message(NEXT[first.failure.kind], params) : found.next,
+    next: found === null ? message(nextOf(first.failure), params) : found.next,
     isQuiet: false,
   };
 };

@@ -35,7 +35,7 @@ const hostAnswers = (node: NodePlan, neighbours: readonly MonitoredNode[], at: M
 };
 
 const observedNode = (
-  { runtime, vitals }: MonitoredNode,
+  { runtime, vitals, decision }: MonitoredNode,
   neighbours: readonly MonitoredNode[],
   clockOffset: ClockOffset | null,
   { machine: machineOf, symptoms }: Pick<MonitorState, 'machine' | 'symptoms'>,
@@ -55,7 +55,7 @@ const observedNode = (
     probes: liveness === null ? [] : runtime.recent(),
     phi: answers ? 0 : runtime.phi(at),
     downLimit: runtime.downLimit(),
-    silentMs: runtime.silenceMs(at),
+    silentMs: decision.failure === undefined ? runtime.silenceMs(at) : runtime.unheardMs(at),
     accepts: runtime.last()?.accepted ?? null,
     hostAnswers: answers || hostAnswers(runtime.plan, neighbours, at),
     isRebooted: vitals.isRebooted(at),

@@ -60,6 +60,12 @@ const play = (config: string, past: Past | null = null, from: Ms = 0) => {
   return {
     events,
     series,
+    push: (node: string): void =>
+      step({
+        kind: 'heartbeats',
+        jobs: ['x'],
+        heartbeats: [{ node, labels: {}, incarnation: null, seq: null, intervalMs: null, arrivedAt: now }],
+      }),
     stop: (): [string, Past, Ms] => [
       config,
       { projection: projectionToJson(projection()), pools: {}, lastAliveAt: now },
@@ -119,6 +125,15 @@ test('a node that never pushes is down after two of its intervals', () => {
   const { run } = play(jobOf('push: { interval: 1m }'));
   assert.match(run(110, OK), /^unknown/);
   assert.match(run(15, OK), /^lost: .*No heartbeat has ever arrived.*can push/);
+});
+
+test('without a canary, nodes that all stop pushing are down', () => {
+  const { run, push } = play('heartbeats: [{ name: x, push: { interval: 1s } }]');
+  for (let i = 0; i < 5; i += 1) {
+    ['a', 'b', 'c'].forEach(push);
+    run(1, OK);
+  }
+  assert.match(run(40, OK), /^lost/);
 });
 
 test('an answer never blames host or network, and a single wrong one is no outage', () => {

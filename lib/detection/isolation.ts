@@ -104,7 +104,9 @@ export const createIsolation = (
   const isNetworkLost = (hosts: number, since: Ms): boolean | null => {
     const result = hasRemote ? canaries.result(since, heardAt() - TRUSTED_MS) : 'no-canary';
     if (result === 'pending') return null;
-    return result === 'silent' || (result === 'no-canary' && hosts >= MIN_HOSTS);
+    // Nodes that push get no default canaries, and one broken deployment can silence them all.
+    const areAllPushing = hasRemote && !isProbing;
+    return result === 'silent' || (result === 'no-canary' && hosts >= MIN_HOSTS && !areAllPushing);
   };
 
   const begin = (from: Ms, at: Instant): void => {

@@ -273,7 +273,7 @@ test('a process that keeps stalling does not degrade a healthy cluster, but stil
     const id = url.hostname.slice(-1);
     const header = { member_id: id };
     return isLost && id !== '1'
-      ? { outcome: 'reset' }
+      ? { outcome: 'refused' }
       : { outcome: 'ok', body: { header, leader: '1', raftTerm: '2', raftIndex: '9' } };
   });
   const levels = new Set<string | undefined>();

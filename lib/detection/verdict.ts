@@ -144,7 +144,9 @@ export const createVerdict = (
     const isDue = isFailing || (silenceMs !== null && isDown(observed, silenceMs));
     dueSince = isDue ? (dueSince ?? observed.at) : null;
     quietSince = observed.phi >= suspectAt ? (quietSince ?? observed.at) : null;
-    if (dueSince !== null && !(observed.hold && observed.at - dueSince < MAX_HELD_MS)) {
+    // Our own delays can make a node look silent, but can't make up its answers.
+    const isHeld = observed.hold && !(isFailing && observed.failure?.kind === 'answer');
+    if (dueSince !== null && !(isHeld && observed.at - dueSince < MAX_HELD_MS)) {
       // A node that is flapping or heard by its peers stays suspect: see the flags. A lossy link may interrupt a
       // peer briefly.
       const isWitnessed = observed.at - witnessedAt < 2 * floorMs || isWitnessedBefore(observed.at);

@@ -30,7 +30,8 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'QuorumAtRisk',
     // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) quorate_cluster_unknown == 1',
+    // One that can't be read has its own alert. One that is only unknown, as after a slow start, keeps this one.
+    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)',
     forMs: 15_000,
     severity: 'warning',
     summary: '{{ $labels.cluster }} can’t tolerate another failure.',

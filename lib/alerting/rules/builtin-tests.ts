@@ -75,6 +75,10 @@ export const TESTS: Readonly<Record<string, string>> = {
         values: 1x10
       - series: quorate_cluster_voters{cluster="unread"}
         values: 3x10
+      - series: quorate_cluster_unknown{cluster="kv"}
+        values: 1x10
+      - series: quorate_cluster_unreadable_members{cluster="unread"}
+        values: 3x10
       - series: quorate_cluster_unknown{cluster="unread"}
         values: 1x10
       - series: quorate_cluster_voters{cluster="lost"}

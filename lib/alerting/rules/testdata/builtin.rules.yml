@@ -18,7 +18,7 @@ groups:
           summary: "{{ $labels.node }} is suspect."
           description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s."
       - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) quorate_cluster_unknown == 1
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)
         for: 15s
         labels:
           severity: warning

@@ -146,3 +146,45 @@ groups:
         annotations:
           summary: Quorate doesn’t know whether {{ $labels.watchdog }} ran.
           description: Quorate couldn’t receive pings when one was due, and none has arrived since. Check the job yourself.
+      - alert: MonitorDiskFailing
+        expr: quorate_monitor_trouble{kind="disk-failing"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t write to {{ $labels.subject }}.
+          description: "Alerts still go out, but new data waits in memory and changes are refused. Free space or repair the disk; a restart would lose what waits. Details: {{ $labels.reason }}"
+      - alert: MonitorDiskAlmostFull
+        expr: quorate_monitor_trouble{kind="disk-low"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of Quorate’s data folder {{ $labels.subject }} is almost full.
+          description: "Free space, or lower the retention under storage. Details: {{ $labels.reason }}"
+      - alert: MonitorDataDamaged
+        expr: quorate_monitor_trouble{kind="damage"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate’s file {{ $labels.subject }} was damaged or lost.
+          description: "Check that your targets, rules and receivers are complete, or restore a backup. Then dismiss the notice on any page. Details: {{ $labels.reason }}"
+      - alert: MonitorThreadCrashing
+        expr: quorate_monitor_trouble{kind="thread"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate’s {{ $labels.subject }} keeps crashing.
+          description: "Failures may be reported late or not at all. Check Quorate’s output and its memory limit. Details: {{ $labels.reason }}"
+      - alert: MonitorLimitReached
+        expr: quorate_monitor_trouble{kind="limit"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "Quorate has reached a limit: {{ $labels.subject }}."
+          description: "Data is refused or dropped while this lasts. Details: {{ $labels.reason }}"
+      - alert: ReceiverFailing
+        expr: quorate_monitor_trouble{kind="receiver"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t notify {{ $labels.subject }}.
+          description: "Its messages don’t arrive. Test it under Settings ▸ Notifications. Details: {{ $labels.reason }}"

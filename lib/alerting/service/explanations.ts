@@ -167,10 +167,12 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       const decisions = notifications.decisions(id, at);
       const now = routing();
       const { receivers } = now;
-      const routed = routedAlertOf(notifications.placed(alert), now);
+      const sent = routedAlertOf(notifications.placed(alert), now);
       const taking = new Set(decisions.map(({ receiver }) => receiver));
       const routed = new Set(
-        now.routes.flatMap((root) => routesFor(root, labels)).map(({ route }) => route.receiver),
+        now.routes
+          .flatMap((root) => routesFor(root, sent.labels, routingContext(sent)))
+          .map(({ route }) => route.receiver),
       );
       return [
         ...[...receivers.values()]
@@ -186,7 +188,7 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
           .map((receiver) => ({
             receiver: receiver.name,
             isSent: false,
-            texts: [unroutedText(receiver.id, routed, now)],
+            texts: [unroutedText(receiver.id, sent, now)],
           })),
       ];
     },

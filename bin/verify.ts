@@ -68,6 +68,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/share/java/zookeeper.jar': 'libzookeeper-java',
   '/usr/bin/redis-server': 'redis-server',
   '/usr/bin/promtool': 'prometheus',
+  '/usr/bin/prometheus-alertmanager': 'prometheus-alertmanager',
   '/usr/bin/firefox-esr': 'firefox-esr',
   '/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc': 'fonts-noto-cjk',
 };

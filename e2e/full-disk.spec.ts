@@ -86,7 +86,7 @@ test('starts on a full or read-only disk, alerts, serves what is stored, and cat
     },
     'read-only after a crash': async (disk) => {
       copyUsed(disk);
-      await (await startProduct({ dataDir: disk.folder, config: 'self: { canary: [] }' })).stop('SIGKILL');
+      await (await startProduct({ dataDir: disk.folder })).stop('SIGKILL');
       disk.makeReadOnly();
     },
   };

@@ -66,7 +66,7 @@ export const useFolder = async (folder: string, address: string): Promise<void> 
   await users.setPassword(users.create(ADMIN.name, 'administrator').id, ADMIN.password, null);
   writeJsonFile(path.join(folder, 'aliases.json'), { shop: address });
   writeJsonFile(path.join(folder, 'damages.json'), []);
-  const product = await startProduct({ dataDir: folder, config: 'self: { canary: [] }' });
+  const product = await startProduct({ dataDir: folder });
   const has = (pattern: string): boolean => globSync(pattern, { cwd: folder }).length > 0;
   try {
     await product.change('POST /api/targets', { kind: 'tcp', address, name: 'added' });

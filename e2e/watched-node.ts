@@ -8,8 +8,7 @@ import { startReceiver } from './receiver.ts';
 import { startSite } from './servers.ts';
 
 /** A route that sends every alert to a webhook at once. */
-export const notifying = (url: string): string => `
-self: { canary: [] }
+const notifying = (url: string): string => `
 notify:
   route: { receiver: hook, group_by: ['...'], group_wait: 0s, group_interval: 1s }
   receivers: [{ name: hook, webhook_configs: [{ url: "${url}" }] }]

@@ -122,6 +122,12 @@ export interface MessageParams {
   'runbook.ScrapeFailing': NoParams;
   'runbook.MonitorIsolated': NoParams;
   'runbook.MonitorDegraded': NoParams;
+  'runbook.MonitorDiskFailing': NoParams;
+  'runbook.MonitorDiskAlmostFull': NoParams;
+  'runbook.MonitorDataDamaged': NoParams;
+  'runbook.MonitorThreadCrashing': NoParams;
+  'runbook.MonitorLimitReached': NoParams;
+  'runbook.ReceiverFailing': NoParams;
   'runbook.HeartbeatFailing': NoParams;
   'runbook.WatchdogMissed': NoParams;
   'runbook.WatchdogFailed': NoParams;

@@ -9,6 +9,7 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { ClusterConfig, HeartbeatJob } from '#lib/detection/config.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
+import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
 import { alertingConfig } from './alerting-keys.ts';
 import { hostsOf } from './addresses.ts';
@@ -300,7 +301,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
 const configIn = (document: Document, lines: LineCounter, file: string | null, text = ''): Loaded => {
   const reading = createReading(document, lines, file);
   const { problems, warnings, places, access, hosts } = reading;
-  const parsed = rootKeys.safeParse(document.toJS() ?? {}, { error: typeError });
+  const parsed = rootKeys.safeParse(document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
   if (!parsed.success)
     return {
       ok: false,

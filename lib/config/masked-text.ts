@@ -1,6 +1,7 @@
 import { parseDocument, stringify } from 'yaml';
 
 import { isPublicParameter, maskUrl, SECRET } from '#lib/model/secret.ts';
+import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
 /** Keys with a secret as value. The names of files with secrets aren't secret. */
 const SECRET_KEY = /^(?:password|credentials|secrets|key|.*(?:secret|token)|.*_key)$/;
@@ -68,6 +69,6 @@ const masked = (value: unknown): unknown => {
  * comments, which may contain former settings.
  */
 export const maskedText = (text: string): string => {
-  const settings: unknown = parseDocument(text, { merge: true }).toJS();
+  const settings: unknown = parseDocument(text, { merge: true }).toJS(ALL_ALIASES);
   return settings === null ? '' : stringify(masked(settings), { aliasDuplicateObjects: false, lineWidth: 0 });
 };

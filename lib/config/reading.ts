@@ -1,7 +1,9 @@
-import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, LineCounter, visit } from 'yaml';
 import type { Document } from 'yaml';
 import type { z } from 'zod';
 
+import { messageOf } from '#lib/model/message-of.ts';
+import { ALL_ALIASES, limitedDocument, LimitExceeded } from '#lib/model/yaml-limits.ts';
 import { errorsIn, offsetOf } from '#lib/model/yaml-place.ts';
 
 import { createAccessReader } from './access.ts';
@@ -130,7 +132,7 @@ export const createReading = (document: Document, lines: LineCounter, file: stri
     hosts: [],
     writtenAt: (path) => {
       const node = document.getIn(path, true);
-      return isNode(node) ? node.toJS(document) : node;
+      return isNode(node) ? node.toJS(document, ALL_ALIASES) : node;
     },
   };
 };
@@ -139,20 +141,27 @@ export type Parsed =
   | { readonly ok: true; readonly document: Document; readonly lines: LineCounter }
   | { readonly ok: false; readonly problems: readonly ConfigProblem[] };
 
+/** A generated configuration lists tens of thousands of targets with their labels. */
+const LIMITS = { nodes: 1_000_000, aliases: 10_000 };
+
 /** Parses the text of a configuration file. @param file its name in messages */
 export const parseConfig = (text: string, file: string | null): Parsed => {
   const lines = new LineCounter();
-  const document = parseDocument(text, {
-    lineCounter: lines,
-    prettyErrors: false,
-    merge: true,
-    uniqueKeys: false, // `errorsIn` finds duplicates in linear time
-  });
-  const problems = errorsIn(document).map(({ offset, message }) => {
+  const problemAt = (offset: number, message: string): ConfigProblem => {
     const { line, col } = lines.linePos(offset);
     return { file: file ?? NO_FILE, line, column: col, message: `invalid YAML: ${message}` };
-  });
-  if (problems.length > 0) return { ok: false, problems };
-  asWritten(document);
-  return { ok: true, document, lines };
+  };
+  try {
+    const document = limitedDocument(text, lines, {}, LIMITS);
+    const problems = errorsIn(document).map(({ offset, message }) => problemAt(offset, message));
+    if (problems.length > 0) return { ok: false, problems };
+    asWritten(document);
+    document.toJS(ALL_ALIASES); // only this finds invalid merge keys
+    return { ok: true, document, lines };
+  } catch (cause) {
+    return {
+      ok: false,
+      problems: [problemAt(cause instanceof LimitExceeded ? cause.offset : 0, messageOf(cause))],
+    };
+  }
 };

@@ -8,6 +8,7 @@ import type { Reading } from './reading.ts';
 import { scrapeFileKeys } from './schema.ts';
 import { scrapeJobs } from './scrape-jobs.ts';
 import type { ScrapeDefaults } from './scrape-jobs.ts';
+import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
 /**
  * The jobs in files that `scrape_config_files` names by patterns. Their own file names are relative to them
@@ -30,7 +31,7 @@ export const scrapeJobsInFiles = (
       return [];
     }
     const reading = createReading(parsed.document, parsed.lines, file);
-    const keys = scrapeFileKeys.safeParse(parsed.document.toJS() ?? {}, { error: typeError });
+    const keys = scrapeFileKeys.safeParse(parsed.document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
     const jobs = scrapeJobs(keys.data?.scrape_configs ?? [], defaults, reading);
     for (const issue of keys.error?.issues ?? []) problems.push(...issueProblems(issue, reading.places));
     jobs.forEach(({ name }, index) => {

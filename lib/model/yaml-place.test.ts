@@ -39,7 +39,7 @@ refuses(
 refuses(
   'aliases that multiply',
   `a: &a0 [x, x]\n${lines(40, (i) => `b${i}: &a${i + 1} [*a${i}, *a${i}]`)}`,
-  '1:1: invalid YAML: Excessive alias count indicates a resource exhaustion attack',
+  '16:18: invalid YAML: its aliases make it too large; use fewer aliases within anchors',
 );
 refuses('a second document', 'groups: []\n---\na', '2:1: invalid YAML: more than one document; remove one');
 

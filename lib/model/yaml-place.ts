@@ -1,21 +1,8 @@
-import {
-  Composer,
-  CST,
-  Document,
-  isAlias,
-  isMap,
-  isNode,
-  isPair,
-  isScalar,
-  isSeq,
-  Lexer,
-  LineCounter,
-  Parser,
-  visit,
-  YAMLParseError,
-} from 'yaml';
+import { isAlias, isMap, isNode, isPair, isScalar, isSeq, LineCounter, visit } from 'yaml';
+import type { Document, YAMLParseError } from 'yaml';
 
 import { messageOf } from './message-of.ts';
+import { ALL_ALIASES, limitedDocument, LimitExceeded } from './yaml-limits.ts';
 
 export interface Place {
   readonly line: number;
@@ -94,67 +81,6 @@ const sourceOffset = (source: string, style: string | undefined, value: string, 
   return last === undefined ? 0 : start + (last.index ?? 0) + last[0].length;
 };
 
-const MAX_CHARACTERS = 16 * 1024 * 1024;
-/** Scalars, collections and aliases: about 15,000 rules. */
-const MAX_NODES = 200_000;
-const MAX_ALIASES = 1000;
-const MAX_DEPTH = 100;
-
-const NODES: ReadonlySet<string | null> = new Set([
-  'alias',
-  'scalar',
-  'single-quoted-scalar',
-  'double-quoted-scalar',
-  'block-scalar-header',
-  'flow-map-start',
-  'flow-seq-start',
-  'seq-item-ind',
-]);
-
-/** The text exceeds one of the limits above. */
-class LimitExceeded extends Error {
-  readonly offset: number;
-  constructor(offset: number, message: string) {
-    super(message);
-    this.offset = offset;
-  }
-}
-
-/** The tokens of a text, in linear time. @throws LimitExceeded before any nodes are built from them */
-function* limitedTokens(text: string, lines: LineCounter): Generator<CST.Token> {
-  if (text.length > MAX_CHARACTERS)
-    throw new LimitExceeded(0, `more than ${MAX_CHARACTERS} characters; split it`);
-  const parser = new Parser(lines.addNewLine);
-  lines.addNewLine(0);
-  let nodes = 0;
-  let aliases = 0;
-  let isContent = false; // whether the lexeme is the content of a scalar, which may look like any token
-  for (const lexeme of new Lexer().lex(text)) {
-    const { offset } = parser;
-    const type = isContent ? null : CST.tokenType(lexeme);
-    isContent = lexeme === CST.SCALAR;
-    yield* parser.next(lexeme);
-    if (NODES.has(type)) nodes += 1;
-    if (type === 'alias') aliases += 1;
-    if (nodes > MAX_NODES) throw new LimitExceeded(offset, `more than ${MAX_NODES} values; split it`);
-    if (aliases > MAX_ALIASES)
-      throw new LimitExceeded(offset, `more than ${MAX_ALIASES} aliases; write the values out`);
-    if (parser.stack.length > MAX_DEPTH)
-      throw new LimitExceeded(offset, `nested deeper than ${MAX_DEPTH} levels; make it flatter`);
-  }
-  yield* parser.end();
-}
-
-const compose = (text: string, lines: LineCounter): Document => {
-  const composer = new Composer({ merge: true, schema: 'failsafe', uniqueKeys: false });
-  const [document = new Document(), second] = composer.compose(limitedTokens(text, lines), true, text.length);
-  if (second !== undefined) {
-    const at = second.range[0];
-    document.errors.push(new YAMLParseError([at, at], 'MULTIPLE_DOCS', 'more than one document; remove one'));
-  }
-  return document;
-};
-
 /** Offsets of duplicate keys. The library's own check compares each key with every other one. */
 const repeatedKeys = (document: Document): number[] => {
   const offsets: number[] = [];
@@ -200,8 +126,11 @@ export const errorsIn = (document: Document): { readonly offset: number; readonl
   })),
 ];
 
-/** Parses one YAML document, and locates errors by line and column. Exceeding a limit is an error, too. */
-export const readYaml = (text: string): PlacedYaml => {
+/**
+ * Parses one YAML document, and locates errors by line and column. Exceeding a limit is an error, too.
+ * @param options.hasNulls whether `null`, `~` and missing values are null instead of texts
+ */
+export const readYaml = (text: string, { hasNulls = false } = {}): PlacedYaml => {
   const lines = new LineCounter();
   const placeAt = (offset: number): Place => {
     const { line, col } = lines.linePos(offset);
@@ -209,7 +138,7 @@ export const readYaml = (text: string): PlacedYaml => {
   };
   let document: Document;
   try {
-    document = compose(text, lines);
+    document = limitedDocument(text, lines, { schema: 'failsafe', customTags: hasNulls ? ['null'] : [] });
   } catch (cause) {
     if (!(cause instanceof LimitExceeded)) throw cause;
     const place = placeAt(cause.offset);
@@ -235,10 +164,10 @@ export const readYaml = (text: string): PlacedYaml => {
   };
 };
 
-/** The library rejects excessive alias expansion while it creates the value. */
+/** The library rejects invalid merge keys while it creates the value. */
 const toJs = (document: Document, errors: YamlError[]): unknown => {
   try {
-    return document.toJS();
+    return document.toJS(ALL_ALIASES);
   } catch (cause) {
     errors.push({ line: 1, column: 1, message: messageOf(cause) });
     return null;

@@ -1,3 +1,5 @@
+import { LineCounter } from 'yaml';
+
 import type { Config, ConfigProblem, ScrapeJob } from '#lib/config/config.ts';
 import type { ConfigManager } from '#lib/config/config-manager.ts';
 import { loadConfig } from '#lib/config/load.ts';
@@ -6,8 +8,10 @@ import type { SeriesChange } from '#lib/metrics/scrape/series-change.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import { formatDuration } from '#lib/model/time.ts';
+import { limitedDocument, LimitExceeded } from '#lib/model/yaml-limits.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 
 import { targetChanges } from './target-changes.ts';
@@ -62,12 +66,28 @@ const foundAlike = (scrapes: readonly ScrapeJob[], now: readonly ScrapeJob[], fo
   );
 };
 
-/** Compares a configuration with the active one. Nothing is changed. */
+/** A text in a request has lower limits than the file: it is read by the thread that responds to requests. */
+const requireWithinLimits = (text: string): void => {
+  const lines = new LineCounter();
+  try {
+    limitedDocument(text, lines, {});
+  } catch (cause) {
+    if (!(cause instanceof LimitExceeded)) throw cause;
+    const { line, col } = lines.linePos(cause.offset);
+    throw refusal('bad-request', `${line}:${col}: invalid YAML: ${cause.message}`);
+  }
+};
+
+/**
+ * Compares a configuration with the active one. Nothing is changed.
+ * @throws Error with code `bad-request` if the text exceeds a limit of YAML
+ */
 export const checkConfig = async (
   text: string,
   manager: Pick<ConfigManager, 'current' | 'discovered'>,
   scraping: Pick<Remote<ScrapingService>, 'preview'>,
 ): Promise<ConfigCheck> => {
+  requireWithinLimits(text);
   const now = manager.current();
   const loaded = loadConfig(text, now.file);
   if (!loaded.ok) return { problems: loaded.problems, warnings: [], changes: [], undiscovered: [] };

@@ -1,0 +1,121 @@
+import {
+  Composer,
+  CST,
+  Document,
+  isAlias,
+  isCollection,
+  isNode,
+  isPair,
+  isScalar,
+  Lexer,
+  Parser,
+  YAMLParseError,
+} from 'yaml';
+import type { LineCounter, SchemaOptions } from 'yaml';
+
+const MAX_CHARACTERS = 16 * 1024 * 1024;
+/** Nodes are scalars, collections and aliases: enough for about 15,000 rules. */
+const USUAL_LIMITS = { nodes: 200_000, aliases: 1000 };
+const MAX_DEPTH = 100;
+
+const NODES: ReadonlySet<string | null> = new Set([
+  'alias',
+  'scalar',
+  'single-quoted-scalar',
+  'double-quoted-scalar',
+  'block-scalar-header',
+  'flow-map-start',
+  'flow-seq-start',
+  'seq-item-ind',
+]);
+
+/** The text exceeds one of the limits above. */
+export class LimitExceeded extends Error {
+  readonly offset: number;
+  constructor(offset: number, message: string) {
+    super(message);
+    this.offset = offset;
+  }
+}
+
+/** The tokens of a text, in linear time. @throws LimitExceeded before any nodes are built from them */
+function* limitedTokens(text: string, lines: LineCounter, limits: typeof USUAL_LIMITS): Generator<CST.Token> {
+  if (text.length > MAX_CHARACTERS)
+    throw new LimitExceeded(0, `more than ${MAX_CHARACTERS} characters; split it`);
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  let nodes = 0;
+  let aliases = 0;
+  let isContent = false; // whether the lexeme is the content of a scalar, which may look like any token
+  for (const lexeme of new Lexer().lex(text)) {
+    const { offset } = parser;
+    const type = isContent ? null : CST.tokenType(lexeme);
+    isContent = lexeme === CST.SCALAR;
+    yield* parser.next(lexeme);
+    if (NODES.has(type)) nodes += 1;
+    if (type === 'alias') aliases += 1;
+    if (nodes > limits.nodes) throw new LimitExceeded(offset, `more than ${limits.nodes} values; split it`);
+    if (aliases > limits.aliases)
+      throw new LimitExceeded(offset, `more than ${limits.aliases} aliases; write the values out`);
+    if (parser.stack.length > MAX_DEPTH)
+      throw new LimitExceeded(offset, `nested deeper than ${MAX_DEPTH} levels; make it flatter`);
+  }
+  yield* parser.end();
+}
+
+/** @throws LimitExceeded if the document would exceed a limit with its aliases written out */
+const checkExpansion = (document: Document, maxNodes: number): void => {
+  const anchors = new Map<string, { nodes: number; characters: number; levels: number }>();
+  let [nodes, characters] = [0, 0];
+  /** @returns how many levels the node has */
+  const walk = (node: unknown): number => {
+    if (isPair(node)) return Math.max(walk(node.key), walk(node.value));
+    if (!isNode(node)) return 0;
+    if (isAlias(node)) {
+      const size = anchors.get(node.source) ?? { nodes: 0, characters: 0, levels: 0 };
+      nodes += size.nodes;
+      characters += size.characters;
+      if (nodes > maxNodes || characters > MAX_CHARACTERS || size.levels > MAX_DEPTH)
+        throw new LimitExceeded(
+          node.range?.[0] ?? 0,
+          'its aliases make it too large; use fewer aliases within anchors',
+        );
+      return size.levels;
+    }
+    const before = { nodes, characters };
+    const size = { nodes: Number.POSITIVE_INFINITY, characters: 0, levels: 0 }; // for an alias within its own anchor
+    if (node.anchor !== undefined) anchors.set(node.anchor, size);
+    nodes += 1;
+    if (isScalar(node)) characters += node.source?.length ?? 0;
+    if (isCollection(node))
+      for (const item of node.items) size.levels = Math.max(size.levels, 1 + walk(item));
+    size.nodes = nodes - before.nodes;
+    size.characters = characters - before.characters;
+    return size.levels;
+  };
+  walk(document.contents);
+};
+
+/** For `toJS` of a document within the limits. The library's own limit refuses an anchor that is merely used often. */
+export const ALL_ALIASES = { maxAliasCount: -1 };
+
+/** Parses one YAML document. It has errors if the text is invalid. @throws LimitExceeded */
+export const limitedDocument = (
+  text: string,
+  lines: LineCounter,
+  schema: SchemaOptions,
+  limits = USUAL_LIMITS,
+): Document => {
+  const composer = new Composer({ ...schema, merge: true, uniqueKeys: false }); // `errorsIn` finds duplicates
+  const [document = new Document(), second, third] = composer.compose(
+    limitedTokens(text, lines, limits),
+    true,
+    text.length,
+  );
+  const isEmpty = isScalar(second?.contents) && second.contents.source === ''; // a `---` at the end
+  const at = (isEmpty ? third : second)?.range[0];
+  if (at !== undefined)
+    document.errors.push(new YAMLParseError([at, at], 'MULTIPLE_DOCS', 'more than one document; remove one'));
+  checkExpansion(document, limits.nodes);
+  return document;
+};

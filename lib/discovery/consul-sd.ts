@@ -3,45 +3,48 @@ import { z } from 'zod';
 import { positive } from '#lib/model/duration-schema.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { flag } from '#lib/model/scalar.ts';
+import { messageOf } from '#lib/model/message-of.ts';
 
 import { discoveryKind } from './discovery.ts';
 import type { DiscoveredGroup } from './discovery.ts';
 import { getJson } from './get-json.ts';
 import { labelNameOf } from './label-name.ts';
 import { poll } from './poll.ts';
+import { validEntries } from './valid-entries.ts';
 
 const texts = z
   .record(z.string(), z.string())
   .nullish()
   .transform((value) => value ?? {});
-const catalog = z.record(z.string(), z.array(z.string()));
+const catalog = z.record(z.string(), z.array(z.string()).nullable());
 /** Consul documentation, "Health HTTP Endpoint". */
-const entries = z.array(
-  z.object({
-    Node: z.object({
-      Node: z.string(),
-      Address: z.string(),
-      Datacenter: z.string(),
-      Partition: z.string().default(''),
-      Meta: texts,
-      TaggedAddresses: texts,
-    }),
-    Service: z.object({
-      ID: z.string(),
-      Service: z.string(),
-      Address: z.string(),
-      Port: z.number(),
-      Namespace: z.string().default(''),
-      Meta: texts,
-      Tags: z
-        .array(z.string())
-        .nullish()
-        .transform((tags) => tags ?? []),
-    }),
-    Checks: z.array(z.object({ CheckID: z.string().default(''), Status: z.string() })),
+const instance = z.object({
+  Node: z.object({
+    Node: z.string(),
+    Address: z.string(),
+    Datacenter: z.string(),
+    Partition: z.string().default(''),
+    Meta: texts,
+    TaggedAddresses: texts,
   }),
-);
-type Entry = z.infer<typeof entries>[number];
+  Service: z.object({
+    ID: z.string(),
+    Service: z.string(),
+    Address: z.string(),
+    Port: z.number(),
+    Namespace: z.string().default(''),
+    Meta: texts,
+    Tags: z
+      .array(z.string())
+      .nullish()
+      .transform((tags) => tags ?? []),
+  }),
+  Checks: z
+    .array(z.object({ CheckID: z.string().default(''), Status: z.string() }))
+    .nullish()
+    .transform((checks) => checks ?? []),
+});
+type Entry = z.infer<typeof instance>;
 
 /** The checks that fail while a node or a service is in maintenance mode. */
 const MAINTENANCE = /^(?:_node_maintenance$|_service_maintenance:)/;
@@ -131,9 +134,10 @@ export const consulDiscovery = discoveryKind({
     };
     const isWanted = (name: string, found: readonly string[]): boolean =>
       (services.length === 0 || services.includes(name)) && tags.every((tag) => found.includes(tag));
+    let known = new Map<string, readonly DiscoveredGroup[]>();
     poll(
       settings.refresh_interval,
-      async (signal) => {
+      async (signal, report) => {
         const filtered = (filter: string | undefined): [string, string][] =>
           filter === undefined ? [] : [['filter', filter]];
         // Named services are followed without the catalog, which needs more rights.
@@ -141,18 +145,26 @@ export const consulDiscovery = discoveryKind({
           services.length > 0 && tags.length === 0
             ? services
             : Object.entries(catalog.parse(await read('catalog/services', filtered(settings.filter), signal)))
-                .filter(([name, found]) => isWanted(name, found))
+                .filter(([name, found]) => isWanted(name, found ?? []))
                 .map(([name]) => name);
-        const all = await Promise.all(
-          names.map((name) =>
-            read(
-              `health/service/${encodeURIComponent(name)}`,
-              [...tags.map((tag): [string, string] => ['tag', tag]), ...filtered(settings.health_filter)],
-              signal,
-            ),
-          ),
-        );
-        return all.flatMap((found) => entries.parse(found).map((entry) => groupOf(entry, separator)));
+        const filters = [
+          ...tags.map((tag): [string, string] => ['tag', tag]),
+          ...filtered(settings.health_filter),
+        ];
+        /** A service that can't be read keeps its targets, and doesn't hold up the others. */
+        const groupsOf = async (name: string): Promise<readonly DiscoveredGroup[]> => {
+          try {
+            const found = await read(`health/service/${encodeURIComponent(name)}`, filters, signal);
+            return validEntries(instance, found, `service ${name}`, report).map((entry) =>
+              groupOf(entry, separator),
+            );
+          } catch (cause) {
+            report(`service ${name}: ${messageOf(cause)}`);
+            return known.get(name) ?? [];
+          }
+        };
+        known = new Map(await Promise.all(names.map(async (name) => [name, await groupsOf(name)] as const)));
+        return [...known.values()].flat();
       },
       context,
     );

@@ -85,6 +85,12 @@ test('targets from a URL follow its answers, and stay while it fails', async (t)
   assert.deepEqual(await next(), { ...first, errors: [`http://${address} answered 500`] });
   body = { targets: [] };
   assert.match((await next()).errors.join(), /didn’t answer with a list of target groups/);
+  body = [{ targets: null }, { targets: [7, '10.0.0.1:9100'], labels: { rack: null } }];
+  const odd = await next();
+  assert.deepEqual(
+    [odd.targets, odd.errors],
+    [first.targets, [`http://${address}: 1.targets.0: this target is left out: write host:port`]],
+  );
   body = [];
   assert.deepEqual(await next(), { targets: [], labels: [], errors: [] });
 });
@@ -484,4 +490,17 @@ test('targets of files are known before monitoring begins, and follow every chan
   assert.match(discoveries.errorsOf(entry).join(), /a\.json:1: this target is left out/);
   await next(() => rmSync(file));
   assert.deepEqual([targets(), discoveries.errorsOf(entry)], [[], []]);
+});
+
+test('an instance or a service that Consul can’t describe is reported, and costs only itself', async (t) => {
+  const good = {
+    Node: { Node: 'n', Address: '127.0.0.1', Datacenter: 'dc' },
+    Service: { ID: 'a', Service: 'a', Address: '', Port: 1 },
+    Checks: null,
+  };
+  const server = await serve(t, ({ url = '' }) => (url.includes('service/a') ? [{}, good] : null));
+  const next = await follow(t, entryOf('consul_sd_configs', { server, services: ['a', 'b'] }));
+  const { targets, errors } = await next();
+  assert.deepEqual(targets, ['127.0.0.1:1']);
+  assert.match(errors.join(), /^service a: entry 1 is left out: Node.*service b: .* answered 500$/);
 });

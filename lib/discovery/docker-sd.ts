@@ -9,6 +9,7 @@ import type { DiscoveredGroup } from './discovery.ts';
 import { getJson } from './get-json.ts';
 import { labelNameOf } from './label-name.ts';
 import { poll } from './poll.ts';
+import { validEntries } from './valid-entries.ts';
 
 const texts = z
   .record(z.string(), z.string())
@@ -16,46 +17,45 @@ const texts = z
   .transform((value) => value ?? {});
 
 /** Docker Engine API, `ContainerList` and `NetworkList`. */
-const containers = z.array(
-  z.object({
-    Id: z.string(),
-    Names: z.array(z.string()).nullable(),
-    Labels: texts,
-    Ports: z.array(
+const ContainerSchema = z.object({
+  Id: z.string(),
+  Names: z.array(z.string()).nullable(),
+  Labels: texts,
+  Ports: z
+    .array(
       z.object({
         IP: z.string().default(''),
         PrivatePort: z.number(),
         PublicPort: z.number().default(0),
         Type: z.string(),
       }),
-    ),
-    HostConfig: z.object({ NetworkMode: z.string().default('') }),
-    NetworkSettings: z.object({
-      Networks: z
-        .record(z.string(), z.object({ NetworkID: z.string(), IPAddress: z.string() }))
-        .nullish()
-        .transform((value) => value ?? {}),
-    }),
+    )
+    .nullish()
+    .transform((ports) => ports ?? []),
+  HostConfig: z.object({ NetworkMode: z.string().default('') }),
+  NetworkSettings: z.object({
+    Networks: z
+      .record(z.string(), z.object({ NetworkID: z.string(), IPAddress: z.string() }))
+      .nullish()
+      .transform((value) => value ?? {}),
   }),
-);
-const networks = z.array(
-  z.object({
-    Id: z.string(),
-    Name: z.string(),
-    Scope: z.string(),
-    Internal: z.boolean(),
-    Ingress: z.boolean(),
-    Labels: texts,
-  }),
-);
-type Container = z.infer<typeof containers>[number];
+});
+const NetworkSchema = z.object({
+  Id: z.string(),
+  Name: z.string(),
+  Scope: z.string(),
+  Internal: z.boolean(),
+  Ingress: z.boolean(),
+  Labels: texts,
+});
+type Container = z.infer<typeof ContainerSchema>;
 
 const prefixed = (prefix: string, labels: Labels): Labels =>
   Object.fromEntries(
     Object.entries(labels).map(([name, value]) => [`__meta_docker_${prefix}${labelNameOf(name)}`, value]),
   );
 
-const networkLabels = (found: z.infer<typeof networks>): ReadonlyMap<string, Labels> =>
+const networkLabels = (found: readonly z.infer<typeof NetworkSchema>[]): ReadonlyMap<string, Labels> =>
   new Map(
     found.map(({ Id, Name, Scope, Internal, Ingress, Labels: labels }) => [
       Id,
@@ -150,13 +150,18 @@ export const dockerDiscovery = discoveryKind({
     };
     poll(
       settings.refresh_interval,
-      async (signal) => {
+      async (signal, report) => {
         const around = { ...context, signal, ...(socketPath === undefined ? {} : { socketPath }) };
         const url = new URL('/containers/json', origin);
         url.searchParams.set('filters', JSON.stringify(filters));
-        const listed = containers.parse(await getJson(url, {}, around));
+        const listed = validEntries(ContainerSchema, await getJson(url, {}, around), 'containers', report);
         const labelsOfNetwork = networkLabels(
-          networks.parse(await getJson(new URL('/networks', origin), {}, around)),
+          validEntries(
+            NetworkSchema,
+            await getJson(new URL('/networks', origin), {}, around),
+            'networks',
+            report,
+          ),
         );
         const all = new Map(listed.map((container) => [container.Id, container]));
         return listed.flatMap((container) => groupsOf(container, all, labelsOfNetwork, choice));

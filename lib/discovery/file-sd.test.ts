@@ -15,7 +15,7 @@ void test('JSON and YAML files are read, a broken one is named and does not stop
   const read = await readTargetFiles(['*.json', '*.yml'], folder);
   assert.deepEqual(read.groups.flatMap((group) => group.targets).sort(), ['h:1', 'h:2']);
   assert.equal(read.errors.length, 1);
-  assert.match(read.errors[0] ?? '', /c\.yml:1: 0\.targets/);
+  assert.match(read.errors[0] ?? '', /c\.yml:1: this group is left out: it has no targets/);
   await rm(folder, { recursive: true });
 });
 
@@ -86,4 +86,27 @@ void test('a file that is replaced, as editors do, is noticed', async () => {
   await changed.promise;
   stop.abort();
   await rm(folder, { recursive: true });
+});
+
+test('null counts as absent, an odd entry costs only itself, and a broken file keeps its targets', async (t) => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'quorate-sd-'));
+  t.after(() => rm(folder, { recursive: true }));
+  const file = path.join(folder, 'a.yml');
+  const groupWith = (labels: object) => ({ targets: ['h:1'], labels: { ...labels, __meta_filepath: file } });
+  for (const [text, labels, errors] of [
+    ['[{"targets":["h:1"],"labels":null}]', {}, 0],
+    ['[{"Targets":["h:1"],"Labels":{"a":null,"b":"null","c":1.10}}]', { b: 'null', c: '1.10' }, 0],
+    ['- targets:\n  # - old\n- targets: [h:1]\n  labels:\n-\n---\n', {}, 0],
+    [Buffer.from('\uFEFF- targets: [h:1]', 'utf16le'), {}, 0],
+    ['[7, {targets: x}, {targets: [~, {}, h:1], labels: {a: [], b: c}}]', { b: 'c' }, 5],
+    ['[{"targets":', { old: '1' }, 1],
+  ] as const) {
+    await writeFile(file, text);
+    const read = await readTargetFiles(['a.yml'], folder, true, [groupWith({ old: '1' })]);
+    assert.deepEqual(
+      [read.groups.filter(({ targets }) => targets.length > 0), read.errors.length],
+      [[groupWith(labels)], errors],
+      String(text),
+    );
+  }
 });

@@ -4,83 +4,75 @@ import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { positive } from '#lib/model/duration-schema.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
 import { readYaml } from '#lib/model/yaml-place.ts';
 import type { Place } from '#lib/model/yaml-place.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 
 import { discoveryKind } from './discovery.ts';
 import type { DiscoveredGroup } from './discovery.ts';
-
-const groups = z.array(
-  z.object({
-    targets: z.array(z.string()),
-    labels: z.record(z.string(), z.string()).default({}),
-  }),
-);
+import { readTargetGroups } from './target-groups.ts';
 
 export interface FileRead {
   readonly groups: readonly DiscoveredGroup[];
-  /** One message for each file that could not be read, and for each target that is no address. */
+  /** One message for each file that could not be read, and for each entry that is left out. */
   readonly errors: readonly string[];
 }
 
-/** The groups of one file. @param areAddresses whether to leave out and name targets that aren't addresses */
-const readGroups = (text: string, file: string, areAddresses: boolean): FileRead => {
-  const yaml = readYaml(text);
+type FileGroups = Pick<FileRead, 'errors'> & { readonly groups: FileRead['groups'] | null };
+
+/** Windows PowerShell writes UTF-16. */
+const textOf = (bytes: Uint8Array): string =>
+  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
+
+/** The groups of one file; null if it can't be read. @param areAddresses whether targets must be addresses */
+const readGroups = async (file: string, areAddresses: boolean): Promise<FileGroups> => {
+  const yaml = readYaml(textOf(await readFile(file)), { hasNulls: true });
   const problem = ({ line }: Place, message: string): string => `${file}:${line}: ${message}`;
   const [syntaxError] = yaml.errors;
-  if (syntaxError !== undefined) return { groups: [], errors: [problem(syntaxError, syntaxError.message)] };
-  const read = groups.safeParse(yaml.value === null || yaml.value === '' ? [] : yaml.value);
-  if (!read.success) {
-    const [issue] = read.error.issues;
-    const at = issue?.path ?? [];
-    const message = issue?.message ?? 'not a list of target groups';
-    return { groups: [], errors: [problem(yaml.placeOf(at), `${at.join('.')}: ${message}`)] };
-  }
+  if (syntaxError !== undefined) return { groups: null, errors: [problem(syntaxError, syntaxError.message)] };
+  const list = yaml.value ?? [];
+  if (!Array.isArray(list))
+    return { groups: null, errors: [problem(yaml.placeOf([]), 'must be a list of target groups')] };
   const errors: string[] = [];
-  const found = read.data.map((group, i) => ({
-    labels: { ...group.labels, __meta_filepath: file },
-    targets: group.targets.flatMap((target, j) => {
-      const parsed = parseHostPort(target);
-      if (parsed.ok || !areAddresses) return target;
-      errors.push(problem(yaml.placeOf([i, 'targets', j]), `this target is left out: ${parsed.error}`));
-      return [];
-    }),
-  }));
-  return { groups: found, errors };
+  const groups = readTargetGroups(list, areAddresses, (at, message) =>
+    errors.push(problem(yaml.placeOf(at), message)),
+  );
+  return {
+    groups: groups.map(({ targets, labels }) => ({ targets, labels: { ...labels, __meta_filepath: file } })),
+    errors,
+  };
 };
 
 /**
  * Reads target files, JSON or YAML, by glob patterns relative to the configuration's folder (Prometheus documentation,
  * `<file_sd_config>`). A file that cannot be read is an error of its own; the others count.
+ * @param before the groups of the last read, which stay for such a file
  */
 export const readTargetFiles = async (
   patterns: readonly string[],
   folder: string,
   areAddresses = true,
+  before: readonly DiscoveredGroup[] = [],
 ): Promise<FileRead> => {
-  const found: DiscoveredGroup[] = [];
-  const errors: string[] = [];
-  const attempt = async (what: string, work: () => Promise<void>): Promise<void> => {
-    try {
-      await work();
-    } catch (cause) {
-      errors.push(`${what}: ${messageOf(cause)}`);
-    }
-  };
+  const found = new Map<string, FileRead>();
   for (const pattern of patterns)
-    await attempt(pattern, async () => {
+    try {
       for await (const name of glob(pattern, { cwd: folder })) {
         const file = path.resolve(folder, name);
-        await attempt(file, async () => {
-          const read = readGroups(await readFile(file, 'utf8'), file, areAddresses);
-          found.push(...read.groups);
-          errors.push(...read.errors);
+        const { groups, errors } = await readGroups(file, areAddresses).catch((cause: unknown) => ({
+          groups: null,
+          errors: [`${file}: ${messageOf(cause)}`],
+        }));
+        found.set(file, {
+          groups: groups ?? before.filter(({ labels }) => labels.__meta_filepath === file),
+          errors,
         });
       }
-    });
-  return { groups: found, errors };
+    } catch (cause) {
+      found.set(pattern, { groups: [], errors: [`${pattern}: ${messageOf(cause)}`] });
+    }
+  const all = [...found.values()];
+  return { groups: all.flatMap(({ groups }) => groups), errors: all.flatMap(({ errors }) => errors) };
 };
 
 /** Targets from files, which are read again when they change (Prometheus documentation, `<file_sd_config>`). */
@@ -91,8 +83,10 @@ export const fileDiscovery = discoveryKind({
   isLocal: true,
   follow: ({ files, refresh_interval: refreshMs }, { folder, areAddresses, found, signal }) => {
     let reading = Promise.resolve();
+    let before: readonly DiscoveredGroup[] = [];
     const read = async (): Promise<void> => {
-      const { groups, errors } = await readTargetFiles(files, folder, areAddresses);
+      const { groups, errors } = await readTargetFiles(files, folder, areAddresses, before);
+      before = groups;
       if (!signal.aborted) found(groups, errors);
     };
     const readAgain = (): void => void (reading = reading.then(read));

@@ -6,10 +6,7 @@ import { maskQuery } from '#lib/model/secret.ts';
 import { discoveryKind } from './discovery.ts';
 import { getJson } from './get-json.ts';
 import { poll } from './poll.ts';
-
-const answer = z.array(
-  z.object({ targets: z.array(z.string()), labels: z.record(z.string(), z.string()).nullish() }),
-);
+import { readTargetGroups } from './target-groups.ts';
 
 /** Target groups from a URL (Prometheus documentation, `<http_sd_config>` and "Writing HTTP service discovery"). */
 export const httpDiscovery = discoveryKind({
@@ -19,12 +16,15 @@ export const httpDiscovery = discoveryKind({
   follow: ({ url, refresh_interval: intervalMs }, context) =>
     poll(
       intervalMs,
-      async (signal) => {
+      async (signal, report) => {
         const headers = { 'x-prometheus-refresh-interval-seconds': String(intervalMs / 1000) };
-        const read = answer.safeParse(await getJson(new URL(url), headers, { ...context, signal }));
-        if (!read.success)
-          throw new Error(`${new URL(url).origin} didn’t answer with a list of target groups`);
-        return read.data.map(({ targets, labels }) => ({
+        const { origin } = new URL(url);
+        const list = (await getJson(new URL(url), headers, { ...context, signal })) ?? [];
+        if (!Array.isArray(list)) throw new Error(`${origin} didn’t answer with a list of target groups`);
+        const groups = readTargetGroups(list, false, (path, message) =>
+          report(`${origin}: ${path.join('.')}: ${message}`),
+        );
+        return groups.map(({ targets, labels }) => ({
           targets,
           labels: { ...labels, __meta_url: maskQuery(url) },
         }));

@@ -3,17 +3,24 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { DiscoveredGroup, DiscoveryContext } from './discovery.ts';
 
-/** Reads all groups now and at every interval. After an error, the previous groups stay. */
+/**
+ * Reads all groups now and at every interval. After an error, the previous groups stay.
+ * @param read reports the parts that it can't read
+ */
 export const poll = (
   intervalMs: Ms,
-  read: (signal: AbortSignal) => Promise<readonly DiscoveredGroup[]>,
+  read: (signal: AbortSignal, report: (error: string) => void) => Promise<readonly DiscoveredGroup[]>,
   { found, failed, signal }: Pick<DiscoveryContext, 'found' | 'failed' | 'signal'>,
 ): void => {
   let timer: NodeJS.Timeout | null = null;
   const once = async (): Promise<void> => {
     try {
-      const groups = await read(AbortSignal.any([signal, AbortSignal.timeout(Math.max(intervalMs, 10_000))]));
-      if (!signal.aborted) found(groups);
+      const errors: string[] = [];
+      const groups = await read(
+        AbortSignal.any([signal, AbortSignal.timeout(Math.max(intervalMs, 10_000))]),
+        (error) => errors.push(error),
+      );
+      if (!signal.aborted) found(groups, errors.sort());
     } catch (cause) {
       if (!signal.aborted) failed(messageOf(cause));
     }

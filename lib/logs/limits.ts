@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { LogEntry, LogStream } from './log-stream.ts';
 
 /** Loki's defaults (Loki documentation, "limits_config"). */
-const MAX = {
+export const MAX = {
   line: 256 * 1024,
   labels: 15,
   labelName: 1024,
@@ -42,9 +42,13 @@ const streamProblem = (labels: Labels): PushLoss | null => {
   return all.length > MAX.labels || isLong ? 'invalid' : null;
 };
 
-const lineProblem = ({ us, line, metadata }: LogEntry, now: Ms): PushLoss | null => {
+/** Why a line with this time in microseconds isn't stored; null: it is. */
+export const timeProblem = (us: number, now: Ms): PushLoss | null => {
   if (us / 1000 < now - MAX.ageMs) return 'too-old';
-  if (us / 1000 > now + MAX.aheadMs) return 'in-future';
+  return us / 1000 > now + MAX.aheadMs ? 'in-future' : null;
+};
+
+const lineProblem = ({ line, metadata }: LogEntry): PushLoss | null => {
   const values = Object.entries(metadata);
   // The store joins the names by newlines, and uses the empty one itself.
   if (values.some(([name]) => name === '' || name.includes('\n'))) return 'invalid';
@@ -57,10 +61,11 @@ const lineProblem = ({ us, line, metadata }: LogEntry, now: Ms): PushLoss | null
 export const withinLimits = (streams: readonly LogStream[], now: Ms): Accepted => {
   const lost = new Map<PushLoss, number>();
   let lines = 0;
-  const kept = streams.flatMap(({ labels, entries }) => {
+  const kept = streams.flatMap(({ labels, entries, unreadable = 0 }) => {
+    if (unreadable > 0) lost.set('invalid', (lost.get('invalid') ?? 0) + unreadable);
     const problem = streamProblem(labels);
     const accepted = entries.filter((entry) => {
-      const reason = problem ?? lineProblem(entry, now);
+      const reason = problem ?? timeProblem(entry.us, now) ?? lineProblem(entry);
       if (reason !== null) lost.set(reason, (lost.get(reason) ?? 0) + 1);
       return reason === null;
     });

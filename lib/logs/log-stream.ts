@@ -14,4 +14,6 @@ export interface LogEntry {
 export interface LogStream {
   readonly labels: Labels;
   readonly entries: readonly LogEntry[];
+  /** How many more entries were sent that can't be read; absent: none. */
+  readonly unreadable?: number;
 }

@@ -133,3 +133,92 @@ test('hostile input is refused or kept as text, but never crashes or hangs', () 
   const nested = `<13>1 - - - - - ${'[a b="'.repeat(20_000)}`;
   assert.ok(parseSyslog(nested, '', NOW).entry.line.length > 1000);
 });
+
+test('a line of JSON stays whole unless each field is stored elsewhere', () => {
+  for (const line of [
+    '{"level":"error","msg":"write failed","error":"disk full"}',
+    '{"levelname":"ERROR","message":"no leader"}',
+    '{"msg":"a","time":"2026-12-27 07:42:03,336"}',
+    '{"msg":"a","time":0.153}',
+    '{"msg":"a","time":"Dec 27 07:42:03"}',
+    '{"msg":"a","msg":"b"}',
+    '{"msg":"a","host":"b","hostname":"c"}',
+    '{"msg":"a","level":"notice"}',
+    '{"msg":"a","level":"constructor"}',
+    '{"msg":"a","level":{"toString":1}}',
+  ]) {
+    const entry = parseNdjson(line, NOW)[0]?.entries[0];
+    assert.deepEqual([entry?.line, entry?.us], [line, NOW * 1000]);
+  }
+  const names = fc.constantFrom(
+    'ts',
+    'time',
+    'msg',
+    'log',
+    'level',
+    'host',
+    'hostname',
+    'traceId',
+    'trace_id',
+    '',
+  );
+  fc.assert(
+    fc.property(fc.array(names, { maxLength: 5 }), (all) => {
+      const stored = JSON.stringify(
+        parseNdjson(`{${all.map((name, i) => `"${name}":"value${i}"`).join()}}`, NOW),
+      );
+      return all.every((_, i) => stored.includes(`value${i}`));
+    }),
+    { seed: 1, numRuns: 500 },
+  );
+});
+
+test('an odd entry of a push to Loki’s API is counted, and costs only itself', () => {
+  const values = [['x', 'a'], null, ['1000', 'b', { n: null, user: { id: 1 } }]];
+  const streams = [
+    { stream: { port: 80, rack: null }, values },
+    { labels: '{', values },
+  ];
+  assert.deepEqual(parseLokiJson(JSON.stringify({ streams })), [
+    {
+      labels: { port: '80' },
+      entries: [{ us: 1, ns: 0, line: 'b', metadata: { user: '{"id":1}' } }],
+      unreadable: 2,
+    },
+    { labels: {}, entries: [], unreadable: 3 },
+  ]);
+});
+
+test('a record of OTLP keeps long values and those of the same name, beside one that can’t be read', () => {
+  const stack = 'x'.repeat(20_000);
+  const attributes = Object.entries({ 'a.b': '1', a_b: '2', stack }).map(([key, stringValue]) => ({
+    key,
+    value: { stringValue },
+  }));
+  const logRecords = [{ timeUnixNano: 'now' }, { severityNumber: 'SEVERITY_NUMBER_WARN2', attributes }];
+  const [stream] = decodeOtlpLogsJson(
+    Buffer.from(JSON.stringify({ resourceLogs: [{ scopeLogs: [{ logRecords }] }] })),
+  );
+  assert.equal(stream?.unreadable, 1);
+  assert.deepEqual(stream.entries[0]?.metadata, {
+    a_b: '2',
+    a_b_2: '1',
+    stack,
+    severity_text: 'WARN',
+    severity_number: '14',
+  });
+});
+
+test('a syslog message keeps repeated parameters, and a time that can’t be right', () => {
+  const timestamp = '1970-01-01T00:00:09Z';
+  const { entry } = parseSyslog(`<13>1 ${timestamp} vm zk - - [origin ip="a" ip="b"][flag] up`, '', NOW);
+  assert.equal(entry.us, NOW * 1000);
+  assert.deepEqual(entry.metadata, {
+    level: 'info',
+    facility: 'user',
+    origin_ip: 'b',
+    origin_ip_2: 'a',
+    sd_id: 'flag',
+    timestamp,
+  });
+});

@@ -3,31 +3,51 @@ import { z } from 'zod';
 
 import { readMessage } from '#lib/metrics/protobuf/message.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { listOf, objectOf } from '#lib/traces/otlp/json-values.ts';
 
 import type { LogEntry, LogStream } from '../log-stream.ts';
 import { parseSelector } from '../logql/parse.ts';
 
+import { metadataOf, readableStream, readOrNull } from './entries.ts';
+import type { Field } from './entries.ts';
 import { instantOf } from './instant.ts';
 
-const LabelsSchema = z.record(z.string(), z.string());
-const PushSchema = z.object({
-  streams: z.array(
-    z.object({
-      stream: LabelsSchema.optional(),
-      /** Of the deprecated `/api/prom/push`. */
-      labels: z.string().optional(),
-      values: z.array(
-        z
-          .tuple([z.string(), z.string()])
-          .rest(z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))),
-      ),
-    }),
-  ),
+const PushSchema = z.object({ streams: z.array(z.unknown()) });
+const StreamSchema = z.object({
+  stream: z.unknown().optional(),
+  /** Of the deprecated `/api/prom/push`. */
+  labels: z.string().nullish(),
+  values: z.array(z.unknown()).nullable(),
 });
 
 /** Labels as in `{job="varlogs"}`. */
 const labelsOf = (text: string): Labels =>
   Object.fromEntries(parseSelector(text).map(({ name, value }) => [name, value]));
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
+
+/** The fields of an object as texts, without those that are null. @throws TypeError if it is no object */
+const fieldsOf = (from: unknown): Field[] =>
+  Object.entries(objectOf(from)).flatMap(([name, value]): Field[] =>
+    value === null ? [] : [[name, textOf(value)]],
+  );
+
+const entryFrom = (from: unknown): LogEntry | null => {
+  const [time, line, ...metadata] = listOf(from);
+  const at = typeof time === 'string' ? instantOf(time) : null;
+  if (at === null || line === undefined || line === null) return null;
+  return { us: at.us, ns: at.ns, line: textOf(line), metadata: metadataOf(metadata.flatMap(fieldsOf)) };
+};
+
+const streamFrom = (from: unknown): LogStream => {
+  const parsed = StreamSchema.safeParse(from);
+  if (!parsed.success) return readableStream(null, [null]);
+  const { stream, labels, values } = parsed.data;
+  return readableStream(
+    readOrNull(() => (stream == null ? labelsOf(labels ?? '{}') : Object.fromEntries(fieldsOf(stream)))),
+    (values ?? []).map((value) => readOrNull(() => entryFrom(value))),
+  );
+};
 
 /**
  * Reads the JSON that Loki's clients push (Loki documentation, "Ingest logs").
@@ -39,15 +59,7 @@ export const parseLokiJson = (body: string): readonly LogStream[] => {
     const [issue] = parsed.error.issues;
     throw new TypeError(`${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`);
   }
-  return parsed.data.streams.map(({ stream, labels, values }) => ({
-    labels: stream ?? labelsOf(labels ?? '{}'),
-    entries: values.map(([time, line, metadata = {}]) => {
-      const at = instantOf(time);
-      if (at === null) throw new TypeError(`${JSON.stringify(time)} is no time in nanoseconds`);
-      const values = Object.entries(metadata).map(([name, value]) => [name, String(value)]);
-      return { ...at, line, metadata: Object.fromEntries(values) };
-    }),
-  }));
+  return parsed.data.streams.map(streamFrom);
 };
 
 /** A line with the labels of its stream. */
@@ -99,7 +111,7 @@ const readEntry = (reader: BinaryReader): LogEntry => {
     us: seconds * 1e6 + us,
     ns: nanoseconds - us * 1000,
     line,
-    metadata: Object.fromEntries(metadata),
+    metadata: metadataOf(metadata),
   };
 };
 
@@ -116,15 +128,15 @@ export const parseLokiProtobuf = (body: Uint8Array): readonly LogStream[] => {
       reader.skip(type, field);
       continue;
     }
-    let labels: Labels = {};
+    let labels = '';
     const entries: LogEntry[] = [];
     readMessage(reader, (part) => {
-      if (part === 1) labels = labelsOf(reader.string());
+      if (part === 1) labels = reader.string();
       else if (part === 2) entries.push(readEntry(reader));
       else return false;
       return true;
     });
-    streams.push({ labels, entries });
+    streams.push(readableStream(labels === '' ? {} : readOrNull(() => labelsOf(labels)), entries));
   }
   return streams;
 };

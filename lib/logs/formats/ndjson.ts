@@ -2,6 +2,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { levelOfWord } from '../level.ts';
+import { MAX } from '../limits.ts';
 import type { LogEntry, LogStream } from '../log-stream.ts';
 
 import { instantOf } from './instant.ts';
@@ -24,14 +25,16 @@ const SOURCES: Readonly<Record<string, string>> = {
   pod: 'pod',
 };
 /** The numbers that pino and bunyan write. */
-const PINO_LEVELS: Readonly<Record<string, string>> = {
-  10: 'trace',
-  20: 'debug',
-  30: 'info',
-  40: 'warn',
-  50: 'error',
-  60: 'critical',
-};
+const PINO_LEVELS: ReadonlyMap<string, string> = new Map([
+  ['10', 'trace'],
+  ['20', 'debug'],
+  ['30', 'info'],
+  ['40', 'warn'],
+  ['50', 'error'],
+  ['60', 'critical'],
+]);
+/** Earlier times are durations, or dates without a year, which `Date.parse` puts into 2001. */
+const EARLIEST_US = Date.UTC(2002, 0) * 1000;
 
 /** Seconds, milliseconds, microseconds or nanoseconds since 1970, by their size. */
 const instantFrom = (value: unknown): Pick<LogEntry, 'us' | 'ns'> | null => {
@@ -48,8 +51,12 @@ const instantFrom = (value: unknown): Pick<LogEntry, 'us' | 'ns'> | null => {
   return { us: Math.round(ms * factor), ns: 0 };
 };
 
-const textOf = (value: unknown): string =>
-  typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
+/** How many fields a flat JSON object has in its text, where loggers may repeat a name. */
+const writtenFields = (line: string): number =>
+  line
+    .replaceAll(/\\./g, '')
+    .replaceAll(/"[^"]*"/g, '')
+    .split(',').length;
 
 /** A line, and the labels of its stream. */
 export interface ReadLine {
@@ -68,27 +75,35 @@ const readJsonLine = (line: string, now: Ms): ReadLine => {
     return plain;
   }
   const fields = new Map<string, unknown>(Object.entries(Object(parsed)));
-  const take = (names: readonly string[]): unknown =>
-    fields.get(names.find((name) => fields.has(name)) ?? '');
+  const take = (names: readonly string[]): unknown => {
+    const found = names.find((name) => fields.has(name));
+    return found === undefined ? undefined : fields.get(found);
+  };
   const level = take(LEVELS);
-  const word = PINO_LEVELS[String(level)] ?? levelOfWord(String(level));
-  const metadata: [string, string][] = word === null || word === undefined ? [] : [['level', word]];
-  const labels: [string, string][] = [];
+  const written = typeof level === 'string' || typeof level === 'number' ? String(level).toLowerCase() : '';
+  const word = PINO_LEVELS.get(written) ?? levelOfWord(written);
+  const labels = new Map<string, string>();
+  const ids = new Map<string, string>();
   for (const [name, value] of fields) {
+    if (typeof value !== 'string' || value.length > MAX.labelValue) continue;
     const label = Object.hasOwn(SOURCES, name) ? SOURCES[name] : undefined;
-    if (label !== undefined && typeof value === 'string' && value !== '') labels.push([label, value]);
-    if (/^(?:trace|span)_?id$/i.test(name) && typeof value === 'string')
-      metadata.push([name.toLowerCase().startsWith('trace') ? 'trace_id' : 'span_id', value.toLowerCase()]);
+    if (label !== undefined && value !== '') labels.set(label, value);
+    if (/^(?:trace|span)_?id$/i.test(name))
+      ids.set(name.toLowerCase().startsWith('trace') ? 'trace_id' : 'span_id', value.toLowerCase());
   }
+  const instant = instantFrom(take(TIMES));
+  const at = instant !== null && instant.us >= EARLIEST_US ? instant : null;
   const text = take(TEXTS);
-  // A line with nothing but a message needs no JSON around it.
-  const isBare = typeof text === 'string' && fields.size <= 2 + labels.length + metadata.length;
+  // A message needs no JSON around it if each of the other fields is stored elsewhere.
+  const stored =
+    1 + labels.size + ids.size + Number(at !== null) + Number(word === written || PINO_LEVELS.has(written));
+  const isBare = typeof text === 'string' && fields.size === stored && writtenFields(line) === stored;
   return {
     labels: Object.fromEntries(labels),
     entry: {
-      ...(instantFrom(take(TIMES)) ?? { us: now * 1000, ns: 0 }),
-      line: isBare ? textOf(text) : line,
-      metadata: Object.fromEntries(metadata),
+      ...(at ?? { us: now * 1000, ns: 0 }),
+      line: isBare ? text : line,
+      metadata: Object.fromEntries(word === null ? ids : [['level', word], ...ids]),
     },
   };
 };
@@ -104,6 +119,7 @@ export const groupLines = (lines: readonly ReadLine[]): readonly LogStream[] =>
 export const parseNdjson = (text: string, now: Ms): readonly LogStream[] =>
   groupLines(
     text
+      .replace(/^\uFEFF/, '')
       .split(/\r?\n/)
       .filter((line) => line !== '')
       .map((line) => readJsonLine(line, now)),

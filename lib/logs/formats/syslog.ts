@@ -1,8 +1,10 @@
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { timeProblem } from '../limits.ts';
 import type { LogEntry } from '../log-stream.ts';
 
+import { metadataOf } from './entries.ts';
 import type { ReadLine } from './ndjson.ts';
 
 const LEVELS = ['critical', 'critical', 'critical', 'error', 'warn', 'info', 'info', 'debug'];
@@ -47,6 +49,8 @@ const present = (values: Labels): Labels =>
 
 interface Message {
   readonly at: Pick<LogEntry, 'us' | 'ns'> | null;
+  /** As it was written. */
+  readonly timestamp: string;
   readonly host: string;
   readonly app: string;
   readonly metadata: Labels;
@@ -55,24 +59,25 @@ interface Message {
 
 const read5424 = (text: string, header: RegExpExecArray): Message => {
   const [all, time = '', host = '', app = '', procid = '', msgid = ''] = header;
-  const metadata = new Map(Object.entries(present({ procid, msgid })));
+  const metadata = Object.entries(present({ procid, msgid }));
   let rest = text.slice(all.length);
   if (rest.startsWith('-')) rest = rest.slice(1);
   else
     for (let element = ELEMENT.exec(rest); element !== null; element = ELEMENT.exec(rest)) {
       const [whole, id = '', parameters = ''] = element;
+      if (parameters === '') metadata.push(['sd_id', id]);
       for (const [, name = '', value = ''] of parameters.matchAll(PARAMETER))
-        metadata.set(`${id}_${name}`.replaceAll(/\W/g, '_'), value.replaceAll(/\\(["\\\]])/g, '$1'));
+        metadata.push([`${id}_${name}`.replaceAll(/\W/g, '_'), value.replaceAll(/\\(["\\\]])/g, '$1')]);
       rest = rest.slice(whole.length);
     }
   // `rsyslog` keeps the space after the name of the program, so that there are two.
   const line = rest.replace(/^ {1,2}/, '').replace(/^\uFEFF/, '');
-  return { at: timeOf(time), host, app, metadata: Object.fromEntries(metadata), line };
+  return { at: timeOf(time), timestamp: time, host, app, metadata: metadataOf(metadata), line };
 };
 
 const read3164 = (text: string, now: Ms): Message => {
   const header = HEADER_3164.exec(text);
-  if (header === null) return { at: null, host: '', app: '', metadata: {}, line: text };
+  if (header === null) return { at: null, timestamp: '', host: '', app: '', metadata: {}, line: text };
   const [
     all,
     month,
@@ -89,7 +94,8 @@ const read3164 = (text: string, now: Ms): Message => {
     month === undefined
       ? timeOf(time ?? '')
       : { us: localTime(month, day, [hours, minutes, seconds], now) * 1000, ns: 0 };
-  return { at, host, app, metadata: present({ procid }), line: text.slice(all.length) };
+  const timestamp = time ?? `${month} ${day} ${hours}:${minutes}:${seconds}`;
+  return { at, timestamp, host, app, metadata: present({ procid }), line: text.slice(all.length) };
 };
 
 /**
@@ -102,16 +108,20 @@ export const parseSyslog = (message: string, peer: string, now: Ms): ReadLine =>
   const priority = Number(number ?? 13); // user.notice, as RFC 3164 says
   const rest = text.slice(prefix.length);
   const header = HEADER_5424.exec(rest);
-  const { at, host, app, metadata, line } = header === null ? read3164(rest, now) : read5424(rest, header);
+  const { at, timestamp, host, app, metadata, line } =
+    header === null ? read3164(rest, now) : read5424(rest, header);
+  // A sender with a wrong clock or in another time zone can't be told that its lines are refused.
+  const isTimely = at !== null && timeProblem(at.us, now) === null;
   return {
     labels: present({ host: host === '' || host === '-' ? peer : host, app }),
     entry: {
-      ...(at ?? { us: now * 1000, ns: 0 }),
+      ...(isTimely ? at : { us: now * 1000, ns: 0 }),
       line: unescaped(line),
       metadata: {
         level: LEVELS[priority % 8] ?? 'unknown',
         facility: FACILITIES[priority >> 3] ?? String(priority >> 3),
         ...metadata,
+        ...(isTimely ? {} : present({ timestamp })),
       },
     },
   };

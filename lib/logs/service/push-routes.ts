@@ -44,8 +44,8 @@ const readLoki = async (request: PushRequest): Promise<readonly LogStream[]> => 
 
 /** Lines without a time get that of their arrival (opentelemetry-proto, `logs.proto`: `observed_time_unix_nano`). */
 const withTime = (streams: readonly LogStream[], now: Ms): readonly LogStream[] =>
-  streams.map(({ labels, entries }) => ({
-    labels,
+  streams.map(({ entries, ...stream }) => ({
+    ...stream,
     entries: entries.map((entry) => (entry.us === 0 ? { ...entry, us: now * 1000 } : entry)),
   }));
 

@@ -7,9 +7,9 @@ import fc from 'fast-check';
 import { METRICS_DATA } from './descriptor.ts';
 import { decodeOtlpRequest } from './request.ts';
 
-const decodeJson = (metric: unknown) =>
+const decodeJson = (...metrics: unknown[]) =>
   decodeOtlpRequest(
-    Buffer.from(JSON.stringify({ resourceMetrics: [{ scopeMetrics: [{ metrics: [metric] }] }] })),
+    Buffer.from(JSON.stringify({ resourceMetrics: [{ scopeMetrics: [{ metrics }] }] })),
     'json',
   );
 const point = (fields: object) => ({ name: 'a', gauge: { dataPoints: [fields] } });
@@ -32,7 +32,7 @@ test('numbers may be written in every way that the encoding allows', () => {
   }
 });
 
-test('what isn’t a request is an error', () => {
+test('an invalid metric or data point is counted, and the others are read', () => {
   for (const metric of [
     point({ timeUnixNano: 'now' }),
     point({ timeUnixNano: '1.5' }),
@@ -43,8 +43,18 @@ test('what isn’t a request is an error', () => {
     { name: 'a', gauge: [] },
     { name: 'a', histogram: { dataPoints: [{ bucketCounts: '1' }] } },
     null,
-  ])
-    assert.throws(() => decodeJson(metric), JSON.stringify(metric));
+  ]) {
+    const { resourceMetrics, invalid } = decodeJson(metric, point({ asInt: 7 }));
+    const points = resourceMetrics[0]?.scopeMetrics[0]?.metrics.flatMap(
+      ({ gauge }) => gauge?.dataPoints ?? [],
+    );
+    assert.deepEqual(
+      [points?.map(({ asInt }) => asInt), [...(invalid?.values() ?? [])]],
+      [[7], [1]],
+      JSON.stringify(metric),
+    );
+  }
+  assert.throws(() => decodeOtlpRequest(Buffer.from('{"resourceMetrics":1}'), 'json'));
 });
 
 test('damaged bytes are an error or another request', () => {

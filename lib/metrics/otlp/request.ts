@@ -129,20 +129,55 @@ const request = z.object({
     )
     .default([]),
 });
-export type OtlpRequest = z.infer<typeof request>;
+export type OtlpRequest = z.infer<typeof request> & {
+  /** The entries that were left out because they can't be read, by the reason; absent: none. */
+  readonly invalid?: ReadonlyMap<string, number>;
+};
 
 const parseJson = (body: Uint8Array): Json => {
   const value: unknown = JSON.parse(new TextDecoder().decode(body));
   return z.record(z.string(), z.unknown()).parse(value);
 };
 
+/** The lists whose entries don't depend on each other. */
+const LISTS: ReadonlySet<PropertyKey | undefined> = new Set([
+  'resourceMetrics',
+  'scopeMetrics',
+  'metrics',
+  'dataPoints',
+]);
+
+/** Removes the innermost entry around each issue from `sent`. @returns how many, by the reason */
+const removeInvalid = (sent: unknown, issues: readonly z.core.$ZodIssue[]): Map<string, number> => {
+  const counts = new Map<string, number>();
+  const removed = new Map<unknown[], Set<unknown>>();
+  for (const { path } of issues) {
+    const depth = path.findLastIndex((_, i) => LISTS.has(path[i - 1]));
+    const list = path.slice(0, depth).reduce<unknown>((at, key) => Reflect.get(Object(at), key), sent);
+    if (!Array.isArray(list) || removed.get(list)?.has(path[depth]) === true) continue;
+    removed.set(list, (removed.get(list) ?? new Set()).add(path[depth]));
+    const reason = `invalid ${path
+      .slice(depth - 1)
+      .filter((key) => typeof key === 'string')
+      .join('.')}`;
+    counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  }
+  for (const [list, indexes] of removed)
+    for (const [i, entry] of list.splice(0).entries()) if (!indexes.has(i)) list.push(entry);
+  return counts;
+};
+
 /**
  * Decodes a request of the OTLP metrics service (OpenTelemetry specification, "OTLP/HTTP").
- * @throws Error if it is malformed
+ * @throws Error if it is malformed as a whole
  */
-export const decodeOtlpRequest = (body: Uint8Array, format: 'protobuf' | 'json'): OtlpRequest =>
-  request.parse(
+export const decodeOtlpRequest = (body: Uint8Array, format: 'protobuf' | 'json'): OtlpRequest => {
+  const sent =
     format === 'json'
       ? parseJson(body)
-      : toJson(METRICS_DATA, fromBinary(METRICS_DATA, body), { enumAsInteger: true }),
-  );
+      : toJson(METRICS_DATA, fromBinary(METRICS_DATA, body), { enumAsInteger: true });
+  const whole = request.safeParse(sent);
+  if (whole.success) return whole.data;
+  const invalid = removeInvalid(sent, whole.error.issues);
+  return { ...request.parse(sent), invalid };
+};

@@ -2,7 +2,7 @@ import type { WrittenBefore, WrittenNumbers } from '#lib/metrics/tsdb/ordered-wr
 import type { Task } from '#lib/model/task.ts';
 
 import type { KnownSeries } from './known-series.ts';
-import { readFields } from './write-request.ts';
+import { InvalidLabels, readFields } from './write-request.ts';
 
 /** Tags of `WriteRequest.timeseries`, `TimeSeries.labels` and `samples`, `Sample.value` and `timestamp`. */
 const [SERIES, LABEL, SAMPLE, VALUE, AT] = [0x0a, 0x0a, 0x12, 0x09, 0x10];
@@ -119,13 +119,16 @@ class PlainReader implements WrittenNumbers {
 /**
  * Decodes a request of version 1.0 with nothing but labels and numbers, as nearly all are.
  * @returns null if it has anything else, or is malformed; the full decoder tells
- * @throws Error if a series has invalid labels
  */
 export function* decodePlainRequest(body: Uint8Array, known: KnownSeries): Task<WrittenNumbers | null> {
   const reader = new PlainReader(body, known);
-  while (reader.read(SERIES_PER_STEP)) {
-    if (reader.isAtEnd) return reader;
-    yield;
+  try {
+    while (reader.read(SERIES_PER_STEP)) {
+      if (reader.isAtEnd) return reader;
+      yield;
+    }
+  } catch (cause) {
+    if (!(cause instanceof InvalidLabels)) throw cause;
   }
   return null;
 }

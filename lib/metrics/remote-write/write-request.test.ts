@@ -154,7 +154,7 @@ test('Prometheus’s special NaN ends a series; any other is a value', () => {
   );
 });
 
-test('a series without a name, or with a label twice, makes the request malformed', () => {
+test('a series without a name, or with a label twice, is reported and costs only itself', () => {
   const twice = new BinaryWriter();
   inside(twice, 1, () => {
     for (const value of ['a', 'b'])
@@ -169,11 +169,14 @@ test('a series without a name, or with a label twice, makes the request malforme
             .string(value),
       );
   });
-  assert.throws(() => runSync(decodeWriteRequest(twice.finish(), 1)), /invalid labels/);
-  assert.throws(
-    () => runSync(decodeWriteRequest(first([{ labels: { a: 'b' }, samples: [] }]), 1)),
-    /has no name/,
-  );
+  assert.match(runSync(decodeWriteRequest(twice.finish(), 1)).mislabeled?.[0] ?? '', /invalid labels/);
+  const samples = [{ at: 1, value: 1, stale: false }];
+  const body = first([
+    { labels: { a: 'b' }, samples },
+    { labels: { __name__: 'up' }, samples },
+  ]);
+  const { series, mislabeled } = runSync(decodeWriteRequest(body, 1));
+  assert.deepEqual([series.length, mislabeled], [1, ['a series has no name: {"a":"b"}', 1]]);
 });
 
 test('a damaged body is an error or another request, and never hangs', () => {

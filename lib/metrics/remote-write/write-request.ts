@@ -25,6 +25,8 @@ export interface WriteRequest {
   readonly series: readonly WrittenSeries[];
   /** Native histograms whose parts contradict each other. */
   readonly invalid: number;
+  /** The samples of series with invalid labels, and what is wrong with the first; absent: none. */
+  readonly mislabeled?: readonly [reason: string, samples: number];
 }
 
 /** Field numbers of the two versions of the message (Prometheus specification, "Remote-Write"). */
@@ -61,12 +63,16 @@ const [HISTOGRAM_SUM, HISTOGRAM_AT] = [3, 15];
 const STALE = 0x7ff0000000000002n;
 const SERIES_PER_STEP = 1000;
 
-/** @throws Error if a series couldn't be found by them */
+/** A series couldn't be found by its labels. */
+export class InvalidLabels extends Error {}
+
+/** @throws InvalidLabels */
 const labelsFrom = (pairs: readonly (readonly [string, string])[]): Labels => {
   const labels = Object.fromEntries(pairs.filter(([, value]) => value !== ''));
   if (pairs.some(([name]) => !isLabelName(name)) || new Set(pairs.map(([name]) => name)).size < pairs.length)
-    throw new Error(`invalid labels: ${JSON.stringify(pairs)}`);
-  if (labels.__name__ === undefined) throw new Error(`a series has no name: ${JSON.stringify(labels)}`);
+    throw new InvalidLabels(`invalid labels: ${JSON.stringify(pairs)}`);
+  if (labels.__name__ === undefined)
+    throw new InvalidLabels(`a series has no name: ${JSON.stringify(labels)}`);
   return labels;
 };
 
@@ -102,6 +108,7 @@ export function* decodeWriteRequest(body: Uint8Array, version: WriteVersion): Ta
   const symbols: string[] = [];
   const series: WrittenSeries[] = [];
   let invalid = 0;
+  let mislabeled: WriteRequest['mislabeled'];
   const withStarts = version === 2 && readsStarts();
   const started = (sample: Sample, start: Ms): Sample => (start === 0 ? sample : { ...sample, start });
 
@@ -172,7 +179,7 @@ export function* decodeWriteRequest(body: Uint8Array, version: WriteVersion): Ta
     });
     return { labels: Object.fromEntries(labels), value, at };
   };
-  const timeseries = (): WrittenSeries => {
+  const addSeries = (): void => {
     const labels: (readonly [string, string])[] = [];
     const samples: Sample[] = [];
     const exemplars: Exemplar[] = [];
@@ -190,15 +197,20 @@ export function* decodeWriteRequest(body: Uint8Array, version: WriteVersion): Ta
       return true;
     });
     if (hasHistograms) samples.sort((a, b) => a.at - b.at); // they are listed apart from numbers
-    return { labels: labelsFrom(labels), samples, exemplars };
+    try {
+      series.push({ labels: labelsFrom(labels), samples, exemplars });
+    } catch (cause) {
+      if (!(cause instanceof InvalidLabels)) throw cause;
+      mislabeled = [mislabeled?.[0] ?? cause.message, (mislabeled?.[1] ?? 0) + samples.length];
+    }
   };
 
   while (reader.pos < reader.len) {
     const [field, type] = reader.tag();
-    if (field === fields.series) series.push(timeseries());
+    if (field === fields.series) addSeries();
     else if (field === fields.symbols) symbols.push(reader.string());
     else reader.skip(type, field);
     if (series.length % SERIES_PER_STEP === SERIES_PER_STEP - 1) yield;
   }
-  return { series, invalid };
+  return { series, invalid, ...(mislabeled === undefined ? {} : { mislabeled }) };
 }

@@ -39,7 +39,7 @@ export interface WriteReceipt {
   readonly samples: number;
   readonly histograms: number;
   readonly exemplars: number;
-  readonly rejected: readonly (readonly [reason: Rejection | 'invalid histogram', samples: number])[];
+  readonly rejected: readonly (readonly [reason: string, samples: number])[];
 }
 
 /** The data points that weren't stored, by the reason. */
@@ -101,9 +101,13 @@ export const createRemoteWrite = ({
   function* store(body: Uint8Array, version: WriteVersion): Task<WriteReceipt> {
     const numbers = version === 1 ? yield* decoded(decodePlainRequest(body, known)) : null;
     if (numbers !== null) return yield* writeNumbers(numbers);
-    const { series, invalid } = yield* decoded(decodeWriteRequest(body, version));
+    const { series, invalid, mislabeled } = yield* decoded(decodeWriteRequest(body, version));
     const { rejected, ...stored } = yield* write(series);
-    return { ...stored, rejected: invalid === 0 ? rejected : [['invalid histogram', invalid], ...rejected] };
+    const histograms = invalid === 0 ? [] : [['invalid histogram', invalid] as const];
+    return {
+      ...stored,
+      rejected: [...histograms, ...(mislabeled === undefined ? [] : [mislabeled]), ...rejected],
+    };
   }
   function* writeNumbers(numbers: WrittenNumbers): Task<WriteReceipt> {
     const rejected = new Map<Rejection, number>();
@@ -142,7 +146,7 @@ export const createRemoteWrite = ({
     const converted = yield* seriesOfOtlp(request, otlp(), hasFeature('type-and-unit-labels'));
     yield;
     const { rejected } = yield* write(converted.series);
-    return { rejected: [...converted.rejected, ...rejected] };
+    return { rejected: [...(request.invalid ?? []), ...converted.rejected, ...rejected] };
   }
   return {
     receive: async (requests) => {

@@ -1,7 +1,7 @@
 import type { AttributeValue, Attributes } from '#lib/model/attributes.ts';
 
 import type { Instant, SpanSource } from '../span.ts';
-import { MAX_DEPTH, MAX_ENTRIES, shortened } from './limits.ts';
+import { MAX_DEPTH, MAX_ENTRIES, SPAN_LIMITS } from './limits.ts';
 
 export type Json = Readonly<Record<string, unknown>>;
 
@@ -63,11 +63,11 @@ export const parseJson = (body: Uint8Array): unknown => {
 };
 
 /** An `AnyValue` in JSON. SDKs send null for numbers that JSON doesn't have (OpenTelemetry specification, "JSON Protobuf Encoding"). */
-export const valueOf = (from: unknown, depth = 0): AttributeValue => {
+export const valueOf = (from: unknown, limits = SPAN_LIMITS, depth = 0): AttributeValue => {
   if (depth > MAX_DEPTH) throw new RangeError('a value has too many levels');
   const { stringValue, boolValue, intValue, doubleValue, arrayValue, kvlistValue, bytesValue } =
     objectOf(from);
-  if (stringValue != null) return shortened(textOf(stringValue));
+  if (stringValue != null) return limits.text(textOf(stringValue));
   if (boolValue != null) return boolValue === true;
   if (intValue != null) return integerOf(intValue);
   if (doubleValue != null) {
@@ -75,19 +75,19 @@ export const valueOf = (from: unknown, depth = 0): AttributeValue => {
     return Number.isInteger(double) ? { double } : double;
   }
   if (arrayValue != null)
-    return listOf(objectOf(arrayValue).values).map((value) => valueOf(value, depth + 1));
-  if (kvlistValue != null) return { entries: attributesOf(objectOf(kvlistValue).values, depth + 1) };
+    return listOf(objectOf(arrayValue).values).map((value) => valueOf(value, limits, depth + 1));
+  if (kvlistValue != null) return { entries: attributesOf(objectOf(kvlistValue).values, limits, depth + 1) };
   if (bytesValue != null) return new Uint8Array(Buffer.from(textOf(bytesValue), 'base64'));
   return null;
 };
 
 /** The attributes within the limit. */
-export const attributesOf = (from: unknown, depth = 0): Attributes => {
+export const attributesOf = (from: unknown, limits = SPAN_LIMITS, depth = 0): Attributes => {
   const list = listOf(from);
   const entries: [string, AttributeValue][] = [];
-  for (const one of list.length > MAX_ENTRIES ? list.slice(0, MAX_ENTRIES) : list) {
+  for (const one of list.length > limits.entries ? list.slice(0, limits.entries) : list) {
     const { key, value } = objectOf(one);
-    entries.push([textOf(key), valueOf(value, depth)]);
+    entries.push([textOf(key), valueOf(value, limits, depth)]);
   }
   return entries;
 };

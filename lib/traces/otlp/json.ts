@@ -1,4 +1,5 @@
 import type { DecodedSpans } from '../decode.ts';
+import { SpanBatch } from '../span-batch.ts';
 import { SPAN_KINDS } from '../span.ts';
 import type { Span, SpanEvent, SpanKind, SpanLink, SpanSource, SpanStatus } from '../span.ts';
 import {
@@ -91,20 +92,20 @@ const spanOf = (from: Json, source: SpanSource): Span | null => {
  * @throws Error if it is malformed
  */
 export const decodeOtlpJson = (body: Uint8Array): DecodedSpans => {
-  const spans: Span[] = [];
-  let invalid = 0;
+  const batch = new SpanBatch();
   for (const part of listOf(objectOf(parseJson(body)).resourceSpans)) {
     const { resource, scopeSpans } = objectOf(part);
-    const attributes = attributesOf(objectOf(resource).attributes);
+    let attributes: SpanSource['resource'] | undefined;
     for (const one of listOf(scopeSpans)) {
       const { scope, spans: sent } = objectOf(one);
-      const source = sourceOf(attributes, scopeOf(scope));
-      for (const value of listOf(sent)) {
-        const span = spanOf(objectOf(value), source);
-        if (span === null) invalid += 1;
-        else spans.push(span);
-      }
+      let source: SpanSource | undefined;
+      for (const value of listOf(sent))
+        batch.add(() => {
+          attributes ??= attributesOf(objectOf(resource).attributes);
+          source ??= sourceOf(attributes, scopeOf(scope));
+          return spanOf(objectOf(value), source);
+        });
     }
   }
-  return { spans, lost: invalid === 0 ? [] : [['invalid-id', invalid]] };
+  return batch.result();
 };

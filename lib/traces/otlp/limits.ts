@@ -12,6 +12,13 @@ export const shortened = (text: string): string =>
     ? text
     : `${text.slice(0, MAX_LENGTH)}… [${text.length - MAX_LENGTH} more characters]`;
 
+/** How much of attributes a decoder keeps. */
+export interface AttributeLimits {
+  readonly entries: number;
+  readonly text: (text: string) => string;
+}
+export const SPAN_LIMITS: AttributeLimits = { entries: MAX_ENTRIES, text: shortened };
+
 /** The two halves of a 64-bit number of nanoseconds since 1970. Exact for all years that a clock may show. */
 export const instantOf = (high: number, low: number): Instant => {
   const rest = high * 296 + low; // 2^32 ns are 4,294,967 µs and 296 ns

@@ -1,6 +1,7 @@
 import type { Attributes } from '#lib/model/attributes.ts';
 
 import type { DecodedSpans } from '../decode.ts';
+import { SpanBatch } from '../span-batch.ts';
 import { SPAN_KINDS } from '../span.ts';
 import type { Instant, Span, SpanEvent, SpanLink, SpanSource, SpanStatus } from '../span.ts';
 import { durationOf, MAX_ENTRIES } from './limits.ts';
@@ -63,7 +64,7 @@ const readStatus = (reader: WireReader): { readonly status: SpanStatus; readonly
 };
 
 /** Reads a span into `to`, or counts it there if it has no valid id. */
-const readSpan = (reader: WireReader, source: SpanSource, to: { spans: Span[]; invalid: number }): void => {
+const readSpan = (reader: WireReader, source: SpanSource): Span | null => {
   const attributes: WireAttributes = { entries: [], dropped: 0 };
   const events: SpanEvent[] = [];
   const links: SpanLink[] = [];
@@ -136,12 +137,9 @@ const readSpan = (reader: WireReader, source: SpanSource, to: { spans: Span[]; i
     }
   }
   dropped.attributes += attributes.dropped;
-  if (idProblem(traceId, id, parentId) !== null) {
-    to.invalid += 1;
-    return;
-  }
+  if (idProblem(traceId, id, parentId) !== null) return null;
   const isStarted = start.us > 0;
-  to.spans.push({
+  return {
     traceId,
     id,
     parentId: parentOf(parentId),
@@ -159,15 +157,11 @@ const readSpan = (reader: WireReader, source: SpanSource, to: { spans: Span[]; i
     dropped,
     source,
     zipkin: null,
-  });
+  };
 };
 
 /** Reads `ScopeSpans`, whose scope may follow its spans. */
-const readScope = (
-  reader: WireReader,
-  resource: Attributes,
-  to: { spans: Span[]; invalid: number },
-): void => {
+const readScope = (reader: WireReader, resource: Attributes, to: SpanBatch): void => {
   const spans: number[] = [];
   let scope = NO_SCOPE;
   const end = reader.enter();
@@ -182,7 +176,7 @@ const readScope = (
   const source = sourceOf(resource, scope);
   for (const start of spans) {
     reader.pos = start;
-    readSpan(reader, source, to);
+    to.add(() => readSpan(reader, source));
   }
   reader.pos = end;
 };
@@ -193,7 +187,7 @@ const readScope = (
  */
 export const decodeOtlpProtobuf = (body: Uint8Array): DecodedSpans => {
   const reader = new WireReader(body);
-  const to: { spans: Span[]; invalid: number } = { spans: [], invalid: 0 };
+  const to = new SpanBatch();
   while (reader.isWithin(reader.len)) {
     const tag = reader.uint32();
     if (tag !== 0x0a) {
@@ -217,5 +211,5 @@ export const decodeOtlpProtobuf = (body: Uint8Array): DecodedSpans => {
     }
     reader.pos = end;
   }
-  return { spans: to.spans, lost: to.invalid === 0 ? [] : [['invalid-id', to.invalid]] };
+  return to.result();
 };

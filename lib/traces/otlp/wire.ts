@@ -4,7 +4,8 @@ import type { AttributeValue, Attributes } from '#lib/model/attributes.ts';
 
 import type { Instant } from '../span.ts';
 import { KnownTexts } from './known-texts.ts';
-import { instantOf, MAX_DEPTH, MAX_ENTRIES, shortened } from './limits.ts';
+import { instantOf, MAX_DEPTH, SPAN_LIMITS } from './limits.ts';
+import type { AttributeLimits } from './limits.ts';
 
 const KNOWN = new KnownTexts(8192);
 
@@ -17,9 +18,11 @@ export interface WireAttributes {
 /** Reads the messages of OTLP field by field, without an object for each (opentelemetry-proto, `common.proto`). */
 export class WireReader extends BinaryReader {
   readonly #body: Buffer;
+  readonly #limits: AttributeLimits;
 
-  constructor(body: Uint8Array) {
+  constructor(body: Uint8Array, limits = SPAN_LIMITS) {
     super(body);
+    this.#limits = limits;
     this.#body = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
   }
 
@@ -29,6 +32,16 @@ export class WireReader extends BinaryReader {
     const end = this.pos + length;
     if (end > this.len) throw new RangeError('a message is longer than the body');
     return end;
+  }
+
+  /** Lets `read` enter the next message, and continues after that message wherever `read` has stopped. */
+  isolated<T>(read: () => T): T {
+    const start = this.pos;
+    const end = this.enter();
+    this.pos = start;
+    const result = read();
+    this.pos = end;
+    return result;
   }
 
   /** Whether the message has another field. @throws RangeError if the last one was longer than the message */
@@ -91,7 +104,7 @@ export class WireReader extends BinaryReader {
       const tag = this.uint32();
       switch (tag) {
         case 0x0a:
-          value = shortened(this.text());
+          value = this.#limits.text(this.text());
           break;
         case 0x10:
           value = this.bool();
@@ -135,7 +148,7 @@ export class WireReader extends BinaryReader {
   /** Reads a `KeyValue` into `to`. */
   attribute(to: WireAttributes, depth = 0): void {
     const end = this.enter();
-    if (to.entries.length === MAX_ENTRIES) {
+    if (to.entries.length === this.#limits.entries) {
       to.dropped += 1;
       this.pos = end;
       return;

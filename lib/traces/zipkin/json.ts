@@ -1,4 +1,5 @@
 import type { DecodedSpans } from '../decode.ts';
+import { SpanBatch } from '../span-batch.ts';
 import { countOf, listOf, objectOf, parseJson, textOf } from '../otlp/json-values.ts';
 import type { Endpoint, SpanKind } from '../span.ts';
 import { createSpanBuilder, endpointOf } from './draft.ts';
@@ -44,25 +45,27 @@ const readTag = ([key, value]: [string, unknown]): [string, string] => {
 export const decodeZipkinJson = (body: Uint8Array): DecodedSpans => {
   if (body.length === 0) return { spans: [], lost: [] };
   const build = createSpanBuilder();
-  const spans = listOf(parseJson(body)).map((value) => {
-    const span = objectOf(value);
-    if (span.binaryAnnotations !== undefined)
-      throw new TypeError('spans of version 1 belong to /api/v1/spans');
-    return build({
-      traceId: textOf(span.traceId),
-      id: textOf(span.id),
-      parentId: textOf(span.parentId),
-      kind: kindOf(span.kind),
-      name: textOf(span.name),
-      timestampUs: countOf(span.timestamp),
-      durationUs: countOf(span.duration),
-      local: readEndpoint(span.localEndpoint),
-      remote: readEndpoint(span.remoteEndpoint),
-      annotations: listOf(span.annotations).map(readAnnotation),
-      tags: new Map(Object.entries(objectOf(span.tags)).map(readTag)),
-      isShared: span.shared === true,
-      isDebug: span.debug === true,
+  const batch = new SpanBatch();
+  for (const value of listOf(parseJson(body)))
+    batch.add(() => {
+      const span = objectOf(value);
+      if (span.binaryAnnotations !== undefined)
+        throw new TypeError('spans of version 1 belong to /api/v1/spans');
+      return build({
+        traceId: textOf(span.traceId),
+        id: textOf(span.id),
+        parentId: textOf(span.parentId),
+        kind: kindOf(span.kind),
+        name: textOf(span.name),
+        timestampUs: countOf(span.timestamp),
+        durationUs: countOf(span.duration),
+        local: readEndpoint(span.localEndpoint),
+        remote: readEndpoint(span.remoteEndpoint),
+        annotations: listOf(span.annotations).map(readAnnotation),
+        tags: new Map(Object.entries(objectOf(span.tags)).map(readTag)),
+        isShared: span.shared === true,
+        isDebug: span.debug === true,
+      });
     });
-  });
-  return { spans, lost: [] };
+  return batch.result();
 };

@@ -1,8 +1,9 @@
 import ipaddr from 'ipaddr.js';
 
 import type { DecodedSpans } from '../decode.ts';
+import { SpanBatch } from '../span-batch.ts';
 import { WireReader } from '../otlp/wire.ts';
-import type { Endpoint, Span, SpanKind } from '../span.ts';
+import type { Endpoint, SpanKind } from '../span.ts';
 import { createSpanBuilder, endpointOf } from './draft.ts';
 import type { ZipkinDraft } from './draft.ts';
 
@@ -126,11 +127,11 @@ const readSpan = (reader: WireReader): ZipkinDraft => {
 export const decodeZipkinProtobuf = (body: Uint8Array): DecodedSpans => {
   const reader = new WireReader(body);
   const build = createSpanBuilder();
-  const spans: Span[] = [];
+  const batch = new SpanBatch();
   while (reader.isWithin(reader.len)) {
     const tag = reader.uint32();
-    if (tag === 0x0a) spans.push(build(readSpan(reader)));
+    if (tag === 0x0a) reader.isolated(() => batch.add(() => build(readSpan(reader))));
     else reader.skipField(tag);
   }
-  return { spans, lost: [] };
+  return batch.result();
 };

@@ -1,4 +1,5 @@
 import type { DecodedSpans } from '../decode.ts';
+import { SpanBatch } from '../span-batch.ts';
 import { countOf, listOf, objectOf, parseJson, textOf } from '../otlp/json-values.ts';
 import type { Json } from '../otlp/json-values.ts';
 import type { Endpoint, SpanKind } from '../span.ts';
@@ -172,11 +173,13 @@ const halvesOf = (span: Json): readonly Half[] => {
 export const decodeZipkinVersion1 = (body: Uint8Array): DecodedSpans => {
   if (body.length === 0) return { spans: [], lost: [] };
   const build = createSpanBuilder();
-  const spans = listOf(parseJson(body)).flatMap((value) => {
-    const span = objectOf(value);
-    if (span.localEndpoint !== undefined || span.remoteEndpoint !== undefined || span.tags !== undefined)
-      throw new TypeError('spans of version 2 belong to /api/v2/spans');
-    return halvesOf(span).map(build);
-  });
-  return { spans, lost: [] };
+  const batch = new SpanBatch();
+  for (const value of listOf(parseJson(body)))
+    batch.add(() => {
+      const span = objectOf(value);
+      if (span.localEndpoint !== undefined || span.remoteEndpoint !== undefined || span.tags !== undefined)
+        throw new TypeError('spans of version 2 belong to /api/v2/spans');
+      return halvesOf(span).map(build);
+    });
+  return batch.result();
 };

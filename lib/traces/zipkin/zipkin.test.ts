@@ -37,7 +37,7 @@ test('ids are padded, trimmed and folded as in Zipkin', () => {
   assert.equal(one({ id: 'a', parentId: 'b' }).parentId, '000000000000000b');
 });
 
-test('malformed spans reject the whole list', () => {
+test('a malformed span costs only itself, and is the error of a list without others', () => {
   const broken: readonly object[] = [
     { traceId: null },
     { id: null },
@@ -56,6 +56,9 @@ test('malformed spans reject the whole list', () => {
     { binaryAnnotations: [] },
   ];
   for (const fields of broken) assert.throws(() => one(fields), TypeError, JSON.stringify(fields));
+  const mixed = [...broken, {}].map((fields) => ({ traceId: '1', id: '2', ...fields }));
+  const { spans, lost } = decodeSpans(Buffer.from(JSON.stringify(mixed)), 'zipkin-json');
+  assert.deepEqual([spans.length, lost], [1, [['invalid', broken.length]]]);
   for (const body of ['hello', '{', '{}', '[1]'])
     assert.throws(() => decodeSpans(Buffer.from(body), 'zipkin-json'), body);
 });

@@ -19,6 +19,7 @@ import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/api/schema-watchdogs.
 import { formatDuration } from '#lib/model/time.ts';
 import type { WatchdogState } from '#lib/model/watchdog.ts';
 import { request } from '#lib/view/client/http.ts';
+import { shellWord } from '#lib/model/shell-word.ts';
 
 import { WatchdogForm } from './watchdog-form.tsx';
 
@@ -134,7 +135,10 @@ const PingUrl = ({ url }: { url: string }) => {
       <Snippets
         snippets={[
           ['watchdogs.url', url],
-          ['watchdogs.for-script', `${curl} ${url}/start\n./your-job\n${curl} ${url}/$?`],
+          [
+            'watchdogs.for-script',
+            `${curl} ${shellWord(url)}/start\n./your-job\n${curl} ${shellWord(url)}/$?`,
+          ],
           ['watchdogs.for-alertmanager', `- name: quorate\n  webhook_configs:\n    - url: ${url}`],
         ]}
       />

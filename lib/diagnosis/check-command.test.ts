@@ -39,3 +39,11 @@ test('an address can’t run anything in the shell that the command is pasted in
     }
   assert.equal(commandFor('tcp', 'tcp://-oProxyCommand=x:1'), null);
 });
+
+test('there is no command for a host that is neither a name nor an address', () => {
+  for (const host of ['a;whoami;b', '$(id)', '`id`', 'a&b', "a'b", '*', '~'])
+    for (const url of [`tcp://${host}:80`, `http://${host}:80`]) {
+      for (const kind of ['peer', 'cpu', 'http']) assert.equal(commandFor(kind, url), null, url);
+      assert.equal(checkCommand('peer', { subject: 'tcp://a:1', observer: url }), null, url);
+    }
+});

@@ -1,6 +1,10 @@
-/** Quotes a word for a POSIX shell. Addresses may come from discovery, so they must not run anything. */
-const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+import { shellWord } from '#lib/model/shell-word.ts';
+
+/**
+ * A DNS name or an IP address, which no shell and no program reads as anything else. Hosts may come from discovery, and
+ * quoting isn't enough: `ssh` passes its arguments to a second shell.
+ */
+const HOST = /^(?:\w[\w.-]{0,253}|\[[\da-f:.]+\])$/i;
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'https:': '443' };
 
@@ -15,16 +19,15 @@ interface Place {
 
 const placeOf = (url: string): Place | null => {
   if (!URL.canParse(url)) return null;
-  const { hostname, port, protocol } = new URL(url);
+  const { hostname, port, protocol, href } = new URL(url);
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
-  // A name that starts with a hyphen would be read as an option.
-  return host === '' || host.startsWith('-')
+  return !HOST.test(hostname)
     ? null
     : {
-        host: quoted(host),
-        address: quoted(hostname),
+        host,
+        address: shellWord(hostname),
         port: port || (DEFAULT_PORTS[protocol] ?? '80'),
-        url: /^https?:$/.test(protocol) ? quoted(url) : null,
+        url: /^https?:$/.test(protocol) ? shellWord(href) : null,
       };
 };
 

@@ -40,6 +40,8 @@ const BINARY_OPS: readonly ReadonlySet<string>[] = [
 ].map((ops) => new Set(ops));
 /** Deeper expressions could exceed the stack. */
 const MAX_DEPTH = 100;
+/** A chain of operators nests as deeply as it is long. */
+const MAX_TOKENS = 5000;
 const NO_GROUPING: Grouping = { without: false, labels: [] };
 
 const isOneOf = <T extends string>(names: readonly T[], text: string): text is T =>
@@ -54,6 +56,8 @@ class Parser {
   constructor(text: string) {
     this.#text = text;
     this.#tokens = lex(text);
+    if (this.#tokens.length > MAX_TOKENS)
+      this.#fail(`the expression has more than ${MAX_TOKENS} parts; shorten it`, this.#tokens[MAX_TOKENS]);
   }
 
   get #token(): Token {

@@ -35,7 +35,6 @@ import { tail } from './tail.ts';
 
 /** How many lines a query returns at most. */
 export const MAX_LINES = 5000;
-const MAX_POINTS = 11_000;
 const MAX_SERIES = 500;
 /** Longer queries are stopped, so that they don't hold up others. */
 const DEADLINE_MS: Ms = 60_000;
@@ -124,8 +123,6 @@ const findMetric = async (
 ): Promise<LogMatrix> => {
   const since = performance.now();
   const grid = gridOf(from, to, stepMs);
-  if (!(stepMs > 0) || grid.count > MAX_POINTS)
-    throw new LogqlError(`a query may have at most ${MAX_POINTS} points per series; use a longer step`);
   const stats = emptyStats();
   const series = await evaluateMetric(expr, grid, createRangeReader(store, grid, stats, signal));
   const most = Math.max(MAX_SERIES, limit);

@@ -10,6 +10,7 @@ import {
   type Call,
   type DurationExpr,
   type Expr,
+  type Subquery,
   type TimeShift,
   type VectorSelector,
 } from './ast.ts';
@@ -42,6 +43,9 @@ export interface Reach extends Span {
   /** Ranges contain no stale markers. */
   readonly withMarkers: boolean;
 }
+
+/** With more, a single series of a subquery would have more samples than any query may hold. */
+const MAX_SUBQUERY_STEPS = 50_000_000;
 
 /** Keeps columns as they are. */
 const heldOf = (samples: Iterable<Sample>, withMarkers: boolean): SampleColumns => {
@@ -77,13 +81,16 @@ export class Selection {
   readonly #kept = new Map<VectorSelector, readonly FetchedSeries[]>();
   /** The selectors whose start timestamps are read: to find resets, or instead of their values. */
   readonly #starts = new Map<VectorSelector, 'resets' | 'values'>();
+  /** At most how often the expression that is being prepared is evaluated. */
+  #evaluations: number;
 
-  /** @throws PromqlEvalError if a duration is out of range */
+  /** @throws PromqlEvalError if a duration is out of range, or a subquery has too many steps */
   constructor(expr: Expr, queryable: Queryable, steps: QuerySteps, options: EvalOptions, work: Work) {
     this.steps = steps;
     this.options = options;
     this.#queryable = queryable;
     this.#work = work;
+    this.#evaluations = steps.stepMs > 0 ? Math.floor((steps.to - steps.from) / steps.stepMs) + 1 : 1;
     // An instant query has a single step, so it needs only the newest sample of each series.
     this.#prepare(expr, steps, steps.stepMs > 0 ? steps.stepMs : 1);
   }
@@ -179,6 +186,22 @@ export class Selection {
     this.reaches.set(left, { ...reach, steps: { ...reach.steps, wants } });
   }
 
+  #prepareSubquery(node: Subquery, span: Span): void {
+    const rangeMs = this.positiveMs(node.range);
+    const stepMs = node.step === null ? this.options.subqueryStepMs : this.positiveMs(node.step);
+    const [from, to] = [this.shifted(node, span.from) - rangeMs, this.shifted(node, span.to)];
+    const outer = this.#evaluations;
+    // Windows that overlap share their steps, and there are none between windows.
+    const steps = Math.min(Math.ceil((to - from) / stepMs), outer * Math.ceil(rangeMs / stepMs));
+    if (steps > MAX_SUBQUERY_STEPS)
+      throw new PromqlEvalError(
+        `a subquery has ${steps} steps, and at most ${MAX_SUBQUERY_STEPS} are possible; use a longer step or a shorter range`,
+      );
+    this.#evaluations = steps;
+    this.#prepare(node.expr, { from, to }, null);
+    this.#evaluations = outer;
+  }
+
   /**
    * Notes what the selectors of an expression read if it is evaluated in a time range.
    * @param stepMs interval of these evaluations, or null if they may be at any time
@@ -207,11 +230,9 @@ export class Selection {
         this.reaches.set(selector, { ...read, steps: null, withMarkers: false });
         return;
       }
-      case 'subquery': {
-        const from = this.shifted(node, span.from) - this.positiveMs(node.range);
-        this.#prepare(node.expr, { from, to: this.shifted(node, span.to) }, null);
+      case 'subquery':
+        this.#prepareSubquery(node, span);
         return;
-      }
       case 'paren':
       case 'unary':
         this.#prepare(node.expr, span, stepMs);

@@ -4,6 +4,7 @@ import type { Task } from '#lib/model/task.ts';
 import { createQueryMemory, samplesInHeap } from './query-memory.ts';
 import type { MemoryBounds } from './query-memory.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 /** A query that ended without a result, with Prometheus's message if there is one. */
 export class QueryStopped extends Error {
@@ -55,8 +56,10 @@ export const createQueryRunner = (
       running += 1;
       return;
     }
-    if (waiting.length >= MAX_WAITING)
+    if (waiting.length >= MAX_WAITING) {
+      limitReached('query queue', 'queries are refused, because too many wait; send fewer or simpler ones');
       throw new QueryStopped('unavailable', `too many queries: ${MAX_RUNNING} run and ${MAX_WAITING} wait`);
+    }
     await new Promise<void>((resolve, reject) => {
       const settle = (end: () => void): void => {
         clearTimeout(timer);

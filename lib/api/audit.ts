@@ -12,6 +12,7 @@ import { principal } from './principal.ts';
 import { promptOr } from './prompt.ts';
 import { accessOf } from './route.ts';
 import type { Description, Route } from './route.ts';
+import { textOf as bodyText } from './request.ts';
 
 /** How to read our own API. */
 export interface OwnApi {
@@ -64,10 +65,8 @@ const subjectOf = (
 /** The ID in the body of a request, or of the response to one that creates something. */
 const idIn = async (message: Request | Response): Promise<string | null> => {
   if (message.headers.get('content-type')?.startsWith('application/json') !== true) return null;
-  const body: unknown = await message
-    .clone()
-    .json()
-    .catch(() => null);
+  const text = 'method' in message ? bodyText(message.clone()) : message.clone().text();
+  const body: unknown = await text.then(JSON.parse).catch(() => null);
   if (!isObject(body)) return null;
   const id = body.id ?? body.silenceID ?? ('indicator' in body ? body.name : null);
   return typeof id === 'string' && id !== '' ? id : null;

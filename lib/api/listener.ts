@@ -22,6 +22,7 @@ import { retryHeaders } from './problem.ts';
 import { respondDirectly } from './prometheus/direct.ts';
 import { withoutPrefix } from './prometheus/prefix.ts';
 import { unready } from './prometheus/unready.ts';
+import { holdingBody, SMALL_BODY_BYTES } from './request.ts';
 
 /** Its routes check the sender by `push-access` instead, before they read the body. */
 const HEARTBEATS = /^\/api\/heartbeats(?:\/|$)/;
@@ -68,7 +69,7 @@ const withHeaders = (request: Request, response: Response): Response => {
 /** The response to a request of the API, unless it may not be made or comes too early. It lacks `headersFor`. */
 const answer = async (request: Request): Promise<Response> => {
   const { pathname } = new URL(request.url);
-  return (await instead(request, pathname)) ?? (await handle(request, pathname));
+  return (await instead(request, pathname)) ?? (await holdingBody(request, () => handle(request, pathname)));
 };
 
 const respond = async (request: Request): Promise<Response> => withHeaders(request, await answer(request));
@@ -106,6 +107,10 @@ const listen = getRequestListener(send, {
     ),
 });
 
+/** No page takes a body, but Next.js would buffer it outside of the budget. The API answers with 404. */
+const hasLargeBody = ({ headers }: IncomingMessage): boolean =>
+  Number(headers['content-length']) > SMALL_BODY_BYTES || headers['transfer-encoding'] !== undefined;
+
 /**
  * Responds to the requests of the API in place of Next.js, which would spend milliseconds of CPU on each.
  * @returns false for pages and their files
@@ -113,7 +118,11 @@ const listen = getRequestListener(send, {
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
   incoming.url = withoutPrefix(incoming.url ?? '');
   if (respondDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
-  if (!isApiPath(incoming.url.split('?', 1)[0] ?? '')) return false;
+  if (
+    !isApiPath(incoming.url.split('?', 1)[0] ?? '') &&
+    (incoming.method === 'GET' || !hasLargeBody(incoming))
+  )
+    return false;
   void listen(incoming, outgoing);
   return true;
 };

@@ -12,7 +12,7 @@ test('the status of an error tells clients whose fault it is, and whether to try
     [refusal('version-mismatch', 'no'), 412, 'version-mismatch', null], // from another thread
     [refusal('deadline', 'no'), 503, 'unavailable', '10'],
     [refusal('thread-dead', 'no'), 503, 'unavailable', '10'],
-    [refusal('ENOSPC', 'no'), 500, 'internal', null],
+    [refusal('EBADF', 'no'), 500, 'internal', null],
     [refusal('constructor', 'no'), 500, 'internal', null],
     [new TypeError('no'), 500, 'internal', null],
     ['no', 500, 'internal', null],
@@ -34,4 +34,16 @@ test('an error points to the field and the place in its text, and never shows a 
     line: 2,
     column: 5,
   });
+});
+
+test('a failing disk is named, without its paths, with a status that senders retry', () => {
+  for (const [text, says] of [
+    ["ENOSPC: no space left on device, open '/data/a'", /disk is full; free/],
+    ['database or disk is full', /disk is full; free/],
+    ["EROFS: read-only file system, open '/data/a'", /read-only; make it writable and try again$/],
+  ] as const) {
+    const { status, body } = problemOf(new Error(text));
+    assert.equal(status, 503);
+    assert.match(body.message, says);
+  }
 });

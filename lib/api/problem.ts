@@ -1,4 +1,5 @@
 import { messageOf } from '#lib/model/message-of.ts';
+import { machineFault } from '#lib/model/machine-fault.ts';
 
 import type { ProblemDto } from './schema.ts';
 
@@ -46,14 +47,20 @@ export class Problem extends Error {
 const isProblemCode = (code: unknown): code is ProblemCode =>
   typeof code === 'string' && Object.hasOwn(STATUS, code);
 
+/** The codes of other layers. Prometheus repeats a write after a 503, but by default not after a 429. */
+const ALIASES: ReadonlyMap<unknown, ProblemCode> = new Map([
+  ['deadline', 'unavailable'],
+  ['thread-dead', 'unavailable'],
+  ['full', 'unavailable'],
+  ['malformed', 'bad-request'],
+]);
+
 /** Converts any thrown value to an HTTP status and body. Unknown errors reveal only their message. */
 export const problemOf = (cause: unknown): { status: number; body: ProblemDto } => {
   const code: unknown = cause instanceof Error && 'code' in cause ? cause.code : undefined;
-  const known: ProblemCode = isProblemCode(code)
-    ? code
-    : code === 'deadline' || code === 'thread-dead'
-      ? 'unavailable'
-      : 'internal';
+  const known = isProblemCode(code) ? code : (ALIASES.get(code) ?? 'internal');
+  const fault = known === 'internal' ? machineFault(cause) : null;
+  if (fault !== null) return { status: STATUS.unavailable, body: { code: 'unavailable', message: fault } };
   const message = messageOf(cause);
   const field = cause instanceof Problem ? cause.field : undefined;
   const place = cause instanceof Problem ? cause.place : undefined;

@@ -1,13 +1,12 @@
 import 'server-only';
 
-import { PushBodies } from '#lib/runtime/push-bodies.ts';
+import { readPush } from '#lib/runtime/push-bodies.ts';
 import { refusalOf } from '#lib/runtime/push-body.ts';
 import { PUSH_PATHS } from '#lib/runtime/push-route.ts';
 
 import { live } from './live.ts';
+import { lengthOf, partsOf } from './request.ts';
 import { route } from './route.ts';
-
-const bodies = new PushBodies();
 
 /** Receive spans and log lines. Thread `telemetry` does it, with the same routes as on its own ports. */
 export const pushRoutes = PUSH_PATHS.map((path) =>
@@ -18,9 +17,10 @@ export const pushRoutes = PUSH_PATHS.map((path) =>
     handle: async ({ request }) => {
       try {
         const sent = Object.fromEntries(request.headers);
-        const parts = request.body?.values({ preventCancel: true }) ?? [];
-        const { status, headers, body } = await bodies.read(parts, (received) =>
-          live().push.receive({ path, headers: sent, body: received }, request.signal),
+        const { status, headers, body } = await readPush(
+          partsOf(request),
+          lengthOf(request.headers),
+          (received) => live().push.receive({ path, headers: sent, body: received }, request.signal),
         );
         return new Response(body instanceof Uint8Array ? new Uint8Array(body) : body, { status, headers });
       } catch (cause) {

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 
 import { LANGS } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { Problem } from './problem.ts';
 
@@ -28,26 +29,35 @@ export const langOf = (request: Request): Lang =>
 
 export const queryOf = (request: Pick<Request, 'url'>): URLSearchParams => new URL(request.url).searchParams;
 
-/** Reads a body. Throws a problem if it is longer than allowed. */
+/** A connection buffers as much anyway, so such a body needs no room in the budget, and is never refused for it. */
+export const SMALL_BODY_BYTES = 64 * 1024;
+
+/** The declared length of a body; 0: unknown. */
+export const lengthOf = (headers: Pick<Headers, 'get'>): number => Number(headers.get('content-length'));
+
+/** The parts of a body, once they are asked for. Canceling them would close the connection before the response. */
+export async function* partsOf(request: Request): AsyncGenerator<Uint8Array> {
+  yield* request.body?.values({ preventCancel: true }) ?? [];
+}
+
+const rooms = new WeakMap<Request, Reservation>();
+
+/** Lets the body of a request count against the budget until `respond` ends, and not only while it is read. */
+export const holdingBody = <T>(request: Request, respond: () => Promise<T>): Promise<T> =>
+  new Reservation('request').during((room) => {
+    rooms.set(request, room);
+    return respond().finally(() => rooms.delete(request));
+  });
+
+/** Reads a body. @throws Error with code `too-large`, or `full` if there is no memory for it now */
 export const bytesOf = async (request: Request, maxBytes: number): Promise<Uint8Array> => {
   // A stream takes more time than all else of a small request.
-  if (Number(request.headers.get('content-length') ?? Infinity) <= maxBytes)
+  if (Number(request.headers.get('content-length') ?? Infinity) <= Math.min(maxBytes, SMALL_BODY_BYTES))
     return new Uint8Array(await request.arrayBuffer());
-  const reader = request.body?.getReader();
-  if (reader === undefined) return new Uint8Array();
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) break;
-    size += value.byteLength;
-    if (size > maxBytes) {
-      reader.releaseLock(); // canceling it would close the connection before the response
-      throw new Problem('too-large', `the body is larger than ${maxBytes} bytes`);
-    }
-    chunks.push(value);
-  }
-  return Buffer.concat(chunks);
+  const read = (room: Reservation): Promise<Uint8Array> =>
+    room.read(partsOf(request), lengthOf(request.headers), maxBytes);
+  const room = rooms.get(request);
+  return room === undefined ? new Reservation('request').during(read) : read(room);
 };
 
 const UTF_8 = new TextDecoder('utf-8', { fatal: false });

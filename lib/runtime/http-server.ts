@@ -5,6 +5,8 @@ import type { Duplex } from 'node:stream';
 
 import type { Ms } from '#lib/model/time.ts';
 
+import { closeIfScarce, limitConnections } from './file-reserve.ts';
+
 const HEADERS_TIMEOUT_MS: Ms = 15_000;
 /** For a whole request with its body: 4 MiB, the largest body that a handler reads, at 1 Mbit/s. */
 const REQUEST_TIMEOUT_MS: Ms = 40_000;
@@ -39,7 +41,7 @@ export const superviseHttpServer = (stalledMs = STALLED_MS): void =>
     if ('server' in message && message.server instanceof Server) {
       message.server.headersTimeout = HEADERS_TIMEOUT_MS;
       message.server.requestTimeout = REQUEST_TIMEOUT_MS;
-      message.server.maxConnections = MAX_CONNECTIONS;
+      limitConnections(message.server, MAX_CONNECTIONS);
     }
     if (
       'request' in message &&
@@ -49,6 +51,7 @@ export const superviseHttpServer = (stalledMs = STALLED_MS): void =>
       message.request.method = 'UNKNOWN';
     if ('response' in message && message.response instanceof ServerResponse) {
       message.response.setTimeout(stalledMs);
+      closeIfScarce(message.response);
       responses.enterWith(message.response);
     }
   });

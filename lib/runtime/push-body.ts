@@ -5,7 +5,9 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { PUSH_LOSSES } from '#lib/model/push-loss.ts';
 import type { PushLoss } from '#lib/model/push-loss.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { machineFault } from '#lib/model/machine-fault.ts';
 
+import { largestBody } from './body-budget.ts';
 import { PUSH_MAX_BYTES } from './push-route.ts';
 import type { PushRequest } from './push-route.ts';
 
@@ -19,7 +21,8 @@ export type BodyEncoding = keyof typeof ENCODINGS | 'identity';
 const SMALL_BYTES = 64 * 1024;
 const OPTIONS = { maxOutputLength: PUSH_MAX_BYTES, chunkSize: 256 * 1024 };
 
-const tooLarge = (): Error => refusal('too-large', `the body is larger than ${PUSH_MAX_BYTES} bytes`);
+const tooLarge = (): Error =>
+  refusal('too-large', `the body is larger than ${largestBody(PUSH_MAX_BYTES)} bytes`);
 
 /** How the body of a request is compressed. @throws Error with code `unsupported` */
 export const encodingOf = ({ headers }: PushRequest): BodyEncoding => {
@@ -31,7 +34,7 @@ export const encodingOf = ({ headers }: PushRequest): BodyEncoding => {
 };
 
 /**
- * Decompresses a body.
+ * Decompresses a body that was accepted earlier, whatever the budget for bodies is now.
  * @throws Error with code `too-large`, or `malformed` if it isn't compressed like that
  */
 export const decompressed = async (body: Uint8Array, encoding: BodyEncoding): Promise<Uint8Array> => {
@@ -77,6 +80,6 @@ export const refusalOf = (cause: unknown): Refusal => {
     status,
     headers: status === 429 || status === 503 ? { 'retry-after': String(RETRY_AFTER_SECONDS) } : {},
     reason,
-    message: messageOf(cause),
+    message: (reason === 'unavailable' ? machineFault(cause) : null) ?? messageOf(cause),
   };
 };

@@ -1,6 +1,11 @@
 import type { PushFormat, PushLoss, PushLosses } from '#lib/model/push-loss.ts';
 
+import { lossText } from './otlp-push.ts';
 import type { PushRequest, PushResponse, PushRoute } from './push-route.ts';
+import { limitReached } from './troubles.ts';
+
+/** Entries that are left out of a request. Their sender doesn't repeat them. */
+const DROPPED: ReadonlySet<PushLoss> = new Set(['invalid-id', 'too-old', 'in-future', 'too-long', 'invalid']);
 
 /** What senders have delivered since the start. */
 export interface PushCounts {
@@ -32,6 +37,11 @@ export const createPushReceiver = (routes: readonly PushRoute[]): PushReceiver =
         lost: [],
       };
     const response = await route.receive(request);
+    if (response.lost.some(([reason]) => DROPPED.has(reason)))
+      limitReached(
+        `${route.format} entries`,
+        `some were left out: ${lossText(response.lost)}; correct their sender`,
+      );
     const count = counts.get(route.format);
     if (count !== undefined) {
       count.accepted += response.accepted;

@@ -3,7 +3,7 @@ import { uncompress, uncompressSync } from 'snappy';
 import { messageOf } from '#lib/model/message-of.ts';
 
 /** The length of a block before compression, which is its first number (snappy, "Format description"). */
-const lengthOf = (compressed: Uint8Array): number => {
+export const blockLength = (compressed: Uint8Array): number => {
   let length = 0;
   for (const [i, byte] of compressed.subarray(0, 5).entries()) {
     length += (byte & 0x7f) * 2 ** (7 * i);
@@ -26,7 +26,7 @@ const failure = (code: 'too-large' | 'bad-request', text: string): Error =>
  * @throws Error with code `too-large` if it would be larger than `maxBytes`, or `bad-request` if it isn't such a block
  */
 export const decompressBlock = async (compressed: Uint8Array, maxBytes: number): Promise<Buffer> => {
-  const length = lengthOf(compressed);
+  const length = blockLength(compressed);
   if (length > maxBytes) throw failure('too-large', `the body is larger than ${maxBytes} bytes`);
   try {
     const body = length <= SMALL_BYTES ? uncompressSync(compressed, COPIED) : await uncompress(compressed);

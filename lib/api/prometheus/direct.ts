@@ -8,7 +8,7 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 import { authenticate } from '../authenticate.ts';
 import { guard } from '../guard.ts';
 import { refusalOf } from '../access.ts';
-import { BODY_LIMIT_BYTES } from '../request.ts';
+import { SMALL_BODY_BYTES } from '../request.ts';
 import type { Description } from '../route.ts';
 import { sendParts } from '../send-parts.ts';
 import { replyOf } from './envelope.ts';
@@ -73,7 +73,7 @@ const query = (incoming: IncomingMessage, outgoing: ServerResponse, common: Comm
   const path = url.split('?', 1)[0] ?? '';
   const evaluation = EVALUATIONS.get(path);
   if (evaluation === undefined) return false;
-  const hasForm = isPostUpTo(incoming, BODY_LIMIT_BYTES) && isForm(headers['content-type'] ?? '');
+  const hasForm = isPostUpTo(incoming, SMALL_BODY_BYTES) && isForm(headers['content-type'] ?? '');
   if (!(hasForm || method === 'GET') || !isAllowed(outlineOf(incoming), evaluation.route)) return false;
   const signal = closingOf(socket);
   void replyOf(async () => {

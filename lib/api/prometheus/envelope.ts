@@ -1,4 +1,5 @@
 import { messageOf } from '#lib/model/message-of.ts';
+import { machineFault } from '#lib/model/machine-fault.ts';
 
 import { BufferedResponse } from '../buffered-response.ts';
 import { retryHeaders } from '../problem.ts';
@@ -58,7 +59,8 @@ const errorOf = (cause: unknown): ApiError => {
   if (isNotReady(cause)) return new ApiError('unavailable', 'Service Unavailable');
   if (codeOf(cause) === 'deadline')
     return new ApiError('timeout', 'query timed out in expression evaluation');
-  return new ApiError('internal', messageOf(cause));
+  const fault = codeOf(cause) === 'full' ? messageOf(cause) : machineFault(cause);
+  return fault === null ? new ApiError('internal', messageOf(cause)) : new ApiError('unavailable', fault);
 };
 
 const list = (name: string, texts: readonly string[] | undefined): string =>

@@ -1,32 +1,33 @@
 import 'server-only';
 
-import { gunzipSync } from 'node:zlib';
-
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import { messageOf } from '#lib/model/message-of.ts';
+import { Reservation } from '#lib/runtime/body-budget.ts';
+import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
+import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
 import { live } from '../live.ts';
 import { Problem, problemOf, retryHeaders } from '../problem.ts';
-import { bytesOf } from '../request.ts';
+import { lengthOf, partsOf } from '../request.ts';
 import { route } from '../route.ts';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 const TYPES = { protobuf: 'application/x-protobuf', json: 'application/json' } as const;
 const [VARINT, BYTES] = [0, 2];
 
-const bodyOf = async (request: Request): Promise<Uint8Array> => {
-  const body = await bytesOf(request, MAX_BYTES);
-  const encoding = request.headers.get('content-encoding') ?? 'identity';
-  if (encoding === 'identity') return body;
-  if (encoding !== 'gzip')
-    throw new Problem('bad-request', `send ${encoding} bodies as gzip, or uncompressed`);
-  try {
-    return gunzipSync(body, { maxOutputLength: MAX_BYTES });
-  } catch (cause) {
-    throw new Problem('bad-request', `the body can’t be decompressed: ${messageOf(cause)}`);
-  }
-};
+/** Their decoder makes several objects of each value. */
+const COUNTS = { protobuf: (body: Uint8Array) => 4 * valuesInProtobuf(body), json: valuesInText };
+
+const store = (request: Request, format: keyof typeof TYPES) =>
+  new Reservation('push').during(async (room) => {
+    const encoding = request.headers.get('content-encoding') ?? 'identity';
+    if (encoding !== 'identity' && encoding !== 'gzip')
+      throw new Problem('bad-request', `send ${encoding} bodies as gzip, or uncompressed`);
+    const body = await room.read(partsOf(request), lengthOf(request.headers), MAX_BYTES);
+    return withUnpacked(body, { encoding, maxBytes: MAX_BYTES, countValues: COUNTS[format] }, (plain) =>
+      live().remoteWrite.receiveOtlp(plain, format),
+    );
+  });
 
 /** Says how many data points weren't stored, in the format of the request. */
 const answerOf = (format: keyof typeof TYPES, rejected: number, reason: string): Uint8Array => {
@@ -52,7 +53,7 @@ const receive = async (request: Request): Promise<Response> => {
       status: 415,
     });
   try {
-    const { rejected } = await live().remoteWrite.receiveOtlp(await bodyOf(request), format);
+    const { rejected } = await store(request, format);
     const count = rejected.reduce((sum, [, points]) => sum + points, 0);
     const reason = rejected.map(([text, points]) => `${text} (${points})`).join(', ');
     return new Response(Buffer.from(answerOf(format, count, reason)), {

@@ -3,12 +3,15 @@ import 'server-only';
 import { compress } from 'snappy';
 
 import { messageOf } from '#lib/model/message-of.ts';
+import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
+import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
 import { live } from '../live.ts';
 import { problemOf, retryHeaders } from '../problem.ts';
+import { bytesOf } from '../request.ts';
 import { route } from '../route.ts';
 
-import { decompressed } from './snappy-body.ts';
+const PACKING = { encoding: 'snappy', maxBytes: 32 * 1024 * 1024, countValues: valuesInProtobuf } as const;
 
 /**
  * Lets other Prometheus servers query our samples, as samples or in the format of Prometheus's storage (Prometheus
@@ -20,8 +23,10 @@ export const readRoute = route('post /api/v1/read', {
   answer: 'application/',
   handle: async ({ request }) => {
     try {
-      const body = await decompressed(request);
-      const result = await live().queries.remoteRead(body, request.signal);
+      const body = await bytesOf(request, PACKING.maxBytes);
+      const result = await withUnpacked(body, PACKING, (plain) =>
+        live().queries.remoteRead(plain, request.signal),
+      );
       if (result.type === 'chunks')
         return new Response(Buffer.from(result.body), {
           headers: {

@@ -1,10 +1,11 @@
 import 'server-only';
 
 import { createWriteGroups } from '#lib/metrics/service/write-groups.ts';
+import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { live } from '../live.ts';
 import { problemOf, retryHeaders } from '../problem.ts';
-import { bytesOf } from '../request.ts';
+import { partsOf, lengthOf } from '../request.ts';
 import { route } from '../route.ts';
 
 export const MAX_WRITE_BYTES = 32 * 1024 * 1024;
@@ -25,7 +26,7 @@ const store = createWriteGroups((requests) => live().remoteWrite.receive(request
 /** Stores the samples of a request. Never rejects: errors are answers. */
 export const receiveWrite = async (
   headers: Pick<Headers, 'get'>,
-  readBody: () => Promise<Uint8Array>,
+  readBody: (room: Reservation) => Promise<Uint8Array>,
 ): Promise<Answer> => {
   const type = headers.get('content-type') ?? '';
   const isSecond = VERSION_2.test(type);
@@ -34,10 +35,12 @@ export const receiveWrite = async (
   if ((headers.get('content-encoding') ?? 'snappy') !== 'snappy')
     return { status: 415, text: 'compress the body with snappy' };
   try {
-    const { samples, histograms, exemplars, rejected } = await store({
-      body: await readBody(),
-      version: isSecond ? 2 : 1,
-    });
+    const { samples, histograms, exemplars, rejected } = await new Reservation('push').during(
+      async (room) => {
+        room.fit(lengthOf(headers), MAX_WRITE_BYTES);
+        return store({ body: await readBody(room), version: isSecond ? 2 : 1 });
+      },
+    );
     const written: Readonly<Record<string, string>> = isSecond
       ? {
           'x-prometheus-remote-write-samples-written': String(samples),
@@ -62,7 +65,9 @@ export const writeRoute = route('post /api/v1/write', {
   answer: 'text/plain',
   status: 204,
   handle: async ({ request }) => {
-    const { text, ...init } = await receiveWrite(request.headers, () => bytesOf(request, MAX_WRITE_BYTES));
+    const { text, ...init } = await receiveWrite(request.headers, (room) =>
+      room.read(partsOf(request), 0, MAX_WRITE_BYTES),
+    );
     return new Response(text, init);
   },
 });

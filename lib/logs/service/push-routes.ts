@@ -1,11 +1,16 @@
+import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { lossText, otlpReceiver } from '#lib/runtime/otlp-push.ts';
-import { decompressed, encodingOf, receivedBody, refusalOf } from '#lib/runtime/push-body.ts';
+import { encodingOf, receivedBody, refusalOf } from '#lib/runtime/push-body.ts';
 import { contentTypeOf, PUSH_MAX_BYTES, SYSLOG_PATH } from '#lib/runtime/push-route.ts';
 import type { PushRequest, PushRoute } from '#lib/runtime/push-route.ts';
-import { decompressBlock } from '#lib/runtime/snappy-block.ts';
+import { COST_PER_BYTE, COST_PER_VALUE } from '#lib/runtime/body-budget.ts';
+import type { Reservation } from '#lib/runtime/body-budget.ts';
+import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
+import { withUnpacked } from '#lib/runtime/push-bodies.ts';
+import type { Packing } from '#lib/runtime/push-bodies.ts';
 import { SyslogFrames } from '#lib/runtime/syslog-frames.ts';
 
 import { parseLokiJson, parseLokiProtobuf } from '../formats/loki.ts';
@@ -19,28 +24,18 @@ import type { Receiver } from './receiver.ts';
 const JSON_TYPE = 'application/json';
 const TEXT_TYPE = 'text/plain; charset=utf-8';
 
-/** Runs a decoder. @throws Error with code `malformed` */
+/** Runs a decoder. @throws Error with code `malformed`, unless the budget for bodies refuses */
 const decode = (read: () => readonly LogStream[]): readonly LogStream[] => {
   try {
     return read();
   } catch (cause) {
+    if (codeOf(cause) === 'full' || codeOf(cause) === 'too-large') throw cause;
     throw refusal('malformed', messageOf(cause));
   }
 };
 
-/** Loki’s clients send everything but JSON as a protobuf message in a snappy block, whatever the headers say. */
-const readLoki = async (request: PushRequest): Promise<readonly LogStream[]> => {
-  const body = receivedBody(request);
-  if (contentTypeOf(request) === JSON_TYPE) {
-    const json = await decompressed(body, encodingOf(request));
-    return decode(() => parseLokiJson(Buffer.from(json).toString()));
-  }
-  const message = await decompressBlock(body, PUSH_MAX_BYTES).catch((cause: unknown) => {
-    const isTooLarge = cause instanceof Error && 'code' in cause && cause.code === 'too-large';
-    throw isTooLarge ? cause : refusal('malformed', messageOf(cause));
-  });
-  return decode(() => parseLokiProtobuf(message));
-};
+const textOf = ({ buffer, byteOffset, length }: Uint8Array): string =>
+  Buffer.from(buffer, byteOffset, length).toString();
 
 /** Lines without a time get that of their arrival (opentelemetry-proto, `logs.proto`: `observed_time_unix_nano`). */
 const withTime = (streams: readonly LogStream[], now: Ms): readonly LogStream[] =>
@@ -53,11 +48,11 @@ const withTime = (streams: readonly LogStream[], now: Ms): readonly LogStream[] 
 export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRoute[] => {
   /** Responds in plain text, as Loki does. Lines that are left out don't prevent others from being stored. */
   const inText =
-    (read: (request: PushRequest) => Promise<readonly LogStream[]>): PushRoute['receive'] =>
+    (receive: (request: PushRequest) => ReturnType<Receiver>): PushRoute['receive'] =>
     async (request) => {
       const headers = { 'content-type': TEXT_TYPE };
       try {
-        const result = await append(await read(request));
+        const result = await receive(request);
         if (result.lost.length === 0) return { status: 204, headers: {}, body: null, ...result };
         return {
           status: 400,
@@ -77,30 +72,55 @@ export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRo
       }
     };
 
-  const receiveOtlp = otlpReceiver('rejectedLogRecords', async (request, isJson) => {
-    const body = await decompressed(receivedBody(request), encodingOf(request));
-    const streams = decode(() => (isJson ? decodeOtlpLogsJson : decodeOtlpLogsProtobuf)(body));
-    return append(withTime(streams, clock.wall()));
-  });
-
-  const readNdjson = async (request: PushRequest): Promise<readonly LogStream[]> => {
-    const body = await decompressed(receivedBody(request), encodingOf(request));
-    return parseNdjson(Buffer.from(body).toString(), clock.wall());
-  };
-
-  const readSyslog = async (request: PushRequest): Promise<readonly LogStream[]> =>
-    groupLines(
-      new SyslogFrames()
-        .add(receivedBody(request))
-        .map((message) => parseSyslog(message.toString(), request.headers.peer ?? '', clock.wall())),
+  const store = (
+    request: PushRequest,
+    countValues: Packing['countValues'],
+    read: (body: Uint8Array, room: Reservation) => readonly LogStream[],
+    encoding: Packing['encoding'] = encodingOf(request),
+  ): ReturnType<Receiver> =>
+    withUnpacked(receivedBody(request), { encoding, maxBytes: PUSH_MAX_BYTES, countValues }, (body, room) =>
+      append(decode(() => read(body, room))),
     );
 
+  /** Loki’s clients send everything but JSON as a protobuf message in a snappy block, whatever the headers say. */
+  const receiveLoki = inText((request) =>
+    contentTypeOf(request) === JSON_TYPE
+      ? store(request, valuesInText, (body) => parseLokiJson(textOf(body)))
+      : store(request, valuesInProtobuf, parseLokiProtobuf, 'snappy'),
+  );
+
+  const receiveOtlp = otlpReceiver('rejectedLogRecords', (request, isJson) =>
+    store(request, isJson ? valuesInText : valuesInProtobuf, (body, room) => {
+      let cost = 0;
+      const streams = (isJson ? decodeOtlpLogsJson : decodeOtlpLogsProtobuf)(body, (fields, characters) => {
+        // Copies share their texts until they are stored, so they cost less than what is received.
+        cost += Math.max(fields * COST_PER_VALUE, characters * COST_PER_BYTE) / 4;
+        room.growTo(cost);
+      });
+      return withTime(streams, clock.wall());
+    }),
+  );
+
+  const receiveNdjson = inText((request) =>
+    store(request, valuesInText, (body) => parseNdjson(textOf(body), clock.wall())),
+  );
+
+  const receiveSyslog = inText((request) =>
+    append(
+      groupLines(
+        new SyslogFrames()
+          .add(receivedBody(request))
+          .map((message) => parseSyslog(message.toString(), request.headers.peer ?? '', clock.wall())),
+      ),
+    ),
+  );
+
   return [
-    { path: SYSLOG_PATH, format: 'syslog', receive: inText(readSyslog) },
-    { path: '/loki/api/v1/push', format: 'loki', receive: inText(readLoki) },
-    { path: '/api/prom/push', format: 'loki', receive: inText(readLoki) },
+    { path: SYSLOG_PATH, format: 'syslog', receive: receiveSyslog },
+    { path: '/loki/api/v1/push', format: 'loki', receive: receiveLoki },
+    { path: '/api/prom/push', format: 'loki', receive: receiveLoki },
     { path: '/v1/logs', format: 'otlp-logs', receive: receiveOtlp },
     { path: '/otlp/v1/logs', format: 'otlp-logs', receive: receiveOtlp },
-    { path: '/api/ingest/logs', format: 'ndjson', receive: inText(readNdjson) },
+    { path: '/api/ingest/logs', format: 'ndjson', receive: receiveNdjson },
   ];
 };

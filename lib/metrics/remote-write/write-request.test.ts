@@ -170,7 +170,7 @@ test('a series without a name, or with a label twice, is reported and costs only
       );
   });
   assert.match(runSync(decodeWriteRequest(twice.finish(), 1)).mislabeled?.[0] ?? '', /invalid labels/);
-  const samples = [{ at: 1, value: 1, stale: false }];
+  const samples = [[1, 1]] as const;
   const body = first([
     { labels: { a: 'b' }, samples },
     { labels: { __name__: 'up' }, samples },

@@ -34,6 +34,7 @@ export interface PendingRequest {
 export interface HttpClient {
   /** @param done gets a body whose memory is used for another one as soon as it returns */
   get(request: HttpRequest, done: (result: HttpResult) => void): PendingRequest;
+  /** Closes the connection. Another request would open a new one. */
   close(): void;
 }
 

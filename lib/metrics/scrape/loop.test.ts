@@ -17,6 +17,9 @@ import { createResponses } from './responses.ts';
 import { offsetOf, stampOf, tickAfter } from './schedule.ts';
 import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
+import { outgoingConnections } from '#lib/runtime/file-reserve.ts';
+import { MACHINE } from '#lib/runtime/shared-usage.ts';
+import { hearTroubles } from '#lib/runtime/troubles.ts';
 import { createTargetIngest } from './target.ts';
 import type { ScrapeTarget } from './target.ts';
 
@@ -398,3 +401,22 @@ test('a body that takes several turns to read may be overwritten after the first
   while (responses.isTaking(ingest)) await nextTurn();
   assert.equal(responses.counters.samples, 2000);
 });
+
+test(
+  'without an open file, a scrape is skipped and reported, and its target isn’t down',
+  { skip: !Number.isFinite(MACHINE.openFiles) },
+  async (t) => {
+    let said = '';
+    outgoingConnections.add(MACHINE.openFiles);
+    hearTroubles(({ reason }) => {
+      if (said === '') outgoingConnections.add(-MACHINE.openFiles);
+      said = reason;
+    }, t.signal);
+    const seen = await scrape(
+      (_request, response) => response.writeHead(200, TEXT).end('a 1\n'),
+      ({ good }) => good >= 1,
+    );
+    assert.match(said, /^scrapes are skipped; raise the limit from \d+ to \d+/);
+    assert.equal(seen.failed, 0);
+  },
+);

@@ -7,6 +7,7 @@ import type { Task } from '#lib/model/task.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createWheel, createWheelTimer, Timer } from '#lib/runtime/wheel.ts';
 import type { Wheel } from '#lib/runtime/wheel.ts';
+import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reserve.ts';
 
 import type { HttpClient, HttpRequest, HttpResult, PendingRequest } from './client.ts';
 import { createResponses } from './responses.ts';
@@ -48,6 +49,8 @@ interface Running extends Scraped {
   readonly client: HttpClient;
   readonly offsetMs: Ms;
   nextAt: Ms;
+  /** Whether the connection of its last scrape was kept. */
+  isConnected: boolean;
   /** What the wheel calls when the next scrape starts, and when the time for a response is up. */
   readonly onTick: Timer;
   readonly onDeadline: Timer;
@@ -95,6 +98,13 @@ function* previewOf(
   return changes;
 }
 
+const oldestOf = (running: Iterable<Running>, stamps: Iterable<Ms>): Ms | null => {
+  let oldest = Number.POSITIVE_INFINITY;
+  for (const { pending } of running) oldest = Math.min(oldest, pending?.stamp ?? oldest);
+  for (const stamp of stamps) oldest = Math.min(oldest, stamp);
+  return Number.isFinite(oldest) ? oldest : null;
+};
+
 const requestOf = ({ url, ingest, target }: Running): HttpRequest => ({
   url,
   headers: ingest.headers,
@@ -127,6 +137,7 @@ const entryOf = (
     ingest,
     offsetMs: target.internal?.offsetMs ?? offsetOf(target.url, target.job, identity, target.intervalMs),
     nextAt: 0,
+    isConnected: false,
     restsUntil: 0,
     tookMs: 0,
     pending: null,
@@ -171,6 +182,15 @@ const createLeaving = (
   };
 };
 
+/** A scrape that this machine has no open file for says nothing about its target, so it leaves no sample. */
+const skipForFiles = (counters: ScrapeCounters): void => {
+  counters.skipped += 1;
+  reportNoFiles('scrapes are skipped');
+};
+
+const hasFile = ({ isConnected, target }: Running): boolean =>
+  isConnected || target.internal !== undefined || hasFileFor('usual');
+
 /**
  * Scrapes every target at its own offset within its own interval. One timer wheel handles all starts and deadlines.
  */
@@ -196,6 +216,9 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
     entry.pending = null;
     if (running.get(key) !== entry) return;
     entry.onDeadline.cancel();
+    entry.isConnected = result.ok && hasFileFor('idle');
+    if (result.ok && !entry.isConnected) entry.client.close();
+    if (!result.ok && isOutOfFiles(result.error)) return skipForFiles(counters);
     const durationMs = clock.mono() - pending.startedMono;
     responses.take(entry, result, pending.stamp, durationMs, () => running.get(key) === entry);
   };
@@ -212,6 +235,7 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
       counters.skipped += 1;
       return;
     }
+    if (!hasFile(entry)) return skipForFiles(counters);
     const startedMono = clock.mono();
     const stamp = stampOf(scheduled, now, entry.target.intervalMs);
     let early: HttpResult | null = null;
@@ -304,12 +328,7 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
     metadata: () =>
       running.values().map(({ target, ingest }) => ({ labels: target.labels, metadata: ingest.metadata() })),
     preview: (next) => previewOf(running.values(), next),
-    oldest: () => {
-      let oldest = Number.POSITIVE_INFINITY;
-      for (const { pending } of running.values()) oldest = Math.min(oldest, pending?.stamp ?? oldest);
-      for (const stamp of responses.stamps()) oldest = Math.min(oldest, stamp);
-      return Number.isFinite(oldest) ? oldest : null;
-    },
+    oldest: () => oldestOf(running.values(), responses.stamps()),
     run: (signal) =>
       new Promise((resolve) => {
         timer.start();

@@ -16,7 +16,9 @@ import type { Task } from '#lib/model/task.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { hasFeature } from '#lib/query/promql/features.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
-import { decompressBlock } from '#lib/runtime/snappy-block.ts';
+import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
+import { withUnpacked } from '#lib/runtime/push-bodies.ts';
+import { collectAfter, COST_PER_BYTE } from '#lib/runtime/body-budget.ts';
 
 import type { RemoteWriteStatus } from './remote-writing.ts';
 import type { Samples } from './samples.ts';
@@ -30,7 +32,7 @@ export interface WriteRequest {
 /** Why a request wasn't stored. */
 interface WriteRefusal {
   readonly refusal: string;
-  /** `bad-request` or `too-large`, unless the fault is ours. */
+  /** One that `lib/api/problem.ts` knows, unless the fault is ours. */
   readonly code: string | null;
 }
 
@@ -67,7 +69,7 @@ export interface RemoteWriteService {
 const SERIES_PER_STEP = 1000;
 /** How long a request of OpenTelemetry waits for others to share its write to disk. */
 const GROUP_MS = 5;
-const MAX_BYTES = 32 * 1024 * 1024;
+const PACKING = { encoding: 'snappy', maxBytes: 32 * 1024 * 1024, countValues: valuesInProtobuf } as const;
 
 const addCounts = (to: Map<Rejection, number>, counts: Written['rejected']): void => {
   for (const [reason, count] of counts) to.set(reason, (to.get(reason) ?? 0) + count);
@@ -154,7 +156,7 @@ export const createRemoteWrite = ({
       for (const { body, version } of requests)
         try {
           outcomes.push(
-            await scheduler.run('scrape', store(await decompressBlock(body, MAX_BYTES), version)),
+            await withUnpacked(body, PACKING, (plain) => scheduler.run('scrape', store(plain, version))),
           );
         } catch (cause) {
           outcomes.push(refusalOf(cause));
@@ -164,6 +166,7 @@ export const createRemoteWrite = ({
     },
     receiveOtlp: async (body, format) => {
       const receipt = await scheduler.run('scrape', storeOtlp(body, format));
+      collectAfter(body.length * COST_PER_BYTE);
       await commitTogether();
       return receipt;
     },

@@ -10,6 +10,7 @@ import { createHead } from '#lib/metrics/tsdb/head.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { decodeChanges } from '#lib/metrics/tsdb/journal.ts';
 import { NO_CHANGES } from '#lib/metrics/tsdb/segment.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { createJournalWriter } from './journal-writer.ts';
 import type { Disk } from './journal-writer.ts';
@@ -79,6 +80,11 @@ export const createSamples = (
   const head = createHead({
     now,
     maxSeries,
+    onFull: () =>
+      limitReached(
+        'storage.max_series',
+        'new series are refused; drop labels whose values keep changing, or raise the limit',
+      ),
     outOfOrderMs,
     onExemplars: (series, found, at) => void exemplars.add(series, found, at),
   });

@@ -80,6 +80,8 @@ export interface AppenderOptions {
   readonly now: () => Ms;
   /** Limit for the series of all writers together, in memory. */
   readonly maxSeries: () => number;
+  /** Called whenever that limit refuses series. */
+  readonly onFull?: () => void;
   /** @param at the time of the scrape */
   readonly onExemplars?: (series: Labels, exemplars: readonly Exemplar[], at: Ms) => void;
   /** How much older than the newest one of the store a written sample may be that is out of order; absent: not at all. */
@@ -125,6 +127,7 @@ interface ServiceStore {
   readonly writer: number;
   /** How many series it may have. */
   readonly most: () => number;
+  readonly onFull: () => void;
 }
 
 const createServiceAppender = ({
@@ -137,10 +140,14 @@ const createServiceAppender = ({
   starts,
   writer,
   most,
+  onFull,
 }: ServiceStore): Appender => {
   /** Finds or adds a series of this writer; null: there is no room for it. */
   const refOf = (labels: Labels): number | null => {
-    if (index.onClock(writer).size >= most() && find(labels, null) === null) return null;
+    if (index.onClock(writer).size >= most() && find(labels, null) === null) {
+      onFull();
+      return null;
+    }
     const ref = seriesOf(labels, null);
     index.assign(ref, writer);
     return ref;
@@ -156,7 +163,10 @@ const createServiceAppender = ({
         refs[i] = find(values[i]?.labels ?? {}, null);
         if (refs[i] === null) added += 1;
       }
-      if (added > 0 && index.onClock(writer).size + added > most()) throw new TooManySeries(most());
+      if (added > 0 && index.onClock(writer).size + added > most()) {
+        onFull();
+        throw new TooManySeries(most());
+      }
       if (values.length + stale.length > 0) segments.changed(now());
       const { open } = segments;
       for (const i of lost) index.assign((refs[i] ??= seriesOf(values[i]?.labels ?? {}, null)), writer);
@@ -210,7 +220,7 @@ class ScrapedSeries {
 interface ScrapeStore
   extends
     Pick<ServiceStore, 'index' | 'segments' | 'now' | 'starts'>,
-    Pick<Required<AppenderOptions>, 'maxSeries' | 'onExemplars'> {
+    Pick<Required<AppenderOptions>, 'maxSeries' | 'onFull' | 'onExemplars'> {
   readonly find: (labels: Labels, clock: number | null) => number | null;
   readonly seriesOf: (labels: Labels, clock: number | null, report?: boolean) => number;
   readonly scraped: ScrapedSeries;
@@ -270,7 +280,9 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
       if (isStamped && find(labels, null) === null) added += 1;
       if (added === 0) return;
       const most = seriesPerTarget(maxSeries(), index.size, running.size);
-      if (index.onClock(clock).size + added > most) throw new TooManySeries(most);
+      if (index.onClock(clock).size + added <= most) return;
+      store.onFull();
+      throw new TooManySeries(most);
     },
     series: (labels, isReport) => {
       awaited.add(clock);
@@ -319,7 +331,13 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
 export const createAppenders = (
   index: SeriesIndex,
   segments: Segments,
-  { now, maxSeries, onExemplars = () => undefined, outOfOrderMs = () => 0 }: AppenderOptions,
+  {
+    now,
+    maxSeries,
+    onFull = () => undefined,
+    onExemplars = () => undefined,
+    outOfOrderMs = () => 0,
+  }: AppenderOptions,
 ): Appenders => {
   const scraped = new ScrapedSeries();
   const { alive, stamped, awaited, running } = scraped;
@@ -341,6 +359,7 @@ export const createAppenders = (
     segments,
     now,
     maxSeries,
+    onFull,
     onExemplars,
     outOfOrderMs,
     find,

@@ -12,6 +12,8 @@ import type { Access } from '#lib/model/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { outgoingConnections } from '../file-reserve.ts';
+
 import { createAccessTokens } from './access-tokens.ts';
 import { blockedText, unblockedSubnets } from './blocked-addresses.ts';
 import { createHttpClients } from './http-clients.ts';
@@ -51,6 +53,8 @@ const explain = (error: Error): Error => {
   const code = CODES_OF_ALL.find((each) => all.errors.some((one) => one.code === each));
   return Object.assign(all, { message: messageOf(all) }, code === undefined ? {} : { code });
 };
+
+const uncount = (): void => outgoingConnections.add(-1);
 
 /** The host as URL parsers read it: every notation of an IPv4 address is converted to the usual one. */
 const canonical = (host: string): string => {
@@ -103,9 +107,12 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       open({ ...to, hostname: host }, (...result) => {
         const [failure, socket] = result;
         if (socket instanceof Socket) watch(socket, host);
+        if (failure === null) socket.once('close', uncount);
+        else uncount();
         if (failure === null) done(...result);
         else done(explain(failure), null);
       });
+      outgoingConnections.add(1);
     };
   };
 
@@ -123,7 +130,11 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       tls === undefined
         ? connect({ ...to, ...(onread === undefined ? {} : { onread }) })
         : connectTls({ ...to, ...(isIP(host) === 0 ? { servername: host } : {}), ...tlsOptions(tls) });
-    return socket.once('error', explain).once('connect', () => watch(socket, host));
+    outgoingConnections.add(1);
+    return socket
+      .once('close', uncount)
+      .once('error', explain)
+      .once('connect', () => watch(socket, host));
   };
   const addressesOf = (host: string): Promise<LookupAddress[]> =>
     new Promise((done, fail) => {
@@ -194,8 +205,12 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
         socket.destroy();
       }
     },
-    /** Closes the socket when its address is blocked. */
-    watch,
+    /** Counts the socket as an open file, and closes it when its address is blocked. */
+    watch: (socket: Socket, host: string): void => {
+      if (socket.destroyed) return;
+      outgoingConnections.add(1);
+      watch(socket.once('close', uncount), host);
+    },
   };
 };
 

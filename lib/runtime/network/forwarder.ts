@@ -11,6 +11,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
 
 import { Spool } from '../spool.ts';
+import { limitReached } from '../troubles.ts';
 import type { Connector } from './connector.ts';
 import { describeResponse } from './describe-response.ts';
 import { retryAfterMs } from './retry-after.ts';
@@ -134,6 +135,17 @@ class Sender<Item> {
   drop(count: number, reason: string): void {
     this.#dropped += count;
     this.#refusal = reason;
+    this.#report(reason);
+  }
+  #report(reason: string): void {
+    limitReached(`forwarding to ${this.destination.name}`, `data is dropped: ${reason}`);
+  }
+  /** Adds a request to those that wait on disk. */
+  async keep(body: Uint8Array, count: number): Promise<void> {
+    const { dropped } = this.spool;
+    await this.spool.add(body, count);
+    if (this.spool.dropped > dropped)
+      this.#report('too much waits for this server; check that it accepts data');
   }
 
   /** Begins to send what waits, unless that is happening already or failed a moment ago. */
@@ -263,7 +275,7 @@ export const createForwarder = <Item, Type extends string>(
     for (const [{ encode }, group] of Map.groupBy(senders, ({ encoding }) => encoding))
       try {
         const body = await compress(encode(batch));
-        await Promise.all(group.map((sender) => sender.spool.add(body, batch.length).catch(dropIn(sender))));
+        await Promise.all(group.map((sender) => sender.keep(body, batch.length).catch(dropIn(sender))));
       } catch (cause) {
         for (const sender of group) dropIn(sender)(cause);
       }

@@ -5,6 +5,7 @@ import type { Consumer, Message } from '@platformatic/kafka';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { batchesOf } from '../push-bodies.ts';
 import type { PushPath, PushRequest, PushResponse } from '../push-route.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
@@ -55,11 +56,12 @@ const jsonLine = ({ topic, value, timestamp }: Message): string => {
   return JSON.stringify({ msg: text, ts: Number(timestamp), app: topic });
 };
 
-const deliver = async (receive: Receive, messages: readonly Message[]): Promise<void> => {
+const deliver = async (receive: Receive, all: readonly Message[]): Promise<void> => {
+  const messages = all.filter(({ value }) => value != null); // a tombstone has none
   const requests = messages.map(requestIn);
   const lines = messages.filter((_, i) => requests[i] === null).map(jsonLine);
-  if (lines.length > 0)
-    requests.push(requestOf('/api/ingest/logs', JSON_TYPE, Buffer.from(lines.join('\n'))));
+  for (const batch of batchesOf(lines))
+    requests.push(requestOf('/api/ingest/logs', JSON_TYPE, Buffer.from(batch.join('\n'))));
   for (const request of requests)
     if (request !== null) while ((await receive(request)).status >= 429) await setTimeout(BUSY_MS);
 };

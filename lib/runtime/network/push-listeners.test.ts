@@ -14,6 +14,7 @@ import type { HostPort } from '#lib/model/host-port.ts';
 import { otlpReceiver } from '../otlp-push.ts';
 import { receivedBody } from '../push-body.ts';
 import { createPushReceiver } from '../push-receiver.ts';
+import { whileBudgetIsFull } from '../testdata/full-budget.ts';
 import { createPushListeners, LOCAL_SENDERS } from './push-listeners.ts';
 import { listenSyslog } from './syslog-listener.ts';
 import type { PushRequest, PushResponse } from '../push-route.ts';
@@ -84,7 +85,7 @@ test('while too much arrives at the same time, senders are asked to come back', 
       })),
     },
   ]);
-  const listeners = createPushListeners(receiver.receive, LOCAL_SENDERS, 10);
+  const listeners = createPushListeners(receiver.receive, LOCAL_SENDERS);
   t.after(listeners.close);
   const address = await freePort();
   await listeners.listen({ http: [address], grpc: [], syslog: [], kafka: [] });
@@ -94,7 +95,7 @@ test('while too much arrives at the same time, senders are asked to come back', 
       body,
       headers: { 'content-type': 'application/json' },
     });
-  const refused = await send('x'.repeat(11));
+  const refused = await whileBudgetIsFull(() => send('x'));
   assert.deepEqual([refused.status, refused.headers.get('retry-after')], [429, '2']);
   assert.equal((await send('x'.repeat(10))).status, 200);
   assert.deepEqual(receiver.counts(), [{ format: 'otlp-traces', accepted: 10, lost: [['full', 1]] }]);

@@ -10,8 +10,9 @@ import type { HostPort } from '#lib/model/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { closeIfScarce, limitConnections } from '../file-reserve.ts';
 import { lossText, rpcCodeOf } from '../otlp-push.ts';
-import { PushBodies } from '../push-bodies.ts';
+import { readPush } from '../push-bodies.ts';
 import type { PushPath, PushRequest, PushResponse } from '../push-route.ts';
 import { followTopics } from './kafka-topics.ts';
 import type { KafkaTopics } from './kafka-topics.ts';
@@ -63,7 +64,6 @@ export const LOCAL_SENDERS: PushAccess = {
 interface Intake {
   readonly check: (headers: IncomingHttpHeaders) => Promise<SenderRefusal | null>;
   readonly receive: Receive;
-  readonly bodies: PushBodies;
 }
 
 const UNCHECKED: SenderRefusal = { status: 503, message: 'the token can’t be checked right now; try again' };
@@ -83,7 +83,7 @@ const isFromPage = ({ headers }: IncomingMessage): boolean =>
   headers.origin !== undefined || headers['sec-fetch-site'] !== undefined;
 
 const respondByHttp =
-  ({ check, receive, bodies }: Intake) =>
+  ({ check, receive }: Intake) =>
   async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
     if (incoming.method !== 'POST' || isFromPage(incoming)) {
       const [status, text] = isFromPage(incoming)
@@ -102,7 +102,9 @@ const respondByHttp =
     try {
       const path = incoming.url?.split('?', 1)[0] ?? '';
       const headers = textHeaders(incoming.headers);
-      const response = await bodies.read(partsOf(incoming), (body) => receive({ path, headers, body }));
+      const length = Number(headers['content-length'] ?? 0);
+      const response = await readPush(partsOf(incoming), length, (body) => receive({ path, headers, body }));
+      incoming.resume(); // many senders read the response only when they have sent everything
       outgoing.writeHead(response.status, response.headers).end(response.body ?? undefined);
     } catch {
       outgoing.destroy(); // the sender has gone
@@ -141,14 +143,14 @@ const failCall = (stream: ServerHttp2Stream, status: number, reason: string, det
   );
 
 const respondByGrpc =
-  ({ check, receive, bodies }: Intake) =>
+  ({ check, receive }: Intake) =>
   async (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Promise<void> => {
     stream.on('error', () => undefined); // the sender has gone
     const path = RPCS[headers[':path']?.toString() ?? ''];
     if (path === undefined) return failCall(stream, 404, 'unknown method');
     const refusal = await check(headers);
     if (refusal !== null) return failCall(stream, refusal.status, refusal.message);
-    const response = await bodies.read(partsOf(stream), async (frame) => {
+    const response = await readPush(partsOf(stream), 0, async (frame) => {
       const type = { 'content-type': 'application/x-protobuf' };
       if (typeof frame === 'string') return receive({ path, headers: type, body: frame });
       const message = messageIn(frame);
@@ -156,6 +158,7 @@ const respondByGrpc =
       const encoding = frame[0] === 1 ? headers['grpc-encoding']?.toString() : undefined;
       return receive({ path, headers: { ...type, 'content-encoding': encoding }, body: message });
     });
+    stream.resume();
     const message = Buffer.from(response.body ?? '');
     if (response.status >= 300) return failCall(stream, response.status, lossText(response.lost), message);
     stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
@@ -171,9 +174,10 @@ type Listen = (host: string, port: number, intake: Intake) => Promise<() => void
 const listenHttp: Listen = async (host, port, intake) => {
   const respond = respondByHttp(intake);
   const server = createServer({ requestTimeout: REQUEST_TIMEOUT_MS }, (incoming, outgoing) => {
+    closeIfScarce(outgoing);
     void respond(incoming, outgoing);
   });
-  server.maxConnections = MAX_CONNECTIONS;
+  limitConnections(server, MAX_CONNECTIONS);
   await once(server.listen(port, host), 'listening');
   return () => {
     server.close();
@@ -191,9 +195,12 @@ const listenGrpc: Listen = async (host, port, intake) => {
     session.on('error', () => undefined);
   });
   server.on('stream', (stream, headers) => {
+    // HTTP/2 has no time limit of its own, and a sender that stops halfway would keep its part of the budget.
+    const deadline = setTimeout(() => stream.readableEnded || stream.destroy(), REQUEST_TIMEOUT_MS).unref();
+    stream.once('close', () => clearTimeout(deadline));
     respond(stream, headers).catch(() => stream.destroy());
   });
-  server.maxConnections = MAX_CONNECTIONS;
+  limitConnections(server, MAX_CONNECTIONS);
   await once(server.listen(port, host), 'listening');
   return () => {
     server.close();
@@ -201,10 +208,18 @@ const listenGrpc: Listen = async (host, port, intake) => {
   };
 };
 
+/** For sources that put bodies together from messages. They wait and try again while there is no room. */
+const withinBudget =
+  (receive: Receive): Receive =>
+  (request) =>
+    typeof request.body === 'string'
+      ? receive(request)
+      : readPush([request.body], 0, (body) => receive({ ...request, body }));
+
 const LISTEN: Readonly<Record<Protocol, Listen>> = {
   http: listenHttp,
   grpc: listenGrpc,
-  syslog: (host, port, { receive }) => listenSyslog(host, port, receive),
+  syslog: (host, port, { receive }) => listenSyslog(host, port, withinBudget(receive)),
 };
 const PROTOCOLS = ['http', 'grpc', 'syslog'] as const;
 
@@ -220,15 +235,9 @@ type Source = Pick<SourceStatus, 'protocol' | 'address'> & {
   readonly status: () => Promise<Pick<SourceStatus, 'error' | 'lag'>>;
 };
 
-/** @param maxBytes of all requests that are being received or stored */
-export const createPushListeners = (
-  receive: Receive,
-  access: PushAccess,
-  maxBytes?: number,
-): PushListeners => {
+export const createPushListeners = (receive: Receive, access: PushAccess): PushListeners => {
   const intake: Intake = {
     receive,
-    bodies: new PushBodies(maxBytes),
     check: async ({ authorization = null }) =>
       access.needsToken() ? access.refusalOf(authorization).catch(() => UNCHECKED) : null,
   };
@@ -253,7 +262,7 @@ export const createPushListeners = (
 
   const follow = (key: string, topics: KafkaTopics): void => {
     const stopping = new AbortController();
-    const { status } = followTopics(topics, receive, stopping.signal);
+    const { status } = followTopics(topics, withinBudget(receive), stopping.signal);
     const address = `${topics.brokers.join(',')}/${topics.topics.join(',')}`;
     known.set(key, { protocol: 'kafka', address, close: () => stopping.abort(), status });
   };

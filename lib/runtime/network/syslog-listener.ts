@@ -6,25 +6,30 @@ import { setTimeout } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
 
+import { largestBody } from '../body-budget.ts';
+import { limitConnections } from '../file-reserve.ts';
+import { batchesOf } from '../push-bodies.ts';
 import type { PushRequest, PushResponse } from '../push-route.ts';
 import { SYSLOG_PATH } from '../push-route.ts';
 import { joinFrames, SyslogFrames } from '../syslog-frames.ts';
+import { limitReached } from '../troubles.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
 
 const RETRY_MS: Ms = 1000;
 const MAX_CONNECTIONS = 4000;
 /** Of datagrams that wait for the disk. Their sender can't be asked to wait. */
-const MAX_WAITING_BYTES = 64 * 1024 * 1024;
+const MAX_WAITING_BYTES = largestBody(64 * 1024 * 1024);
 /** What a datagram takes besides its content. */
 const DATAGRAM_BYTES = 200;
 const RECEIVE_BUFFER_BYTES = 8 * 1024 * 1024;
 
 /** Stores messages of one sender. While the disk is busy, it waits, and so does the sender. */
 const deliver = async (receive: Receive, peer: string, messages: readonly Uint8Array[]): Promise<void> => {
-  if (messages.length === 0) return;
-  const request = { path: SYSLOG_PATH, headers: { peer }, body: joinFrames(messages) };
-  while ((await receive(request)).status >= 429) await setTimeout(RETRY_MS);
+  for (const batch of batchesOf(messages)) {
+    const request = { path: SYSLOG_PATH, headers: { peer }, body: joinFrames(batch) };
+    while ((await receive(request)).status >= 429) await setTimeout(RETRY_MS);
+  }
 };
 
 const serveConnection = async (socket: Socket, receive: Receive): Promise<void> => {
@@ -58,6 +63,10 @@ const createDatagrams = (host: string, receive: Receive, maxBytes: number) => {
   socket.on('message', (message, { address }) => {
     const size = message.length + DATAGRAM_BYTES;
     if (bytes + size > maxBytes) {
+      limitReached(
+        'syslog queue',
+        'datagrams are dropped, because more arrive than can be stored; send them over TCP',
+      );
       void receive({ path: SYSLOG_PATH, headers: { peer: address }, body: 'full' }); // counts it
       return;
     }
@@ -83,7 +92,7 @@ export const listenSyslog = async (
     socket.once('close', () => connections.delete(socket));
     void serveConnection(socket, receive);
   });
-  server.maxConnections = MAX_CONNECTIONS;
+  limitConnections(server, MAX_CONNECTIONS);
   server.listen(port, host);
   await once(server, 'listening');
   const datagrams = createDatagrams(host, receive, maxWaitingBytes);

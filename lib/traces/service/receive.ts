@@ -2,10 +2,12 @@ import type { PushLoss } from '#lib/model/push-loss.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { otlpReceiver } from '#lib/runtime/otlp-push.ts';
+import { lossText, otlpReceiver } from '#lib/runtime/otlp-push.ts';
 import { decompressed, encodingOf, receivedBody, refusalOf } from '#lib/runtime/push-body.ts';
-import { contentTypeOf } from '#lib/runtime/push-route.ts';
+import { contentTypeOf, PUSH_MAX_BYTES } from '#lib/runtime/push-route.ts';
 import type { PushRequest, PushResponse, PushRoute } from '#lib/runtime/push-route.ts';
+import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
+import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
 import { decodeSpans, SPAN_FORMATS } from '../decode.ts';
 import type { DecodedSpans, SpanFormat } from '../decode.ts';
@@ -60,11 +62,15 @@ export const createSpanRoutes = (
   assertRoom?: SpanStore['assertRoom'],
 ): PushRoute[] => {
   const receive = async (request: PushRequest, format: SpanFormat): Promise<DecodedSpans> => {
-    const received = { format: `${format}+${encodingOf(request)}`, body: receivedBody(request) };
+    const encoding = encodingOf(request);
+    const received = { format: `${format}+${encoding}`, body: receivedBody(request) };
     await assertRoom?.();
-    const decoded = await readSpans(received, clock.wall());
-    if (decoded.spans.length > 0) await append(decoded.spans, received);
-    return decoded;
+    const countValues = format.endsWith('json') ? valuesInText : valuesInProtobuf;
+    return withUnpacked(received.body, { encoding, maxBytes: PUSH_MAX_BYTES, countValues }, async (body) => {
+      const decoded = await readSpans({ format, body }, clock.wall());
+      if (decoded.spans.length > 0) await append(decoded.spans, received);
+      return decoded;
+    });
   };
 
   const receiveOtlp = otlpReceiver('rejectedSpans', async (request, isJson) => {
@@ -78,7 +84,8 @@ export const createSpanRoutes = (
       if (type === 'application/x-thrift')
         throw refusal('unsupported', `content type ${type} isn’t supported; send spans as JSON`);
       const { spans, lost } = await receive(request, type === PROTOBUF_TYPE ? 'zipkin-protobuf' : json);
-      return { status: 202, headers: {}, body: null, accepted: spans.length, lost };
+      const body = lost.length === 0 ? null : `not all spans were stored: ${lossText(lost)}\n`;
+      return { status: 202, headers: {}, body, accepted: spans.length, lost };
     } catch (cause) {
       const { status, headers, reason, message } = refusalOf(cause);
       const type = { 'content-type': 'text/plain; charset=utf-8' };

@@ -6,6 +6,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { link } from '#lib/runtime/rpc.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { SpanMetrics } from '../span-metrics.ts';
 import type { Span } from '../span.ts';
@@ -42,6 +43,8 @@ export const createSpanSeries = ({ wall }: Clock) => {
     try {
       await data.remote().appendSeries(sent);
     } catch {
+      if (sent.length + batches.length > MAX_BATCHES)
+        limitReached('queue of span metrics', 'the oldest samples are dropped, because they can’t be stored');
       batches = [...sent, ...batches].slice(-MAX_BATCHES); // the next call repeats them
     }
     timer = null;

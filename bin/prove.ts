@@ -27,6 +27,8 @@ const PROOFS: Readonly<
   access: { args: ['--conditions=react-server', 'bench/access.ts'], isMarkdown: true },
   abuse: { args: ['bench/abuse.ts', '50000'] },
   alerts: { args: ['bench/alerts.ts'], isMarkdown: true },
+  pushes: { args: ['bench/pushes.ts'], isMarkdown: true },
+  'open-files': { args: ['bench/open-files.ts'] },
   busy: { args: ['bench/busy.ts'] },
   addresses: { args: ['bench/addresses.ts'] },
   headlines: { args: ['bench/headlines.ts'] },

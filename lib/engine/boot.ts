@@ -45,6 +45,8 @@ import { createTargetCommands } from '#lib/targets/commands.ts';
 import { checkConfig } from '#lib/targets/config-check.ts';
 import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
+import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
+import { compareOpenFiles } from '#lib/runtime/file-reserve.ts';
 
 const STOP_ALL_MS = 2500;
 /** Requests leave the CPU to the threads that probe, scrape and write if it doesn't suffice for all. */
@@ -181,6 +183,7 @@ export const startEngine = async (
    */
   const configure = (): void => {
     const { heartbeats, scrapes } = configManager.discovered();
+    compareOpenFiles(connectionsNeeded(current(), { heartbeats, scrapes }));
     connector.configure(current().unblockedAddresses);
     services.watch
       .configure(withScrapedNodes(withCanaries(current()), scrapes), heartbeats)

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
+import { sharingUsage } from '#lib/runtime/shared-usage.ts';
 
 type WorkerName = Exclude<ThreadName, 'main'>;
 
@@ -11,7 +12,7 @@ const NEW_OBJECTS = { maxYoungGenerationSizeMb: 48 };
  * Starts a thread's entry file. In production, the bundler finds the file by the literal `new URL`. Development
  * runs the source directly, because the bundler's copy changes while the worker runs.
  */
-const newWorker = (name: WorkerName): Worker => {
+const loadWorker = (name: WorkerName): Worker => {
   const options = { name, resourceLimits: NEW_OBJECTS };
   if (process.env.NODE_ENV === 'development')
     return new Worker(
@@ -24,6 +25,8 @@ const newWorker = (name: WorkerName): Worker => {
   if (name === 'telemetry') return new Worker(new URL('./telemetry-thread.ts', import.meta.url), options);
   return new Worker(new URL('./store-thread.ts', import.meta.url), options);
 };
+
+const newWorker = (name: WorkerName): Worker => sharingUsage(name, () => loadWorker(name));
 
 const prepared = new Map<WorkerName, Worker>();
 

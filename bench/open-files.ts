@@ -12,6 +12,10 @@ const [FILES, TARGETS, SECONDS] = [1024, 1500, 55];
 const JOBS = {
   scrapes: (targets: readonly string[]) => ({
     scrape_configs: [{ job_name: 'many', scrape_interval: '10s', static_configs: [{ targets }] }],
+    // A node that is only scraped has no NodeDown.
+    heartbeats: [
+      { name: 'last', interval: '5s', pull: { path: '/' }, static_configs: [{ targets: targets.slice(-1) }] },
+    ],
   }),
   heartbeats: (targets: readonly string[]) => ({
     heartbeats: [{ name: 'many', interval: '5s', pull: { path: '/' }, static_configs: [{ targets }] }],

@@ -12,10 +12,14 @@ import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import { createSpanRoutes } from '#lib/traces/service/receive.ts';
 import type { Span } from '#lib/traces/span.ts';
+import { COST_PER_BYTE } from '#lib/runtime/body-budget.ts';
+import { usageOf } from '#lib/runtime/shared-usage.ts';
+import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';
 
 import { respondToApi } from './listener.ts';
 import { PushesSchema } from './schema-settings.ts';
 import { engine } from './testdata/engine.ts';
+import { eventually } from './testdata/quorate.ts';
 
 const stored: Span[] = [];
 let failure: string | null = null;
@@ -155,18 +159,17 @@ test('a request that takes long to store isn’t reported as failed, which would
 });
 
 test('while too much arrives at the same time, senders are asked to come back', async () => {
-  const size = 60 * 1024 * 1024;
-  const part = Buffer.alloc(size);
-  const headers = { 'content-type': 'application/json' };
-  const open = Array.from({ length: 4 }, () => {
-    const sent = request(`${origin}/v1/traces`, { method: 'POST', headers });
-    sent.on('error', () => undefined); // it never ends
-    return sent;
-  });
-  await Promise.all(open.map((sent) => new Promise((resolve) => sent.write(part, resolve))));
-  const response = await post('/v1/traces', part.subarray(0, size / 2));
-  for (const sent of open) sent.destroy();
+  const response = await whileBudgetIsFull(() => post('/v1/traces', '{}'));
   assert.equal(response.status, 429);
+});
+
+test('a sender that leaves halfway gives back its part of the budget', async () => {
+  const used = usageOf('body KiB');
+  const sent = request(`${origin}/v1/traces`, { method: 'POST', headers: { 'content-length': '1024' } });
+  sent.on('error', () => undefined).write('{');
+  await eventually('all of its length is reserved', async () => used.total() === COST_PER_BYTE);
+  sent.destroy();
+  await eventually('nothing is reserved', async () => used.total() === 0);
 });
 
 test('pages of other sites can’t push', async () => {

@@ -157,7 +157,7 @@ test('a malformed request is rejected as a whole', async () => {
   for (const [body, headers, status] of [
     ['{', {}, 400],
     ['[]', {}, 400],
-    ['{"resourceMetrics":[{"scopeMetrics":[{"metrics":[{"sum":5}]}]}]}', {}, 400],
+    ['{"resourceMetrics":{}}', {}, 400],
     [new Uint8Array([0x0a, 0xff, 0xff, 0xff, 0xff, 0x0f]), { 'content-type': 'application/x-protobuf' }, 400],
     ['no gzip', { 'content-encoding': 'gzip' }, 400],
     ['', { 'content-type': 'text/plain' }, 415],

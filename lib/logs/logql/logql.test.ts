@@ -101,7 +101,8 @@ test('any text is parsed or refused with an error of its own', () => {
     }),
     { numRuns: 2000 },
   );
-  assert.throws(() => parseLogql('('.repeat(100_000)), /nested too deeply/);
+  assert.throws(() => parseLogql('('.repeat(1000)), /nested too deeply/);
+  assert.throws(() => parseLogql('('.repeat(100_000)), /shorten it/);
 });
 
 test('the search box becomes LogQL', () => {

@@ -7,7 +7,7 @@ import { Reservation } from '#lib/runtime/body-budget.ts';
 import { Problem } from './problem.ts';
 
 /** For bodies of text. */
-export const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
+const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
 
 /** The preferred language among the supported ones in a list of language tags, which may have weights (`en;q=0.5`). */
 export const langIn = (tags: string): Lang | null => {

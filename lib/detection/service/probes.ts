@@ -2,7 +2,7 @@ import { createWheel, Timer } from '#lib/runtime/wheel.ts';
 import type { ProbeSpec } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { createSend, LATE_MS, runningOf } from './volleys.ts';
+import { createSend, hasFile, LATE_MS, runningOf } from './volleys.ts';
 import type { ProbeCounters, Running, SendOptions } from './volleys.ts';
 
 export interface ProbesOptions extends SendOptions {
@@ -22,7 +22,7 @@ export interface Probes {
   /** Schedules an extra probe of an endpoint after a delay. */
   soon(key: string, afterMs: Ms, fresh: boolean): void;
   readonly counters: Readonly<ProbeCounters>;
-  /** Whether some endpoints still wait for their first probe, because thousands were added at once. */
+  /** Whether some endpoints still wait for their first probe, because thousands were added at once, or for an open file. */
   isBehind(): boolean;
   /** Handles every timer that is due; of many, the later ones through `afterReads`. */
   turn(): void;
@@ -83,7 +83,8 @@ export const createProbes = (options: ProbesOptions): Probes => {
     willSleep = true;
     options.afterReads(coalesce);
   };
-  const send = createSend({ ...options, onAnswer }, wheel, counters);
+  const waiting = new Set<Running>();
+  const send = createSend({ ...options, onAnswer }, wheel, counters, waiting);
 
   const tick = (cohort: Cohort): void => {
     const { entries, intervalMs, isNew } = cohort;
@@ -183,9 +184,10 @@ export const createProbes = (options: ProbesOptions): Probes => {
       entry.freshNext ||= fresh;
       wheel.schedule(clock.mono() + afterMs, (entry.onExtra ??= new Timer(() => extra(entry))));
     },
-    isBehind: () => clock.mono() <= postponedUntil,
+    isBehind: () => clock.mono() <= postponedUntil || waiting.values().some(({ isFailing }) => !isFailing),
     turn: () => {
       opened = 0;
+      for (const entry of Array.from(waiting)) if (hasFile(entry) && waiting.delete(entry)) extra(entry);
       probesBeforeTurn = counters.probes;
       if (due.length === 0) hurryAt = clock.mono() + SENDING_MS;
       due = due.concat(wheel.due(clock.mono()));

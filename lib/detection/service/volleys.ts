@@ -1,6 +1,7 @@
 import { messageOf } from '#lib/model/message-of.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reserve.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { Timer } from '#lib/runtime/wheel.ts';
 import type { Wheel } from '#lib/runtime/wheel.ts';
@@ -46,6 +47,8 @@ export interface Running {
   prober: Prober | null;
   isInFlight: boolean;
   freshNext: boolean;
+  /** Whether its last probe failed. */
+  isFailing: boolean;
   /** Whether its connection was closed since the last response. */
   isReset: boolean;
   resetsIgnoredUntil: Ms;
@@ -60,9 +63,13 @@ export const runningOf = (spec: ProbeSpec): Running => ({
   prober: null,
   isInFlight: false,
   freshNext: false,
+  isFailing: false,
   isReset: false,
   resetsIgnoredUntil: 0,
 });
+
+/** Failing endpoints may take a file until they time out, so they leave some to the others. */
+export const hasFile = ({ isFailing }: Running): boolean => hasFileFor(isFailing ? 'usual' : 'urgent');
 
 /** Probes that were sent together, and so have the same deadline. */
 interface Volley {
@@ -87,8 +94,14 @@ const unsent = (clock: Clock, cause: unknown): ProbeAnswer => ({
 /**
  * Returns a function that probes those of some endpoints that have no probe in flight. `fresh` asks for new connections;
  * absent: as requested for each. After a stall, pending reads are drained before a deadline counts as a timeout.
+ * @param waiting gets the endpoints for which this machine has no open file, which says nothing about them
  */
-export const createSend = (options: SendOptions, wheel: Wheel, counters: ProbeCounters) => {
+export const createSend = (
+  options: SendOptions,
+  wheel: Wheel,
+  counters: ProbeCounters,
+  waiting: Set<Running>,
+) => {
   const { clock } = options;
   const proberOf = (entry: Running): Prober =>
     options.proberOf(entry.spec.target, {
@@ -101,8 +114,16 @@ export const createSend = (options: SendOptions, wheel: Wheel, counters: ProbeCo
       },
     });
 
+  /** Whether connections are closed after each probe. It is looked up once for each volley. */
+  let isScarce = false;
+  const wait = (entry: Running): void => {
+    waiting.add(entry);
+    reportNoFiles('probes are delayed');
+  };
+
   const start = (entry: Running, fresh: boolean, volley: Volley, position: number): void => {
     counters.probes += 1;
+    if (waiting.size > 0) waiting.delete(entry);
     entry.isInFlight = true;
     volley.waiting += 1;
     let landed = false;
@@ -111,7 +132,14 @@ export const createSend = (options: SendOptions, wheel: Wheel, counters: ProbeCo
       entry.isInFlight = false;
       volley.flights[position] = null;
       if ((volley.waiting -= 1) === 0) volley.onDeadline.cancel();
-      if (answer.outcome !== 'ok') counters.failed += 1;
+      if (isScarce) {
+        const { prober } = entry;
+        entry.prober = null;
+        queueMicrotask(() => prober?.close()); // it is still handling this answer
+      }
+      if (answer.error !== null && isOutOfFiles(answer.error)) return wait(entry);
+      entry.isFailing = answer.outcome !== 'ok';
+      if (entry.isFailing) counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       entry.isReset = false;
       if (!entry.isRemoved) options.onAnswer(entry.key, answer, entry.index);
@@ -125,6 +153,7 @@ export const createSend = (options: SendOptions, wheel: Wheel, counters: ProbeCo
   };
 
   return (entries: readonly Running[], timeoutMs: Ms, fresh?: boolean): void => {
+    isScarce = !hasFileFor('idle');
     let isDrained = false;
     const expire = (): void => {
       if (clock.mono() - deadline > LATE_MS && !isDrained) {
@@ -140,6 +169,7 @@ export const createSend = (options: SendOptions, wheel: Wheel, counters: ProbeCo
       const isFresh = fresh ?? entry.freshNext;
       if (fresh === undefined) entry.freshNext = false;
       if (entry.isInFlight) counters.skipped += 1;
+      else if (isScarce && !hasFile(entry)) wait(entry);
       else start(entry, isFresh, volley, position);
     });
     const deadline = clock.mono() + timeoutMs; // only now, in case this process stalled while it was sending

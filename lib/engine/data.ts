@@ -64,6 +64,8 @@ export interface MainForData {
 
 /** A quarter of this thread's heap, at about 1 KB per series. */
 const MAX_SERIES = Math.floor(getHeapStatistics().heap_size_limit / 4 / 1024);
+/** The alert about the limit of series must not fail at that limit. */
+const TROUBLE_SERIES = 5000;
 const QUEUED_EVENTS = 5000;
 
 const assertLoaded = (isLoaded: boolean): void => {
@@ -262,7 +264,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         ...options,
         ...around,
         select,
-        appender: samples.appender(),
+        appender: samples.appender(TROUBLE_SERIES),
         receivers: alerting.receivers.list,
       };
       await Promise.all([

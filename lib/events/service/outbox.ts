@@ -1,6 +1,7 @@
 import type { NewEvent } from '#lib/events/event.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { createPacking, createUnpacking } from './packed-series.ts';
 import type { PackedSeries } from './packed-series.ts';
@@ -47,6 +48,7 @@ export const createOutbox = (boot: string) => {
       if (madeEvents.length + madeBatches.length === 0) return;
       events.push(...madeEvents);
       if (events.length > EVENT_BOUND) {
+        limitReached('events waiting for thread data', 'the oldest will be missing from history');
         dropped += events.length - EVENT_BOUND;
         events = events.slice(-EVENT_BOUND);
       }
@@ -59,6 +61,10 @@ export const createOutbox = (boot: string) => {
         const oldest = series.shift();
         if (oldest === undefined) break;
         heldValues -= valuesOf(oldest);
+        limitReached(
+          'series waiting for thread data',
+          'the oldest samples of nodes and clusters are dropped',
+        );
         dropped += 1;
       }
     },

@@ -90,7 +90,8 @@ export interface AppenderOptions {
 
 /** The only way into the sample store. Each writer gets an appender, with its own share of the memory. */
 export interface Appenders {
-  appender(): Appender;
+  /** @param reserved how many series it may have, however full the store is */
+  appender(reserved?: number): Appender;
   /** @param tracksTimestamps whether series end that have timestamps from the target and are missing in a scrape */
   scrapeAppender(tracksTimestamps?: boolean): ScrapeAppender;
   /** Starts a new segment. Scraped series keep their values in it. */
@@ -368,11 +369,11 @@ export const createAppenders = (
     scraped,
   };
 
-  const appender = (): Appender => {
+  const appender = (reserved = 0): Appender => {
     /** Identifies the writer, so that its series are counted. Negative: no target has such a clock. */
     const writer = (services -= 1);
     const most = (): number =>
-      seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size);
+      Math.max(reserved, seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size));
     return createServiceAppender({ ...store, writer, most });
   };
 

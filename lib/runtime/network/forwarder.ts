@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { gzip } from 'node:zlib';
@@ -71,6 +71,8 @@ const TURN_MS: Ms = 1000;
 /** The same without a destination, until one is configured. */
 const IDLE_MS: Ms = 10_000;
 const MIN_BACKOFF_MS: Ms = 1000;
+/** What waited for a server is kept after that was removed: one start with the wrong file must not delete it. */
+const REMOVED_MS = 7 * 86_400_000;
 const MAX_BACKOFF_MS: Ms = 60_000;
 const AGAIN_MS: Ms = 10_000;
 /** How long a request may take to end when this process stops. */
@@ -244,7 +246,7 @@ export const createForwarder = <Item, Type extends string>(
   let items: Item[] = [];
   let bytes = 0;
 
-  /** Applies the configuration. A server whose settings changed gets what waited for it; the others' is deleted. */
+  /** Applies the configuration. A server whose settings changed gets what waited for it. */
   const follow = async (): Promise<void> => {
     const next = options.destinations();
     if (next === configured) return;
@@ -253,8 +255,11 @@ export const createForwarder = <Item, Type extends string>(
     senders = same;
     await Promise.all(others.map((sender) => sender.stop()));
     const folders = new Set(next.map(folderOf));
-    for (const name of await readdir(folder).catch(() => []))
-      if (!folders.has(name)) await rm(path.join(folder, name), { recursive: true, force: true });
+    for (const name of await readdir(folder).catch(() => [])) {
+      const spool = path.join(folder, name);
+      const isOld = options.clock.wall() - (await stat(spool)).mtimeMs > REMOVED_MS;
+      if (isOld && !folders.has(name)) await rm(spool, { recursive: true, force: true });
+    }
     senders = await Promise.all(
       next.map(
         async (destination) =>

@@ -1,6 +1,6 @@
 import { closeSync, openSync, rmSync, statSync, truncateSync, writeSync } from 'node:fs';
 
-export const PAGE_BYTES = 4096;
+const PAGE_BYTES = 4096;
 
 /** Overwrites a page of a file with zeros, counting from 0. The file keeps its size. */
 export const zeroPage = (file: string, page: number): void => {

@@ -66,13 +66,15 @@ export const text = (description: string) => parameter(description, (value) => v
 /** A parsed time. Its mark tells `client.ts` that requests write it as RFC 3339 and not as a number. */
 export type Time = Ms & { readonly isTime?: true };
 
+const parseExactTime = (value: string, reject: Reject): Time =>
+  parseInstant(value) ?? reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
 const parseTime = (value: string, reject: Reject): Time =>
-  parseInstant(value) ??
-  parseFormerInstant(value) ??
-  reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
+  parseInstant(value) ?? parseFormerInstant(value) ?? parseExactTime(value, reject);
 
-/** A timestamp outside of a query. */
-export const TimeSchema = parseWith(parseTime);
+/** A timestamp to store, whose zone is never guessed. */
+export const TimeSchema = parseWith(parseExactTime);
+/** A timestamp to read at, outside of a query. */
+export const ReadTimeSchema = parseWith(parseTime);
 
 export const instant = (description: string) => parameter(description, parseTime);
 

@@ -17,7 +17,7 @@ import { iso, isoOrNull } from './dto.ts';
 import { live } from './live.ts';
 import { actor } from './principal.ts';
 import { Problem } from './problem.ts';
-import { TimeSchema } from './query.ts';
+import { ReadTimeSchema } from './query.ts';
 import { parsed } from './request.ts';
 import { assertFolder } from './rule-changes.ts';
 import { draftDto, ruleDto, storedDraft } from './rule-dto.ts';
@@ -180,7 +180,7 @@ export const renderRule = async (draft: RuleDraftDto): Promise<{ yaml: string }>
   return { yaml: yamlOf(draft, await settingsFor(engine, draft.folder, draft.group)) };
 };
 
-const SpanSchema = z.object({ from: TimeSchema, to: TimeSchema });
+const SpanSchema = z.object({ from: ReadTimeSchema, to: ReadTimeSchema });
 
 export const previewRule = async (request: PreviewRequestDto, signal: AbortSignal): Promise<PreviewDto> => {
   assertExpr(request.expr);

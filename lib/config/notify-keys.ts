@@ -74,7 +74,7 @@ const integrationShape = (type: ReceiverType) =>
       ...Object.keys(type.settings.shape),
       ...type.fields.map(({ name }) => `${name}_file`),
       ...(type.config.secrets ?? []).map((name) => `${name}_file`),
-      ...type.config.withoutEffect,
+      ...type.config.withoutEffect.filter((name) => name !== 'http_config'),
     ]),
   });
 export type IntegrationKeys = z.infer<ReturnType<typeof integrationShape>>;

@@ -136,6 +136,7 @@ test('sets a damaged file aside, rejects its snippets and can create new ones', 
     const embeds = openEmbeds(folder, () => 0);
     assert.equal(embeds.verify(token, CHART), false);
     assert.equal(readFileSync(`${file}.damaged`, 'utf8'), damage);
+    rmSync(`${file}.damaged`);
     assert.equal(embeds.verify(embeds.create(CHART).token, CHART), true);
   }
 });

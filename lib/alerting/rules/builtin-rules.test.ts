@@ -11,6 +11,7 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { BUILTIN_IDS, builtinGroups, builtinRules } from './builtin-rules.ts';
 import { testFileOf, TESTS } from './builtin-tests.ts';
+import { OWN_RULES } from './own-rules.ts';
 import { toYaml } from './to-yaml.ts';
 import { failureText, runTestFile } from './unit-test/run.ts';
 import { readTestFile } from './unit-test/test-file.ts';
@@ -20,6 +21,7 @@ const exported = readFileSync(path.join(folder, 'builtin.rules.yml'), 'utf8');
 /** The built-in rules of all systems. */
 const all = builtinGroups(new Set(SYSTEMS.map(({ id }) => id)));
 const rules = all.flatMap((group) => group.rules);
+const GENERAL_TESTS = [...Object.values(TESTS), ...OWN_RULES.map(({ tests }) => tests)];
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 
 void test('the built-in rules export to the checked-in file, and the file parses back to the same rules', () => {
@@ -35,7 +37,7 @@ void test('the built-in rules export to the checked-in file, and the file parses
     rules: group.rules.map((rule) => ({
       ...rule,
       id: `ready-${rule.name}`,
-      tests: testFileOf([TESTS[rule.name] ?? '']),
+      tests: builtinRules.rules.find(({ name }) => name === rule.name)?.tests, // a rule file has none
     })),
   }));
   assert.deepEqual(named, [builtinRules]);
@@ -84,7 +86,7 @@ void test('the metrics in the rules of a system are those that Quorate writes fo
 const written = (): string => {
   const scratch = mkdtempSync(path.join(tmpdir(), 'quorate-ready-'));
   writeFileSync(path.join(scratch, 'builtin.rules.yml'), exported);
-  writeFileSync(path.join(scratch, 'builtin.test.yml'), testFileOf(Object.values(TESTS)));
+  writeFileSync(path.join(scratch, 'builtin.test.yml'), testFileOf(GENERAL_TESTS));
   return scratch;
 };
 
@@ -98,7 +100,7 @@ void test(
       writeFileSync(path.join(scratch, 'builtin.rules.yml'), toYaml([group]));
       writeFileSync(
         path.join(scratch, 'builtin.test.yml'),
-        testFileOf(testsOf.get(group.name) ?? Object.values(TESTS)),
+        testFileOf(testsOf.get(group.name) ?? GENERAL_TESTS),
       );
       for (const args of [
         ['check', 'rules', 'builtin.rules.yml'],

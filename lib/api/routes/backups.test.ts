@@ -118,7 +118,9 @@ test('a backup under writes has all that was acknowledged, and a restore brings 
   await running.stop();
   running = await start(aside);
   assert.deepEqual(await stored(LATER), ALL, 'the replaced data is a data folder');
-  const others = (await readdir(aside)).filter((name) => !isReplaced(name) && name !== 'forward');
+  const others = (await readdir(aside)).filter(
+    (name) => !isReplaced(name) && !['forward', 'lock.db', 'quorate.pid'].includes(name),
+  );
   assert.deepEqual(others, [], 'backups know everything that is stored');
 });
 

@@ -58,7 +58,7 @@ export const processRoutes = [
     handle: async ({ params }) => {
       const { troubles } = live();
       const trouble = troubles.list().find(({ id }) => id === params.trouble);
-      if (trouble === undefined) throw new Problem('not-found', 'this trouble is over, or was dismissed');
+      if (trouble === undefined) return; // it is over, or somebody else was faster
       troubles.dismiss(trouble.id);
       recordChange({
         action: 'deleted',

@@ -611,7 +611,7 @@ export const engine: Engine = {
     phi: async () => [],
   },
   troubles: {
-    list: () => [{ id: 'x', kind: 'disk-low', subject: '/data', reason: 'x', since: AT, isDismissed: false }],
+    list: () => [],
     dismiss: () => undefined,
   },
   admin: {

@@ -9,7 +9,6 @@ import type { z } from 'zod';
 
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 
 import { handle } from '../api.ts';
 
@@ -153,7 +152,7 @@ export const startQuorate = async ({
   const first = await readConfig(file);
   assert.ok(first.ok, JSON.stringify(first));
   const running = await startEngine(folder, file, first, PATIENCE_MS);
-  await eventually('the engine is ready', async () => (await engineOrNull()?.data.status())?.ready);
+  await eventually('the engine is ready', async () => (await send('GET /-/ready')).ok);
   return {
     folder,
     stop: async () => {

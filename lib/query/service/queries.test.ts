@@ -444,7 +444,7 @@ test('a damaged block costs its own samples, and the result says so', async (t) 
   assert.match(answer.warnings.join(), /^page 0 of block \d+ is damaged: unexpected end of file$/);
   assert.equal(await query(queries, 'count_over_time(m[2h])', 3700), '1');
   for (const [damage, warning] of [
-    [() => writeFileSync(name, 'x'.repeat(20_000)), /^block \d+ can’t be read: file is not a database$/],
+    [() => writeFileSync(name, 'x'.repeat(20_000)), /^blk-\d+\.db can’t be read: file is not a database$/],
     [() => rmSync(name), /^blk-\d+\.db can’t be read: unable to open database file$/],
   ] as const) {
     for (const suffix of ['-wal', '-shm']) rmSync(name + suffix, { force: true });

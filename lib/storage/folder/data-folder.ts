@@ -49,7 +49,7 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
   const closing = new AbortController();
   hearTroubles((report) => {
     board.add(report);
-    if (report.kind === 'damage') save();
+    if (report.kind === 'damage') saveSoon();
   }, closing.signal);
   const board = new TroubleBoard(folder, clock);
   const startedAt = clock.wall();
@@ -59,10 +59,12 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
     console.error(`quorate: ${file}: ${reason}`);
     board.add({ kind: 'damage', subject: file, reason, lastsMs: null });
   });
+  let isClaimed = false;
   const claim = (isStopped = false): void => {
     lock ??= lockFolder(folder);
     board.save(); // first, because the inventory forgets what is missing
     inventory.update(isStopped);
+    isClaimed = true;
   };
   const save = (isStopped = false): void => {
     try {
@@ -72,10 +74,12 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
     }
   };
   save();
-  const timer = setInterval(() => save(), SAVE_MS).unref();
+  // After the reports that are on their way, so that a file that was set aside isn't called missing.
+  const saveSoon = (): void => void setImmediate(() => closing.signal.aborted || save());
+  const timer = setInterval(saveSoon, SAVE_MS).unref();
   return {
     troubles: board,
-    claim: () => claim(),
+    claim: () => (isClaimed ? undefined : claim()),
     close: () => {
       clearInterval(timer);
       closing.abort();

@@ -5,11 +5,13 @@ import { eventually, startProduct } from './product.ts';
 import type { Product } from './product.ts';
 
 const draft = { group: 'g', name: 'A', expr: 'up == 0' };
-const keys = (count: number): [string, string][] => Array.from({ length: count }, (_, i) => [`k${i}`, 'v']);
-/** Within every size limit, but it merges a large mapping a thousand times, which takes longer than parsing may. */
-const SLOW = `a: &a {${keys(98_000)
-  .map(([key, value]) => `${key}: ${value}`)
-  .join(', ')}}\nb: {<<: [${Array.from({ length: 990 }, () => '*a').join(', ')}]}`;
+const query = { expr: 'count_over_time(vector(1)[1h:10ms])', eval_time: '0s', exp_samples: [] };
+/** Within every limit, but its unit tests take longer than a request may. */
+const SLOW = {
+  ...draft,
+  id: null,
+  tests: JSON.stringify({ tests: [{ input_series: [], promql_expr_test: Array(600).fill(query) }] }),
+};
 
 let product: Product;
 test.beforeAll(async () => {
@@ -27,9 +29,10 @@ const post = async (address: string, body: unknown): Promise<{ status: number; m
   return { status: response.status, message };
 };
 
-test('every page responds while slow rules are parsed, until they are rejected', async ({ page }) => {
+test('every page responds while slow rules are tested, until they are rejected', async ({ page }) => {
+  await openPage(page, product.url); // the first page also loads Next.js
   let isAnswered = false;
-  const slow = post('/api/rules/yaml', { yaml: SLOW }).finally(() => (isAnswered = true));
+  const slow = post('/api/rules/test', SLOW).finally(() => (isAnswered = true));
   await openPage(page, `${product.url}/rules`);
   await expect(page.getByRole('main')).toBeVisible();
   for (const address of ['/api/status', '/api/rules', '/api/v1/query?query=1', '/metrics'])
@@ -39,8 +42,8 @@ test('every page responds while slow rules are parsed, until they are rejected',
   expect((await post('/api/rules/render', draft)).status, 'the next rules are read').toBe(200);
 });
 
-test('SIGTERM stops the process even while rules are being parsed', async () => {
-  const slow = post('/api/rules/yaml', { yaml: SLOW }).catch(() => 'the connection was closed');
+test('SIGTERM stops the process even while rules are being tested', async () => {
+  const slow = post('/api/rules/test', SLOW).catch(() => 'the connection was closed');
   const { status } = await fetch(`${product.url}/api/status`);
   expect(status).toBe(200);
   product.process.kill('SIGTERM');

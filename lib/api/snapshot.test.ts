@@ -29,6 +29,7 @@ const MEASURED = new Set([
   'truncation',
   'performance',
   'stallSeconds',
+  'description', // of an alert: stored when it fires, while live it follows the diagnosis
 ]);
 const SUSPECT_PHI = 3;
 const recorded = (shown: unknown): unknown =>

@@ -28,7 +28,7 @@ import type { Field } from './entries.ts';
 /** Lines have their own limits, which are reported. */
 const WHOLE: AttributeLimits = { entries: Number.POSITIVE_INFINITY, text: (text) => text };
 
-/** Is reported beforehand how many fields and characters are copied from a resource to its lines. It may throw. */
+/** Learns beforehand how many fields and characters are copied from a resource to its lines. It may throw. */
 type OnCopy = (fields: number, characters: number) => void;
 
 /** The attributes of a resource that identify a stream: those of Loki ("Ingesting logs to Loki using OpenTelemetry"), and the host. */

@@ -110,7 +110,7 @@ export const parseSyslog = (message: string, peer: string, now: Ms): ReadLine =>
   const header = HEADER_5424.exec(rest);
   const { at, timestamp, host, app, metadata, line } =
     header === null ? read3164(rest, now) : read5424(rest, header);
-  // A sender with a wrong clock or in another time zone can't be reported that its lines are refused.
+  // A sender with a wrong clock or in another time zone would never learn that its lines are refused.
   const isTimely = at !== null && timeProblem(at.us, now) === null;
   return {
     labels: present({ host: host === '' || host === '-' ? peer : host, app }),

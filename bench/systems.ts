@@ -6,29 +6,44 @@ import { systemOf } from '#lib/systems/registry.ts';
 
 import { enterNamespace } from './abuse/namespace.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';
+import { OPERATIONS_HEAD, proveOperations } from './real/operations-proof.ts';
 import { prove } from './real/proof.ts';
 import type { Outcome } from './real/proof.ts';
 import { startQuorate } from './real/quorate.ts';
+import type { Secured } from './real/secured-system.ts';
 import type { RealSystem } from './real/system.ts';
 
 /**
  * Starts real systems, injects faults, and compares what Quorate shows every 200 ms with what their members say. Prints
  * a Markdown table. By default all systems in `bench/systems`; `node bench/systems.ts zookeeper --faults 5` runs one
  * of them briefly, with Quorate from source.
+ *
+ * Then it operates the secured clusters in `bench/operations`, where the writes of their own clients are the judge.
+ * `--only faults` and `--only operations` run one half.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { faults: { type: 'string' }, built: { type: 'boolean', default: false } },
+  options: {
+    only: { type: 'string' },
+    faults: { type: 'string' },
+    built: { type: 'boolean', default: false },
+  },
 });
 const FAULTS = 27;
 
 enterNamespace(true);
 
-const folder = path.join(import.meta.dirname, 'systems');
-const systems: RealSystem[] = [];
-for (const file of (await readdir(folder)).toSorted())
-  if (positionals.length === 0 || positionals.includes(path.basename(file, '.ts')))
-    systems.push(((await import(path.join(folder, file))) as { system: RealSystem }).system); // each file exports one
+/** The modules of the chosen systems in a folder. */
+const load = async <Module>(name: string, half: string): Promise<Module[]> => {
+  const folder = path.join(import.meta.dirname, name);
+  const files = (values.only ?? half) === half ? (await readdir(folder)).toSorted() : [];
+  const chosen = files.filter(
+    (file) => positionals.length === 0 || positionals.includes(path.basename(file, '.ts')),
+  );
+  return Promise.all(chosen.map((file) => import(path.join(folder, file)) as Promise<Module>)); // all export the same
+};
+const systems = await load<{ system: RealSystem }>('systems', 'faults');
+const operated = await load<{ secured: Secured }>('operations', 'operations');
 
 const quantile = (delays: readonly number[], q: number): string =>
   delays.length === 0 ? '–' : `${delays.toSorted((a, b) => a - b)[Math.ceil(delays.length * q) - 1]} ms`;
@@ -53,7 +68,7 @@ const rows: string[] = [row(HEAD), row(HEAD.map(() => '---'))];
 const notes: string[] = [];
 let areRight = true;
 
-for (const system of systems) {
+for (const { system } of systems) {
   const name = systemOf(system.id)?.name ?? system.id;
   const missing = missingFor(system);
   if (missing.length > 0) {
@@ -94,5 +109,9 @@ for (const system of systems) {
     await cluster.stop();
   }
 }
-console.log([...rows, '', ...notes].join('\n').trim());
+if (systems.length > 0) console.log([...rows, '', ...notes].join('\n').trim());
+
+if (operated.length > 0) console.log(`\n${row(OPERATIONS_HEAD)}\n${row(OPERATIONS_HEAD.map(() => '---'))}`);
+for (const { secured } of operated)
+  areRight = (await proveOperations(secured, values.built, (cells) => console.log(row(cells)))) && areRight;
 process.exitCode = areRight ? 0 : 1;

@@ -23,11 +23,11 @@ export interface RealCluster {
 }
 
 /** Debian packages that a system needs here. */
-export const missingFor = ({ needs }: RealSystem): readonly string[] => [
+export const missingFor = ({ needs }: Pick<RealSystem, 'needs'>): readonly string[] => [
   ...new Set(Object.entries(needs).flatMap(([file, name]) => (existsSync(file) ? [] : name))),
 ];
 
-export const versionOf = ({ version: [program = '', ...args] }: RealSystem): string => {
+export const versionOf = ({ version: [program = '', ...args] }: Pick<RealSystem, 'version'>): string => {
   const output = execFileSync(program, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
   return /\d+(?:\.\d+)+/.exec(output)?.[0] ?? output.trim();
 };

@@ -1,0 +1,84 @@
+import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+
+import { run, WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+const CONSUL = process.env.CONSUL ?? '/usr/bin/consul';
+const SIZE = 3;
+const POLICY = 'agent_prefix "" { policy = "read" }\noperator = "read"';
+
+export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
+  const master = randomUUID();
+  let accessor: string | null = null;
+  const consul = (
+    [at]: readonly Member[],
+    command: string,
+    args: readonly string[],
+    timeoutMs?: number,
+  ): Promise<string> =>
+    run(
+      [
+        CONSUL,
+        ...command.split(' '),
+        `-http-addr=https://${at?.address}:8501`,
+        `-ca-file=${ca}`,
+        `-token=${master}`,
+        ...args,
+      ],
+      timeoutMs,
+    );
+  return {
+    id: 'consul',
+    needs: { [CONSUL]: 'the program of conda-forge’s package consul in CONSUL' },
+    version: [CONSUL, 'version'],
+    size: SIZE,
+    programs: (member, all) => {
+      const file = `${member.folder}/consul.json`;
+      const config = {
+        server: true,
+        node_name: member.name,
+        bind_addr: member.address,
+        client_addr: member.address,
+        data_dir: `${member.folder}/data`,
+        bootstrap_expect: SIZE,
+        retry_join: all.map(({ address }) => address),
+        retry_interval: '1s',
+        disable_update_check: true,
+        ports: { http: -1, https: 8501 },
+        cert_file: cert,
+        key_file: key,
+        acl: { enabled: true, default_policy: 'deny', tokens: { master, agent: master } },
+      };
+      writeFileSync(file, JSON.stringify(config));
+      return [[CONSUL, 'agent', `-config-file=${file}`]];
+    },
+    join: async (all) => void (await consul(all, 'acl policy create', ['-name=quorate', `-rules=${POLICY}`])),
+    cluster: ([seed]) => ({
+      seeds: [`${seed?.address}:8501`],
+      scheme: 'https',
+      tls_config: { ca_file: ca },
+      authorization: { credentials_file: passwordFile },
+    }),
+    write: (running) => consul(running, 'kv put', ['now', String(Date.now())], WRITE_MS),
+    setPassword: async (password, all) => {
+      const next = randomUUID();
+      if (accessor !== null) await consul(all, 'acl token delete', [`-id=${accessor}`]);
+      await consul(all, 'acl token create', [
+        `-accessor=${next}`,
+        `-secret=${password}`,
+        '-policy-name=quorate',
+      ]);
+      accessor = next;
+    },
+    membership: {
+      add: async () => undefined, // it joins by itself
+      remove: (member, others) =>
+        consul([member], 'leave', []).catch(() => consul(others, 'force-leave', ['-prune', member.name])),
+    },
+    restore: async (all) => {
+      for (const step of ['save', 'restore']) await consul(all, `snapshot ${step}`, [`${folder}/backup`]);
+    },
+  };
+};

@@ -1,0 +1,100 @@
+import { rm } from 'node:fs/promises';
+
+import { run, WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+const ETCD = process.env.ETCD ?? '/usr/bin/etcd';
+const ETCDCTL = '/usr/bin/etcdctl';
+const client = ({ address }: Member): string => `https://${address}:2379`;
+const peer = ({ address }: Member): string => `http://${address}:2380`;
+const placeOf = (member: Member, all: readonly Member[]): string[] => [
+  `--name=${member.name}`,
+  `--data-dir=${member.folder}/data`,
+  `--initial-advertise-peer-urls=${peer(member)}`,
+  `--initial-cluster=${all.map((each) => `${each.name}=${peer(each)}`).join()}`,
+];
+
+export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
+  let isFormed = false;
+  const etcdctl = (at: readonly Member[], line: string, timeoutMs?: number): Promise<string> =>
+    run(
+      [
+        ETCDCTL,
+        `--endpoints=${at.map(client).join()}`,
+        `--cacert=${ca}`,
+        ...(isFormed ? ['--user=root:root'] : []),
+        ...line.split(' '),
+      ],
+      timeoutMs,
+    );
+  return {
+    id: 'etcd',
+    needs: { [ETCD]: 'etcd-server, or a newer etcd in ETCD', [ETCDCTL]: 'etcd-client' },
+    version: [ETCD, '--version'],
+    size: 3,
+    programs: (member, all) => [
+      [
+        ETCD,
+        ...placeOf(member, all),
+        `--initial-cluster-state=${isFormed ? 'existing' : 'new'}`,
+        `--listen-client-urls=${client(member)}`,
+        `--advertise-client-urls=${client(member)}`,
+        `--listen-peer-urls=${peer(member)}`,
+        `--cert-file=${cert}`,
+        `--key-file=${key}`,
+        '--bcrypt-cost=4', // the client logs in for every write
+      ],
+    ],
+    join: async (all) => {
+      await etcdctl(all, 'put ready yes');
+      for (const line of [
+        'user add root:root',
+        'role add root',
+        'user grant-role root root',
+        'user add quorate:first',
+        'auth enable',
+      ])
+        await etcdctl(all, line);
+      isFormed = true;
+    },
+    cluster: ([seed]) => ({
+      seeds: [`${seed?.address}:2379`],
+      scheme: 'https',
+      tls_config: { ca_file: ca },
+      basic_auth: { username: 'quorate', password_file: passwordFile },
+    }),
+    write: (running) => etcdctl(running, `put now ${Date.now()}`, WRITE_MS),
+    setPassword: async (password, all) => {
+      await etcdctl(all, 'user delete quorate');
+      await etcdctl(all, `user add quorate:${password}`);
+    },
+    reloadCertificate: async () => undefined, // it reads the file for every connection
+    membership: {
+      add: (member, others) => etcdctl(others, `member add ${member.name} --peer-urls=${peer(member)}`),
+      remove: async (member, others) => {
+        const row = (await etcdctl(others, 'member list'))
+          .split('\n')
+          .find((line) => line.includes(peer(member)));
+        if (row !== undefined) await etcdctl(others, `member remove ${row.split(',')[0]}`);
+      },
+    },
+    restore: async (all, whileStopped) => {
+      const backup = `${folder}/backup.db`;
+      await etcdctl(all.slice(0, 1), `snapshot save ${backup}`);
+      await whileStopped(async () => {
+        for (const member of all) {
+          await rm(`${member.folder}/data`, { recursive: true });
+          await run([
+            process.env.ETCDUTL ?? ETCDCTL,
+            'snapshot',
+            'restore',
+            backup,
+            '--initial-cluster-token=restored',
+            ...placeOf(member, all),
+          ]);
+        }
+      });
+    },
+  };
+};

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { existsSync, writeFileSync } from 'node:fs';
+
+import type { Secrets } from './secrets.ts';
+import { run, WRITE_MS } from './secured-system.ts';
+import type { Member } from './system.ts';
+
+/** What the secured Redis with Sentinel and Redis Cluster share. `REDIS` may name a `valkey-server`. */
+
+export const REDIS = process.env.REDIS ?? '/usr/bin/redis-server';
+const CLI = REDIS.replace(/server$/, 'cli');
+export const ADMIN_PASSWORD = 'admin';
+
+/** Runs the system's own client as the administrator. @returns its output */
+export const cli = ({ ca }: Secrets, line: string, timeoutMs = WRITE_MS): Promise<string> =>
+  run(
+    [CLI, '--tls', '--cacert', ca, '--no-auth-warning', '-a', ADMIN_PASSWORD, ...line.split(' ')],
+    timeoutMs,
+  );
+
+/** Sends a command that must be answered with OK. */
+export const command = async (secrets: Secrets, host: string, port: number, line: string): Promise<void> =>
+  assert.equal(await cli(secrets, `-c -h ${host} -p ${port} ${line}`), 'OK');
+
+/** Writes the configuration of a server or Sentinel once: it rewrites the file itself. @returns the file */
+export const configure = (
+  { ca, cert, key }: Secrets,
+  { address, folder }: Member,
+  port: number,
+  more: readonly string[],
+): string => {
+  const file = `${folder}/${port}.conf`;
+  const tls = [
+    `tls-port ${port}`,
+    `tls-cert-file ${cert}`,
+    `tls-key-file ${key}`,
+    `tls-ca-cert-file ${ca}`,
+    'tls-auth-clients no',
+    'tls-replication yes',
+  ];
+  const own = [`dir ${folder}`, `bind ${address}`, 'port 0', `requirepass ${ADMIN_PASSWORD}`];
+  if (!existsSync(file)) writeFileSync(file, [...own, ...tls, ...more, ''].join('\n'));
+  return file;
+};
+
+/** The cluster in Quorate's configuration. */
+export const seededAt = ({ ca, passwordFile }: Secrets, seed: string): object => ({
+  seeds: [seed],
+  scheme: 'https',
+  tls_config: { ca_file: ca },
+  basic_auth: { username: 'quorate', password_file: passwordFile },
+});

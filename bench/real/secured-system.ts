@@ -1,0 +1,40 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+
+import type { Secrets } from './secrets.ts';
+import type { Member, RealSystem } from './system.ts';
+
+/** A real system with TLS and logins, its own client, and what operators do to it. Calls that fail are repeated. */
+export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
+  /** How many members it starts with. */
+  readonly size: number;
+  /** The keys of the cluster in Quorate's configuration, as its page in `docs/systems` gives them. */
+  readonly cluster: (all: readonly Member[]) => object;
+  /** Writes with the system's own client, over a new connection. Rejects if that fails. */
+  readonly write: (running: readonly Member[]) => Promise<unknown>;
+  /** Gives Quorate's user this password, and no other. Absent: Quorate needs none. */
+  readonly setPassword?: (password: string, all: readonly Member[]) => Promise<unknown>;
+  /** Makes a member use the new certificate. Absent: that takes a restart. */
+  readonly reloadCertificate?: (member: Member) => Promise<unknown>;
+  /** Changes of membership. Absent: they aren't tried. */
+  readonly membership?: {
+    /** Called before the member starts. */
+    readonly add: (member: Member, others: readonly Member[]) => Promise<unknown>;
+    readonly remove: (member: Member, others: readonly Member[]) => Promise<unknown>;
+  };
+  /** Restores a backup that it takes now. @param whileStopped runs work between a stop and a start of all members */
+  readonly restore?: (
+    all: readonly Member[],
+    whileStopped: (work: () => Promise<unknown>) => Promise<void>,
+  ) => Promise<unknown>;
+}
+
+/** What each file in `bench/operations` exports as `secured`. */
+export type Secured = (secrets: Secrets) => SecuredSystem;
+
+/** Runs a client. @returns its output */
+export const run = async ([program = '', ...args]: readonly string[], timeoutMs = 20_000): Promise<string> =>
+  (await promisify(execFile)(program, args, { timeout: timeoutMs, killSignal: 'SIGKILL' })).stdout.trim();
+
+/** How long a client waits for a write. */
+export const WRITE_MS = 4000;

@@ -1,0 +1,47 @@
+import type { Ms } from '#lib/model/time.ts';
+
+/** After writes begin or cease to succeed, or an operator does something, Quorate has this long to follow. */
+export const GRACE_MS: Ms = 10_000;
+
+/** An attempt by the system's own client. */
+export interface Write {
+  readonly from: Ms;
+  readonly to: Ms;
+  readonly isAccepted: boolean;
+}
+
+/** What Quorate showed of a cluster. */
+export interface Verdict {
+  readonly at: Ms;
+  readonly level: string;
+  readonly sentence: string;
+  /** How many more members may fail at least; null: it doesn't say. */
+  readonly margin: number | null;
+}
+
+/** Whether a verdict says that writes are accepted; null: it leaves that open. */
+const claimOf = ({ level, sentence }: Verdict): boolean | null => {
+  if (/can’t accept writes|refuses writes/.test(sentence)) return false;
+  return level === 'healthy' || /\bworking\b|still works|can’t tolerate another/.test(sentence) ? true : null;
+};
+
+/**
+ * Compares a verdict with the writes around it.
+ * @param changes when an operator did something to the cluster
+ * @returns `unsettled` if something changed lately, and `open` if it makes no claim
+ */
+export const judge = (
+  verdict: Verdict,
+  writes: readonly Write[],
+  changes: readonly Ms[],
+): 'right' | 'wrong' | 'open' | 'unsettled' => {
+  const since = verdict.at - GRACE_MS;
+  const first = writes.findLastIndex(({ to }) => to <= since);
+  const last = writes.findIndex(({ from }) => from >= verdict.at);
+  const outcomes = new Set(writes.slice(first, last + 1).map(({ isAccepted }) => isAccepted));
+  if (first < 0 || last < 0 || outcomes.size !== 1 || changes.some((at) => at > since && at <= verdict.at))
+    return 'unsettled';
+  const claim = claimOf(verdict);
+  if (claim === null) return 'open';
+  return outcomes.has(claim) ? 'right' : 'wrong';
+};

@@ -80,7 +80,13 @@ export const resolveAppointed = (input: LeadershipInput): Leadership => {
       why: message('claim.named', { backers: backersOf(leader), voters: voters.length }),
     });
   const mayLead = isSilent && !(heard.length > 0 && heard.every((isHeard) => isHeard === false));
-  return leadershipOf(claims, leader === undefined || isHidden || mayLead);
+  // Nobody replaces a server without voters.
+  const isGone =
+    voters.length === 0 &&
+    last !== null &&
+    !isAlive(last.node) &&
+    fresh.every((server) => server.leader === last.node);
+  return leadershipOf(claims, !isGone && (leader === undefined || isHidden || mayLead));
 };
 
 /** The member that holds the lock that decides who leads. A member that we can't read may hold it. */

@@ -1,14 +1,19 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import { isByView } from '#lib/model/node.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/node.ts';
+import type { Refusal } from '#lib/model/write-refusal.ts';
 import { sameTerm } from '#lib/model/term.ts';
 
 import type { Leadership } from './claims.ts';
 import { componentQuorum } from './component.ts';
 import { covering, createQuorum, failoverQuorum } from './quorum.ts';
 import type { Server, VoterLiveness } from './quorum.ts';
+import { refusalOf } from './refusals.ts';
 import type { Roster, Statement } from './statement.ts';
 import type { VoterGroups } from './voter-groups.ts';
+import { withLimits } from './write-limits.ts';
+import type { LimitedQuorum } from './write-limits.ts';
+import type { WriteRules } from './write-rules.ts';
 
 export interface GroupQuorumInput {
   readonly roster: Roster;
@@ -20,6 +25,14 @@ export interface GroupQuorumInput {
   /** Links that were broken at their last report, and may have healed since. */
   readonly unconfirmed: readonly Pick<BrokenLink, 'from' | 'to'>[];
   readonly stateOf: (node: NodeId) => NodeState;
+  readonly rules: WriteRules;
+}
+
+/** Whether a group accepts writes, and how far it is from stopping. */
+export interface Writes extends LimitedQuorum {
+  readonly rules: WriteRules;
+  readonly refusal: Refusal | null;
+  readonly areAllDown: boolean;
 }
 
 /** Whether a server could take over from the current leader, as far as it reports. */
@@ -38,9 +51,11 @@ export const createGroupQuorum = (
   rule: QuorumRule,
   zones: ReadonlyMap<NodeId, string | null>,
   voterGroups: () => VoterGroups | null,
-): ((input: GroupQuorumInput) => QuorumStatus) => {
+): ((input: GroupQuorumInput) => Writes) => {
   const quorumOf = createQuorum(voterGroups);
-  return ({ roster: { voters, learners }, dissent, statedBy, leader, broken, unconfirmed, stateOf }) => {
+  const votesOf = (input: GroupQuorumInput): QuorumStatus => {
+    const { roster, dissent, statedBy, leader, broken, unconfirmed, stateOf, rules } = input;
+    const voters = rules.shards?.map(({ writer }) => writer) ?? [...roster.voters, ...rules.unlisted];
     const livenessOf = (node: NodeId): VoterLiveness => ({
       node,
       zone: zones.get(node) ?? null,
@@ -53,7 +68,8 @@ export const createGroupQuorum = (
     if (rule === 'sentinels')
       return failoverQuorum({
         sentinels: voters.map(livenessOf),
-        servers: learners.map(serverOf),
+        votesNeeded: rules.votesNeeded,
+        servers: roster.learners.map(serverOf),
         leader,
         broken,
       });
@@ -69,6 +85,17 @@ export const createGroupQuorum = (
       ...(unconfirmed.length === 0 ? [] : [among(voters, atWorst)]),
       ...dissent.map((node) => among(statedBy.get(node)?.voters ?? voters)),
     ]);
+    if (rules.needsMajority) return { ...quorum, rule: 'metadata' };
     return rule === 'majority' ? quorum : { ...quorum, rule };
+  };
+  return (input) => {
+    const { roster, rules, stateOf } = input;
+    const members = [...roster.voters, ...roster.learners];
+    return {
+      ...withLimits(votesOf(input), input, zones),
+      rules,
+      refusal: refusalOf(input),
+      areAllDown: members.length > 0 && members.every((node) => stateOf(node) === 'down'),
+    };
   };
 };

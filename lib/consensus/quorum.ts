@@ -68,6 +68,8 @@ export interface Server extends VoterLiveness {
 export interface FailoverInput {
   /** The nodes that appoint a leader; null if that needs no votes. */
   readonly sentinels: readonly VoterLiveness[] | null;
+  /** How many of them must agree, if that is more than a majority. */
+  readonly votesNeeded?: number;
   readonly servers: readonly Server[];
   readonly leader: { readonly state: 'one' | 'none' | 'contested' | 'unknown'; readonly node: NodeId | null };
   readonly broken: readonly Pick<BrokenLink, 'from' | 'to'>[];
@@ -85,7 +87,14 @@ const failuresLeft = (votes: number, hasLeader: boolean, others: number): number
  * Whether a group whose leader serves alone can replace it. Votes are needed only for that, so that losing them doesn't
  * stop the group while its leader is up.
  */
-export const failoverQuorum = ({ sentinels, servers, leader, broken }: FailoverInput): QuorumStatus => {
+export const failoverQuorum = ({
+  sentinels,
+  votesNeeded = 0,
+  servers,
+  leader,
+  broken,
+}: FailoverInput): QuorumStatus => {
+  const extra = Math.max(0, votesNeeded - majorityOf(sentinels?.length ?? 0));
   const isUp = ({ state }: VoterLiveness): boolean => state === 'up' || state === 'recovering';
   const isLeader = ({ node }: VoterLiveness): boolean => node === leader.node;
   const among = (isIncluded: (voter: VoterLiveness) => boolean): Pick<QuorumStatus, 'alive' | 'margin'> => {
@@ -108,12 +117,12 @@ export const failoverQuorum = ({ sentinels, servers, leader, broken }: FailoverI
       alive: votes?.alive ?? { optimistic: possible.length, pessimistic: certain.length },
       margin: {
         optimistic: failuresLeft(
-          votes?.margin.optimistic ?? Infinity,
+          (votes?.margin.optimistic ?? Infinity) - extra,
           mayLead,
           possible.length - Number(mayLead),
         ),
         pessimistic: failuresLeft(
-          votes?.margin.pessimistic ?? Infinity,
+          (votes?.margin.pessimistic ?? Infinity) - extra,
           leads,
           certain.length - Number(leads),
         ),
@@ -124,7 +133,7 @@ export const failoverQuorum = ({ sentinels, servers, leader, broken }: FailoverI
   const zones = [...new Set([...voters, ...servers].flatMap(({ zone }) => zone ?? []))].sort();
   return {
     voters: voters.length,
-    quorumSize: sentinels === null ? 1 : majorityOf(voters.length),
+    quorumSize: sentinels === null ? 1 : majorityOf(voters.length) + extra,
     rule: sentinels === null ? 'standby' : 'sentinels',
     ...among(() => true),
     zones: zones.map((zone) => ({

@@ -173,6 +173,6 @@ void describe('replication groups', () => {
       inSync: { strings: 'online[*]' },
     };
     const { groups } = evaluateAll({ groups: { groups: 'queues[*]', fields } }, body, 'a');
-    assert.deepEqual(groups, [{ id: 'q', leader: 'a', replicas: 4, inSync: 1, minInSync: 3 }]);
+    assert.deepEqual(groups, [{ id: 'q', leader: null, replicas: 4, inSync: 1, minInSync: 3 }]);
   });
 });

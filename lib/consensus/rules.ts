@@ -74,6 +74,8 @@ export type Rule = Convert &
     | { readonly self: true }
     | { readonly const: string | number | boolean }
     | { readonly field: string }
+    /** For what other rules can't express. `before` is what the member had reported until this response. Must not throw. */
+    | { readonly derive: (fields: Scope['fields'], before: Scope['fields']) => FieldValue }
     /** Several values, separated by spaces; null if one is missing. */
     | { readonly join: readonly Rule[] }
     /** An address as `host:port`. */
@@ -120,7 +122,7 @@ export interface GroupRules {
   /** A number, or a list with an entry for each. */
   readonly replicas: Rule;
   readonly inSync: Rule;
-  /** Absent: a majority of the replicas. */
+  /** Absent: a majority of the replicas, without which the leader that is still named doesn't lead. */
   readonly minInSync?: Rule;
 }
 export type Rules = Readonly<Record<string, Rule | readonly Rule[]>>;
@@ -130,6 +132,7 @@ export interface Scope {
   /** The target's configured id. */
   readonly self: string;
   readonly fields: Readonly<Record<string, FieldValue>>;
+  readonly before?: Scope['fields'];
 }
 
 /** Some systems use unsigned 64-bit values this close to the maximum for "unset". */
@@ -391,12 +394,14 @@ const groupsOf = (rule: Extract<Rule, { groups: unknown }>, { body, ...scope }: 
       const name = oneText(id, inner);
       const all = countOf(replicas, inner);
       if (name === null || all === null) return [];
+      const synced = countOf(inSync, inner);
+      const isOutvoted = minInSync === undefined && synced !== null && 2 * synced <= all;
       return [
         {
           id: name,
-          leader: oneText(leader, inner),
+          leader: isOutvoted ? null : oneText(leader, inner),
           replicas: all,
-          inSync: countOf(inSync, inner) ?? 0,
+          inSync: synced ?? 0,
           minInSync: minInSync === undefined ? Math.floor(all / 2) + 1 : countOf(minInSync, inner),
         },
       ];
@@ -505,6 +510,7 @@ const source = (rule: Rule, scope: Scope): FieldValue => {
   if ('self' in rule) return scope.self;
   if ('const' in rule) return rule.const;
   if ('field' in rule) return scope.fields[rule.field] ?? null;
+  if ('derive' in rule) return rule.derive(scope.fields, scope.before ?? {});
   if ('peers' in rule) return peersOf(rule, scope);
   if ('members' in rule) return membersOf(rule, scope);
   if ('groups' in rule) return groupsOf(rule, scope);
@@ -571,7 +577,7 @@ export const evaluateAll = (
 ): Record<string, FieldValue> => {
   const fields: Record<string, FieldValue> = {};
   for (const [name, rule] of Object.entries(rules))
-    fields[name] = evaluate(rule, { body, self, fields: { ...known, ...fields } });
+    fields[name] = evaluate(rule, { body, self, fields: { ...known, ...fields }, before: known });
   return fields;
 };
 

@@ -1,0 +1,26 @@
+import { REFUSALS } from '#lib/model/write-refusal.ts';
+import type { Refusal } from '#lib/model/write-refusal.ts';
+
+import type { GroupQuorumInput } from './group-quorum.ts';
+
+/** Which writes a cluster refuses, by the current reports of its members; null: none, as far as they say. */
+export const refusalOf = ({ rules, leader, statedBy, stateOf }: GroupQuorumInput): Refusal | null => {
+  const read = [...statedBy.keys()];
+  const ofAny = (writes: Refusal['writes']): Refusal | null => {
+    const reason = read.map(rules.refusalOf).find((each) => each !== null && REFUSALS[each] === writes);
+    return reason == null ? null : { reason, writes };
+  };
+  const writers = rules.shards?.map(({ writer }) => writer) ?? (leader.node === null ? read : [leader.node]);
+  const living = writers.filter((node) => statedBy.has(node) || stateOf(node) !== 'down');
+  const reasons = living.flatMap((node) => {
+    const reason = statedBy.has(node) ? rules.refusalOf(node) : null;
+    return reason !== null && REFUSALS[reason] === 'writer' ? [reason] : [];
+  });
+  const [reason] = reasons;
+  // A leader that we can't see may accept writes.
+  if (reason !== undefined && reasons.length === living.length && leader.state !== 'unknown')
+    return { reason, writes: 'all' };
+  if (rules.shards !== null && (reason !== undefined || living.length < writers.length))
+    return { reason: reason ?? 'shard', writes: living.length === 0 ? 'all' : 'some' };
+  return ofAny('all') ?? ofAny('some');
+};

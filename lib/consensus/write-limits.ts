@@ -1,0 +1,83 @@
+import type { QuorumStatus } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/node.ts';
+
+import type { GroupQuorumInput } from './group-quorum.ts';
+import { majorityOf } from './quorum.ts';
+import type { Shard } from './write-rules.ts';
+
+/** Something besides votes that writes depend on: a writer and some others, of which a number must be left. */
+interface Limit {
+  /** A case of the message `verdict.no-spare`. */
+  readonly kind: 'replicas' | 'shard' | 'replies' | 'electable';
+  readonly nodes: readonly NodeId[];
+  readonly needed: number;
+}
+
+export interface LimitedQuorum {
+  readonly quorum: QuorumStatus;
+  /** What leaves no member to spare, although the votes would; null: nothing. */
+  readonly limit: Limit['kind'] | null;
+}
+
+const limitsOf = (
+  { rule }: QuorumStatus,
+  { rules, roster, leader, statedBy, broken }: GroupQuorumInput,
+): Limit[] => {
+  const standbyOf = (node: NodeId): string => statedBy.get(node)?.standby ?? 'ready';
+  const isReady = (node: NodeId): boolean => standbyOf(node) === 'ready';
+  const isHeard = (node: NodeId): boolean =>
+    broken.filter(({ from }) => from === node).length < majorityOf(roster.voters.length);
+  const ofShard = ({ writer, replicas }: Shard): Limit[] => {
+    const limit = (kind: Limit['kind'], counts: (node: NodeId) => boolean, others = 0): Limit => ({
+      kind,
+      nodes: [writer, ...replicas.filter(counts)],
+      needed: 1 + others,
+    });
+    // A replica's own setting holds once it has taken over.
+    const needed = Math.max(
+      ...[writer, ...replicas.filter((node) => statedBy.has(node))].map(rules.replicasNeeded),
+    );
+    return [
+      ...(needed > 0 ? [limit('replicas', (node) => standbyOf(node) !== 'detached', needed)] : []),
+      ...(rules.shards === null ? [] : [limit('shard', isReady)]),
+      ...(rule === 'sentinels' ? [limit('replies', (node) => isReady(node) && isHeard(node))] : []),
+      ...(rule === 'majority' && !replicas.every(isReady) ? [limit('electable', isReady)] : []),
+    ];
+  };
+  if (rules.shards !== null) return rules.shards.flatMap(ofShard);
+  const { node: writer } = leader;
+  const servers = rule === 'sentinels' ? roster.learners : roster.voters;
+  return writer === null ? [] : ofShard({ writer, replicas: servers.filter((node) => node !== writer) });
+};
+
+/**
+ * Lowers the margin of the votes to what the system's own settings leave. It doesn't become negative by that: whether
+ * writes fail is for the system to say.
+ */
+export const withLimits = (
+  quorum: QuorumStatus,
+  input: GroupQuorumInput,
+  zones: ReadonlyMap<NodeId, string | null>,
+): LimitedQuorum => {
+  const limits = limitsOf(quorum, input);
+  const mayLive = (node: NodeId): boolean => input.stateOf(node) !== 'down';
+  const isUp = (node: NodeId): boolean => ['up', 'recovering'].includes(input.stateOf(node));
+  const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): number =>
+    nodes.filter(counts).length - needed;
+  const lowered = (margin: number, counts: (node: NodeId) => boolean): number =>
+    Math.min(margin, ...limits.map((limit) => Math.max(0, spareOf(limit, counts))));
+  const { optimistic, pessimistic } = quorum.margin;
+  return {
+    quorum: {
+      ...quorum,
+      margin: { optimistic: lowered(optimistic, mayLive), pessimistic: lowered(pessimistic, isUp) },
+      zones: quorum.zones.map(({ zone, losesQuorum }) => ({
+        zone,
+        losesQuorum:
+          losesQuorum ||
+          limits.some((limit) => spareOf(limit, (node) => mayLive(node) && zones.get(node) !== zone) < 0),
+      })),
+    },
+    limit: optimistic > 0 ? (limits.find((limit) => spareOf(limit, mayLive) <= 0)?.kind ?? null) : null,
+  };
+};

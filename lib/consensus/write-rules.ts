@@ -1,0 +1,61 @@
+import type { NodeId } from '#lib/model/node.ts';
+import type { Reading } from '#lib/model/reading.ts';
+import { isRefusalReason } from '#lib/model/write-refusal.ts';
+import type { RefusalReason } from '#lib/model/write-refusal.ts';
+
+import { isStrings, text } from './statement.ts';
+
+/** A member that takes writes, and those that replicate them. */
+export interface Shard {
+  readonly writer: NodeId;
+  readonly replicas: readonly NodeId[];
+}
+
+/** What the members' own settings and states say about writes and failovers. `lib/systems/DESIGN.md` lists the fields. */
+export interface WriteRules {
+  /** Stand-ins for voters that are configured in the system, but not monitored. */
+  readonly unlisted: readonly NodeId[];
+  /** How many votes a failover needs, if that is more than a majority. */
+  readonly votesNeeded: number;
+  /** Whether a cluster without a leader needs a majority all the same. */
+  readonly needsMajority: boolean;
+  /** Null: the data isn't divided among several writers. */
+  readonly shards: readonly Shard[] | null;
+  /** What couldn't be read, as a case of the message `why.assumes`. */
+  readonly assumes: string | null;
+  /** How many replicas a member needs to accept writes. */
+  replicasNeeded(node: NodeId): number;
+  refusalOf(node: NodeId): RefusalReason | null;
+}
+
+interface Reports {
+  known(node: NodeId): Reading['fields'];
+  resolve(name: string): NodeId;
+}
+
+/** @param fresh the members that have just reported. Without any, the last known settings still hold. */
+export const writeRulesOf = (
+  { known, resolve }: Reports,
+  fresh: readonly { readonly node: NodeId }[],
+  voters: readonly NodeId[],
+): WriteRules => {
+  const all = (fresh.length === 0 ? voters : fresh.map(({ node }) => node)).map(known);
+  const numberOf = (value: unknown): number => (typeof value === 'number' ? value : 0);
+  const largest = (name: string): number => Math.max(0, ...all.map((fields) => numberOf(fields[name])));
+  const epoch = largest('shardsEpoch');
+  const shards = all.find(({ shardsEpoch }) => shardsEpoch === epoch)?.shards;
+  return {
+    unlisted: Array.from({ length: largest('voterCount') - voters.length }, (_, i) => `unlisted ${i}`),
+    votesNeeded: largest('votesNeeded'),
+    needsMajority: all.some(({ needsMajority }) => needsMajority === true),
+    shards: isStrings(shards)
+      ? shards.map((ids) => {
+          const [writer = '', ...replicas] = ids.split(' ').map(resolve);
+          return { writer, replicas };
+        })
+      : null,
+    assumes: all.map(({ assumes }) => text(assumes)).find((each) => each !== null) ?? null,
+    replicasNeeded: (node) => numberOf(known(node).replicasNeeded),
+    refusalOf: (node) => [known(node).refusal].flat().find(isRefusalReason) ?? null,
+  };
+};

@@ -19,6 +19,7 @@ import { mysqlGroupReplication } from './mysql/group-replication.ts';
 import { nats } from './nats/nats.ts';
 import { patroni } from './patroni/patroni.ts';
 import { rabbitmq } from './rabbitmq/rabbitmq.ts';
+import { redisCluster } from './redis/redis-cluster.ts';
 import { redis } from './redis/redis.ts';
 import { redpanda } from './redpanda/redpanda.ts';
 import { scylladb } from './scylladb/scylladb.ts';
@@ -35,6 +36,7 @@ export const SYSTEMS: readonly System[] = [
   paxos,
   zookeeper,
   redis,
+  redisCluster,
   patroni,
   nats,
   rabbitmq,

@@ -1,4 +1,5 @@
 import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
+import type { RefusalReason } from '#lib/model/write-refusal.ts';
 
 type Untested = Omit<BuiltinRule, 'tests'>;
 
@@ -78,6 +79,37 @@ export const alarmRule = (
       ...(seconds === 0 ? {} : { quietAt: `${seconds - 5}s` }),
       firesAt: `${seconds + 5}s`,
       labels: by === 'cluster' ? { cluster: 'main' } : { cluster: 'main', node: 'main-1' },
+    },
+  );
+};
+
+/**
+ * A rule for writes that a system refuses, if no alarm of its own covers that. It waits longer than a failover takes.
+ * @param reasons those that no other rule reports
+ */
+export const refusalRule = (
+  name: string,
+  systems: readonly string[],
+  reasons: readonly RefusalReason[],
+): BuiltinRule => {
+  const metric = 'quorate_cluster_writes_refused';
+  return tested(
+    {
+      name,
+      expr: `max by (cluster) (${metric}{system=~"${systems.join('|')}", reason=~"${reasons.join('|')}"}) == 1`,
+      forMs: 30_000,
+      severity: 'critical',
+      summary: '{{ $labels.cluster }} refuses writes.',
+      description: 'Some or all writes have been impossible for 30 s. Open the cluster to see why.',
+    },
+    {
+      series: {
+        [`${metric}{cluster="main", system="${systems[0]}", reason="${reasons[0]}"}`]: '1x20',
+        [`${metric}{cluster="other", system="another", reason="${reasons[0]}"}`]: '1x20',
+      },
+      quietAt: '25s',
+      firesAt: '45s',
+      labels: { cluster: 'main' },
     },
   );
 };

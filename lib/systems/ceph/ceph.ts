@@ -21,6 +21,10 @@ const ping: Rules = {
   term: { json: 'epoch', map: { 0: null } },
   termText: { field: 'term' },
   alarms: { strings: 'checks[*]' },
+  refusal: [
+    { strings: 'checks[*]', match: '^(OSD|POOL)_FULL$', as: 'full' },
+    { strings: 'checks[*]', match: '^(PG_AVAILABILITY)$', as: 'insync' },
+  ],
   quorate_ceph_health_status: {
     json: 'health',
     map: { HEALTH_OK: 0, HEALTH_WARN: 1, HEALTH_ERR: 2 },

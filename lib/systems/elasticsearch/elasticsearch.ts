@@ -27,13 +27,18 @@ const state: Rules = {
   term: { json: 'metadata.cluster_coordination.term' },
   termText: { field: 'term' },
   voters: { strings: 'metadata.cluster_coordination.last_committed_config[*]' },
+  // Block 2 is `cluster.no_master_block`. By default, it includes writes in Elasticsearch, but not in OpenSearch.
+  refusal: [
+    { strings: 'blocks.global.2.levels[*]', match: '^(write)$', as: 'leaderless' },
+    { strings: 'blocks.global[*].levels[*]', match: '^(write)$', as: 'blocked' },
+  ],
 };
 
 /** An index that doesn't exist, so that the response contains none: there may be thousands. */
 const NO_INDEX = 'quorate-none?ignore_unavailable=true&allow_no_indices=true';
-const ONLY = 'cluster_uuid,master_node,metadata.cluster_coordination';
+const ONLY = 'cluster_uuid,master_node,blocks.global,metadata.cluster_coordination';
 
-/** OpenSearch, and Elasticsearch 7 and later. Data stays available without a cluster manager, but shards can't fail over. */
+/** OpenSearch, and Elasticsearch 7 and later. Data stays readable without a cluster manager, but shards can't fail over. */
 export const elasticsearch: System = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
@@ -41,7 +46,7 @@ export const elasticsearch: System = {
   protocol: 'raft',
   endpoints: {
     state: {
-      path: `/_cluster/state/master_node,metadata/${NO_INDEX}&local=true&filter_path=${ONLY}`,
+      path: `/_cluster/state/master_node,blocks,metadata/${NO_INDEX}&local=true&filter_path=${ONLY}`,
       parse: 'json',
       intervalMs: 1000,
       timeoutMs: 1000,
@@ -70,6 +75,7 @@ export const elasticsearch: System = {
     self,
     health: {
       alarms: { json: 'status', map: { red: 'missing primary shards' }, mapDefault: null },
+      refusal: { json: 'status', map: { red: 'shard' }, mapDefault: null },
       quorate_elasticsearch_health_status: {
         json: 'status',
         map: { green: 0, yellow: 1, red: 2 },

@@ -1,6 +1,6 @@
 import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
 
-import { tested } from '../tested-rule.ts';
+import { refusalRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
 
@@ -58,4 +58,5 @@ export const rules = [
     '29m',
     '31m',
   ),
+  refusalRule('ElasticsearchWritesRefused', ['elasticsearch'], ['blocked']),
 ];

@@ -24,6 +24,10 @@ const status: Rules = {
   commitIndex: { json: 'raftIndex' },
   appliedIndex: { json: 'raftAppliedIndex' },
   alarms: { strings: 'errors[*]', match: 'alarm:(\\w+)' },
+  refusal: [
+    { strings: 'errors[*]', match: 'alarm:(CORRUPT)', as: 'corrupt' },
+    { strings: 'errors[*]', match: 'alarm:(NOSPACE)', as: 'quota' },
+  ],
 };
 
 const members: Rules = {

@@ -18,6 +18,7 @@ const status: Rules = {
   appliedIndex: { json: 'position' },
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
+  refusal: { strings: 'alarms[*]', match: '^(not ready)$', as: 'loading' },
   denial: { json: 'denial' },
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: '' }, up: { const: true } } },
   members: { members: 'members[*]', fields: { id: { json: '' }, urls: { json: '' } } },

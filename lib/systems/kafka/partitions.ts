@@ -86,14 +86,17 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
     return true;
   };
 
-  const partitionsOf = ({ name, partitions: listed }: DescribedTopic): object[] =>
-    listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => ({
+  const partitionsOf = ({ name, partitions: listed }: DescribedTopic): object[] => {
+    const configured = minInSync.get(name ?? '')?.value ?? null;
+    return listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => ({
       id: `${name}-${partitionIndex}`,
       leader: leaderId === NOBODY ? null : leaderId,
       replicas: replicaNodes.length,
       inSync: isrNodes.length,
-      minInSync: minInSync.get(name ?? '')?.value ?? null,
+      // Kafka never requires more replicas than there are.
+      minInSync: configured === null ? null : Math.min(configured, replicaNodes.length),
     }));
+  };
 
   const describe = describeRepeatedly(library);
   let reads = 0;

@@ -11,7 +11,13 @@ import { rules } from './rules.ts';
 const hello: Rules = {
   memberId: { json: 'me' },
   groupId: { json: 'setName' },
-  leader: { json: 'primary' },
+  // A single server names nobody.
+  leader: [
+    { json: 'primary' },
+    { join: [{ json: 'isWritablePrimary' }, { self: true }], capture: '^true (.+)$' },
+  ],
+  // Members with priority 0 are passive.
+  standby: ['passive', 'arbiterOnly'].map((json) => ({ json, map: { true: 'unfit' }, mapDefault: null })),
   role: [
     { json: 'isWritablePrimary', map: { true: 'leader' }, mapDefault: null },
     { json: 'primary', map: { '~.*': 'follower' } },
@@ -37,6 +43,7 @@ const hello: Rules = {
       map: { isdbgrid: 'it is a router: give the addresses of a replica set' },
       mapDefault: null,
     },
+    { json: 'isWritablePrimary', map: { true: false }, mapDefault: null },
     { json: 'ok', map: { '~.*': 'it isn’t a member of a replica set' } },
   ],
 };
@@ -79,7 +86,7 @@ const status: Rules = {
 
 const SELDOM = { parse: 'json', intervalMs: 5000, timeoutMs: 2000 } as const;
 
-/** MongoDB 4.4 and later, as a replica set. */
+/** MongoDB 4.4 and later, as a replica set or a single server. */
 export const mongodb: System = {
   id: 'mongodb',
   name: 'MongoDB',

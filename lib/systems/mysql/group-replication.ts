@@ -27,6 +27,7 @@ const status: Rules = {
   appliedIndex: { json: 'position' },
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
+  refusal: { strings: 'alarms[*]', match: '(but read-only)$', as: 'readonly' },
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: 'address' }, up: { json: 'isUp' } } },
   members: { members: 'members[*]', fields: { id: { json: 'address' }, urls: { json: 'address' } } },
   denial: { json: 'denial' },

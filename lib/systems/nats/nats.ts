@@ -7,11 +7,24 @@ import { rules } from './rules.ts';
 /** Followers respond to the leader every second, and elect another after four to nine without it. */
 const SILENT_MS = 4000;
 
+/** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
+const alone: Rules = {
+  isAlone: [
+    { json: 'jetstream.meta.cluster_size', map: { '~.*': false } },
+    { json: 'cluster.cluster_port', map: { '~.*': false } },
+    { json: 'jetstream.config.max_storage', map: { '~.*': true } },
+  ],
+  ownName: { join: [{ field: 'isAlone' }, { json: 'server_name' }], capture: '^true (.+)$' },
+};
+
 /** `/varz` responds as long as the server runs. Others call it by its name, or by an id that changes with every start. */
 const varz: Rules = {
   name: { json: 'server_name' },
   memberId: { field: 'name' },
   otherId: { json: 'server_id' },
+  ...alone,
+  leader: { field: 'ownName' },
+  role: { field: 'ownName', map: { '~.*': 'leader' } },
   port: [{ json: 'http_port', map: { 0: null } }, { json: 'https_port' }],
   startedAt: { json: 'start', ms: 'time' },
   quorate_nats_slow_consumers_total: { json: 'slow_consumers' },
@@ -62,14 +75,15 @@ const raftz: Rules = {
  */
 const meta: Rules = {
   memberId: { json: 'server_name' },
-  leader: { json: 'jetstream.meta.leader' },
+  ...alone,
+  leader: [{ json: 'jetstream.meta.leader' }, { field: 'ownName' }],
   role: [
     { field: 'leader', eq: { field: 'memberId' }, map: { true: 'leader', false: 'follower' } },
     { json: 'jetstream.meta.cluster_size', map: { '~.*': 'candidate' } },
   ],
   nativeRole: { field: 'role', map: { candidate: 'no-leader' } },
   denial: [
-    { json: 'jetstream.meta.cluster_size', map: { '~.*': false } },
+    { field: 'role', map: { '~.*': false } },
     { json: 'server_id', map: { '~.*': 'it has no JetStream meta group' } },
   ],
   peers: {

@@ -1,4 +1,5 @@
 import type { Rules } from '#lib/consensus/rules.ts';
+import { isStrings } from '#lib/consensus/statement.ts';
 
 import type { System } from '../system.ts';
 
@@ -20,6 +21,13 @@ const leader: Rules = {
   },
   standby: [
     { json: 'tags.nofailover', map: { true: 'unfit' }, mapDefault: null },
+    { json: 'tags[?nofailover!=false].failover_priority', map: { '~0|-.*': 'unfit' }, mapDefault: null },
+    {
+      derive: ({ isSynchronous, asynchronous, memberId }) =>
+        isSynchronous === true && isStrings(asynchronous) && asynchronous.includes(String(memberId))
+          ? 'unfit'
+          : null,
+    },
     { json: 'pause', map: { true: 'unfit' }, mapDefault: null },
     {
       join: [{ json: 'role' }, { json: 'state' }],
@@ -35,6 +43,10 @@ const leader: Rules = {
   alarms: { json: 'pause', map: { true: 'pause' }, mapDefault: null },
   quorate_patroni_timeline: { json: 'timeline' },
   quorate_patroni_sync_standbys: { strings: 'replication[?sync_state!=async].application_name', default: 0 },
+  refusal: {
+    derive: ({ role, replicasNeeded, quorate_patroni_sync_standbys: standbys }) =>
+      role === 'leader' && replicasNeeded === 1 && standbys === 0 ? 'replicas' : null,
+  },
   peers: {
     peers: { json: 'replication[*]' },
     fields: {
@@ -49,6 +61,7 @@ const history: Rules = { endedTerm: { json: '[-1][0]' }, termStart: { json: '[-1
 
 /** The members in the configuration store. One that is down disappears from it after a while. */
 const cluster: Rules = {
+  asynchronous: { strings: 'members[?role=replica].name' },
   members: {
     lists: [
       {
@@ -67,6 +80,18 @@ const config: Rules = {
     mapDefault: 0,
     default: 0,
   },
+  isSynchronous: [
+    { json: 'standby_cluster[keys]', map: { '~.*': false } },
+    { field: 'quorate_patroni_synchronous_mode', map: { 1: true, 0: false } },
+  ],
+  replicasNeeded: [
+    { json: 'postgresql.parameters.synchronous_commit', map: { '~off|false|local': 0 }, mapDefault: null },
+    {
+      join: [{ field: 'isSynchronous' }, { json: 'synchronous_mode_strict' }],
+      map: { '~true (true|on)': 1 },
+      mapDefault: 0,
+    },
+  ],
 };
 
 /** Patroni 2.1 and later, by its REST API. */
@@ -81,7 +106,7 @@ export const patroni: System = {
     liveness: { path: '/liveness', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200, 503] },
     history: { path: '/history', parse: 'json', intervalMs: 5000, timeoutMs: 2000, okStatus: [200] },
     cluster: { path: '/cluster', parse: 'json', intervalMs: 5000, timeoutMs: 2000, okStatus: [200] },
-    config: { path: '/config', parse: 'json', intervalMs: 30_000, timeoutMs: 2000, okStatus: [200] },
+    config: { path: '/config', parse: 'json', intervalMs: 5000, timeoutMs: 2000, okStatus: [200] },
   },
   liveness: 'liveness',
   fields: { leader, history, cluster, config },

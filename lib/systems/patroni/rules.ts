@@ -1,4 +1,4 @@
-import { alarmRule, tested } from '../tested-rule.ts';
+import { alarmRule, refusalRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
 
@@ -83,4 +83,5 @@ export const rules = [
     description:
       'Patroni has been paused for 30 minutes. If the primary fails, no replica takes over. Run `patronictl resume` when the maintenance is over.',
   }),
+  refusalRule('PatroniWritesRefused', ['patroni'], ['replicas']),
 ];

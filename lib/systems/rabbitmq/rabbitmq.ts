@@ -30,6 +30,22 @@ const metrics: Rules = {
       { metric: 'rabbitmq_alarms_file_descriptor_limit', map: { 1: 'file descriptors' }, mapDefault: null },
     ],
   },
+  // One node's alarm blocks the publishers of all.
+  refusal: ['memory_used', 'free_disk_space'].map((name) => ({
+    metric: `rabbitmq_alarms_${name}_watermark`,
+    map: { 1: 'resources' },
+    mapDefault: null,
+  })),
+  // Khepri also runs while Mnesia still holds the metadata.
+  needsMajority: [
+    { metric: 'erlang_mnesia_committed_transactions', map: { '~.*': false } },
+    { metric: 'rabbitmq_raft_term', labels: { module: 'rabbit_khepri' }, map: { '~.*': true } },
+  ],
+  queueCount: { metric: 'rabbitmq_queues' },
+  quorate_rabbitmq_queues_hidden: {
+    derive: ({ queueCount, seesQueues }) => Number(seesQueues === false && Number(queueCount) > 0),
+  },
+  assumes: { field: 'quorate_rabbitmq_queues_hidden', map: { 1: 'queues' }, mapDefault: null },
   peers: {
     peers: { metric: 'erlang_vm_dist_node_state', by: ['peer'] },
     fields: {
@@ -56,6 +72,8 @@ const nodes: Rules = { alarms: { json: '[*].partitions[0]', map: { '~.*': 'netwo
 
 /** `leader` keeps its value if a queue has lost its majority, but then too few of its replicas are `online`. */
 const queues: Rules = {
+  // Without permissions on a virtual host, its queues are left out without an error.
+  seesQueues: { json: '[0].vhost', map: { '~[^]*': true }, default: false },
   groups: {
     groups: '[?type=quorum]',
     fields: {

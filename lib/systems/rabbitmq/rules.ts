@@ -53,4 +53,24 @@ export const rules = [
       value: '90%',
     },
   ),
+  tested(
+    {
+      name: 'RabbitmqQueuesHidden',
+      expr: 'max by (cluster) (quorate_rabbitmq_queues_hidden) == 1',
+      forMs: 2 * MINUTES,
+      severity: 'warning',
+      summary: 'Quorate sees none of the queues of {{ $labels.cluster }}.',
+      description:
+        'A queue that stops would go unnoticed. Give its user empty permissions on each virtual host, with `rabbitmqctl set_permissions`.',
+    },
+    {
+      series: {
+        'quorate_rabbitmq_queues_hidden{cluster="work", node="mq-1"}': '1x20',
+        'quorate_rabbitmq_queues_hidden{cluster="other", node="other-1"}': '0x20',
+      },
+      quietAt: '1m',
+      firesAt: '3m',
+      labels: { cluster: 'work' },
+    },
+  ),
 ];

@@ -3,6 +3,13 @@ import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/rules.t
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { SECTIONS, SETTING, setting, writes } from './writes.ts';
+
+/** Replies that turn us away. */
+export const REJECTED: readonly Rule[] = [
+  { text: '^-(WRONGPASS .*)$(?=[^]*^-NOAUTH )' },
+  { text: '^-((?:NOAUTH|NOPERM) .*|DENIED [^.]*)' },
+];
 
 /**
  * `INFO` of a server or a sentinel; each leaves out the section of the other. A sentinel may monitor several masters.
@@ -24,14 +31,15 @@ const info: Rules = {
     { text: '^master_link_status:(\\w+)$', map: { up: 'ready', down: 'detached' } },
   ],
   quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
+  ...writes,
   groups: { strings: '^master\\d+:name=([^,]+),' },
   group: [
     { text: '^master\\d+:name=({cluster}),' },
     { text: '^sentinel_masters:1$[^]*^master0:name=([^,]+),' },
   ],
   denial: [
-    { text: '^-(WRONGPASS .*)$(?=[^]*^-NOAUTH )' },
-    { text: '^-((?:NOAUTH|NOPERM) .*|DENIED [^.]*)' },
+    ...REJECTED,
+    { text: '^cluster_enabled:(1)$', map: { 1: 'it is in a Redis Cluster: set `system: redis-cluster`' } },
     { text: '^sentinel_masters:(0)$', map: { '0': 'it monitors no master' } },
     {
       text: '^sentinel_masters:(?!1$)(\\d+)$(?![^]*^master\\d+:name={cluster},)',
@@ -75,6 +83,7 @@ const appointment: Rules = {
   role: { field: 'term', map: { '~.*': 'sentinel' } },
   nativeRole: { field: 'role' },
   leader: { host: { json: `${ADDRESS}[0]` }, port: { json: `${ADDRESS}[1]` } },
+  votesNeeded: { json: `${MASTER}[pairs].quorum`, scale: 1 },
   // Whether enough sentinels agree that it is down.
   quorate_redis_master_objectively_down: {
     json: `${MASTER}[pairs].flags`,
@@ -98,9 +107,9 @@ const appointment: Rules = {
   },
 };
 
-const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {password}\r\n' } as const;
+export const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {password}\r\n' } as const;
 
-/** Redis 6.2 and later, or Valkey, with Sentinel. Each sentinel lists all servers and the other sentinels. */
+/** Redis 6.2 and later, or Valkey, alone or with Sentinel. Each sentinel lists all servers and the other sentinels. */
 export const redis: System = {
   id: 'redis',
   name: 'Redis',
@@ -108,7 +117,7 @@ export const redis: System = {
   protocol: 'primary-backup',
   endpoints: {
     info: {
-      send: 'INFO replication\r\nINFO sentinel\r\n',
+      send: `INFO replication\r\nINFO sentinel\r\n${SECTIONS}`,
       login,
       isLast: true,
       parse: 'text',
@@ -131,9 +140,10 @@ export const redis: System = {
       intervalMs: 1000,
       timeoutMs: 1000,
     },
+    setting: { ...SETTING, login },
   },
   liveness: 'info',
-  fields: { info, sentinel: appointment },
+  fields: { info, sentinel: appointment, setting },
   termKind: 'epoch',
   logUnit: 'byte',
   indexPerTerm: true,

@@ -1,4 +1,4 @@
-import { tested } from '../tested-rule.ts';
+import { refusalRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
 
@@ -90,5 +90,10 @@ export const rules = [
       labels: { job: 'redis', instance: 'r-1:9121' },
       value: '95%',
     },
+  ),
+  refusalRule(
+    'RedisWritesRefused',
+    ['redis', 'redis-cluster'],
+    ['replicas', 'memory', 'saving', 'loading', 'clusterdown', 'shard', 'slots'],
   ),
 ];

@@ -1,4 +1,5 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import { isStrings } from '#lib/consensus/statement.ts';
 
 import type { System } from '../system.ts';
 
@@ -35,6 +36,10 @@ const srvr: Rules = {
   // Includes reads, so it doesn't show that writes wait.
   outstanding: { text: '^Outstanding: (\\d+)$', scale: 1 },
   quorate_zookeeper_outstanding_requests: { field: 'outstanding' },
+  assumes: {
+    derive: ({ nativeRole, voterCount, members }) =>
+      nativeRole === 'leader' && (voterCount ?? members) == null ? 'voters' : null,
+  },
   denial: [
     { text: '^(srvr is not executed because it is not in the whitelist)' },
     {
@@ -93,6 +98,15 @@ const quorum: Rules = {
   weights: { strings: 'weight[*]' },
 };
 
+/** How many voters there are, if Quorate's configuration lists the members. Without a leader, they don't say. */
+const counted = (configured: Rule): Rules => ({
+  configured,
+  voterCount: {
+    derive: ({ configured: list, role, voterCount = null }) =>
+      isStrings(list) ? list.length : role === 'candidate' ? voterCount : null,
+  },
+});
+
 /** The voters, by the admin server. It doesn't list observers. */
 const votingView: Rules = {
   clientPorts: { strings: 'current_config[*].client_address', match: ':(\\d+)$' },
@@ -122,12 +136,21 @@ export const zookeeper: System = {
     srvr: { send: 'srvr', parse: 'text', intervalMs: 1000, timeoutMs: 1000 },
     membership: { ...SELDOM, send: 'conf', parse: 'properties', ofSeeds: true },
     votingView: { ...ADMIN, path: '/commands/voting_view', parse: 'json', ofSeeds: true },
-    quorum: { ...SELDOM, send: 'conf', parse: 'properties' },
+    quorum: { ...SELDOM, send: 'conf', parse: 'properties', ofSeeds: false },
+    voters: { ...ADMIN, path: '/commands/voting_view', parse: 'json', ofSeeds: false },
     monitor: { ...ADMIN, path: '/commands/monitor', parse: 'text' },
     mntr: { ...SELDOM, send: 'mntr', parse: 'text' },
   },
   liveness: 'srvr',
-  fields: { srvr, membership, votingView, quorum, monitor: numbers, mntr: numbers },
+  fields: {
+    srvr,
+    membership: { ...membership, ...quorum },
+    votingView,
+    quorum: { ...quorum, ...counted({ strings: 'server[*]', match: '^(?!.*:observer)(.+)' }) },
+    voters: counted({ strings: 'current_config[keys]' }),
+    monitor: numbers,
+    mntr: numbers,
+  },
   termKind: 'epoch',
   leadership: 'newest-term',
   electionTimeoutMs: 1000,

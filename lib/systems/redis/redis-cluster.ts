@@ -1,0 +1,87 @@
+import { MAX_LISTED } from '#lib/consensus/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import { isStrings } from '#lib/consensus/statement.ts';
+import type { FieldValue } from '#lib/model/reading.ts';
+
+import type { System } from '../system.ts';
+
+import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
+import type { ClusterNode } from './cluster-nodes.ts';
+import { login, REJECTED } from './redis.ts';
+import { rules } from './rules.ts';
+import { SECTIONS, SETTING, setting, writes } from './writes.ts';
+
+const SLOTS = 16_384;
+
+const parsed = new WeakMap<readonly string[], readonly ClusterNode[]>();
+
+/** A field that follows from the list of nodes, which is parsed once for all of them. */
+const ofNodes = (read: (nodes: readonly ClusterNode[]) => FieldValue): Rule => ({
+  derive: ({ lines }) => {
+    if (!isStrings(lines)) return null;
+    const nodes = parsed.get(lines) ?? parseNodes(lines);
+    parsed.set(lines, nodes);
+    const value = read(nodes);
+    return Array.isArray(value) && value.length === 0 ? null : value;
+  },
+});
+
+/** Replies to `INFO`, `CLUSTER INFO` and `CLUSTER NODES`. Masters only lead their shards, so all nodes are peers. */
+const status: Rules = {
+  lines: { strings: '^([0-9a-f]{40} .+)$' },
+  memberId: { text: '^([0-9a-f]{40}) \\S+ myself' },
+  role: { field: 'memberId', map: { '~.*': 'peer' } },
+  nativeRole: { text: '^role:(\\w+)$', map: { slave: 'replica' } },
+  standby: [
+    { text: '^master_link_status:(down)$', map: { down: 'detached' } },
+    { text: '^[0-9a-f]{40} \\S+ myself\\S*,(nofailover)', map: { nofailover: 'unfit' } },
+  ],
+  quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
+  members: ofNodes(membersOf),
+  peers: ofNodes(peersOf),
+  groups: ofNodes(groupsOf),
+  shards: ofNodes((nodes) => shardsOf(nodes).map((servers) => servers.map(({ id }) => id).join(' '))),
+  // Every failover, and every move of slots to another master, leaves a master with the highest epoch.
+  shardsEpoch: ofNodes((nodes) => Math.max(0, ...shardsOf(nodes).map(([{ epoch }]) => epoch))),
+  ...writes,
+  refusal: [
+    { text: '^cluster_state:(fail)$', map: { fail: 'clusterdown' } },
+    writes.refusal,
+    { text: '^cluster_slots_assigned:(\\d+)$', map: { [SLOTS]: null }, mapDefault: 'slots' },
+  ],
+  denial: [
+    { text: '^cluster_enabled:(0)$', map: { 0: 'it isn’t in a Redis Cluster: set `system: redis`' } },
+    ...REJECTED,
+    {
+      derive: ({ memberId, lines }) =>
+        memberId !== null && lines === null ? `it lists more than ${MAX_LISTED} nodes` : null,
+    },
+  ],
+};
+
+/** Redis 6.2 and later, or Valkey, with `cluster-enabled yes`. Each node lists all others. */
+export const redisCluster: System = {
+  id: 'redis-cluster',
+  name: 'Redis Cluster',
+  rules,
+  protocol: 'none',
+  endpoints: {
+    status: {
+      send: `INFO replication\r\n${SECTIONS}CLUSTER INFO\r\nCLUSTER NODES\r\n`,
+      login,
+      isLast: true,
+      parse: 'text',
+      intervalMs: 1000,
+      timeoutMs: 1000,
+    },
+    setting: { ...SETTING, login },
+  },
+  liveness: 'status',
+  fields: { status, setting },
+  groups: 'shard',
+  termKind: 'epoch',
+  leadership: 'none',
+  electionTimeoutMs: 2000,
+  // By default, nodes ping each other at least every 7.5 s, and wait 15 s for the reply (`cluster-node-timeout`).
+  peerSilenceMs: 25_000,
+};

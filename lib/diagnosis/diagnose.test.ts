@@ -159,9 +159,11 @@ isFound(
   silentNode(9000, failed('http-status', 'answered 404')),
   'rejected n3',
 );
-test('diagnoses a full disk from an etcd alarm, which does not name the node', () => {
+test('diagnoses a full disk from an alarm that names no node, but not from etcd’s quota', () => {
   const { cluster, ...rest } = healthy();
-  const snapshot = { ...rest, cluster: { ...cluster, alarms: ['NOSPACE'] } };
+  const snapshot = { ...rest, cluster: { ...cluster, alarms: ['ENOSPC'] } };
+  const atQuota = { ...rest, cluster: { ...cluster, alarms: ['NOSPACE'] } };
+  assert.doesNotMatch(String(follow([atQuota, atQuota]).said[1]), /disk-full/);
   assert.equal(follow([snapshot, snapshot]).said[1], 'disk-full C since 100000');
 });
 const measures = healthy().nodes[0]?.measures;

@@ -32,8 +32,8 @@ export const OUTLIER_MS = 20;
 const OUTLIER_ERROR_SHARE = 0.05;
 const ONCE = 0.5;
 
-/** A full disk, in the alarms of systems and the errors of Linux. */
-export const NO_SPACE = /NOSPACE|ENOSPC|no space left/i;
+/** A full disk, in the alarms of systems and the errors of Linux. etcd's `NOSPACE` is about its quota. */
+export const NO_SPACE = /ENOSPC|no space left/i;
 
 export const isSkewed = ({ clockOffset }: Pick<Measures, 'clockOffset'>): boolean =>
   clockOffset !== null && Math.abs(clockOffset.ms) > clockOffset.errorMs + SKEW_MS;

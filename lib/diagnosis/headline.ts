@@ -39,11 +39,17 @@ const SURE = 0.9;
 const saw = ({ for: evidence }: Finding, kind: EvidenceKind, value: string): boolean =>
   evidence.some(({ atom }) => atom.kind === kind && atom.value === value);
 
+/** That members don't hear each other may also be due to a password or a certificate. Lost packets aren't. */
+const showsNetwork = (finding: Finding): boolean =>
+  saw(finding, 'tcp', 'unreachable') ||
+  (['tcp', 'http', 'requests'] as const).some((kind) => saw(finding, kind, 'timeout'));
+
 /** A side that no monitor reaches may be down, but not if the monitors are the only ones that can't reach it. */
-const partitionCode = (cause: Cause, scope: Scope): string => {
+const partitionCode = (finding: Finding, scope: Scope): string => {
+  const { cause } = finding;
   const { nodes, monitors } = scope;
   const away = unheardIn(cause, scope);
-  if (away === null) return 'cause.partition';
+  if (away === null) return showsNetwork(finding) ? 'cause.partition' : 'cause.partition.members';
   const isOfMonitors = cause.subjects.length + cause.others.length === away.length + monitors.length;
   return isOfMonitors && away.length < nodes.length ? 'cause.partition.monitor' : 'cause.partition.unheard';
 };
@@ -62,7 +68,7 @@ const codeOf = (finding: Finding, scope: Scope): string => {
     if (saw(finding, 'tcp', 'refused')) return 'cause.process-gone.refused';
   }
   if (kind === 'certificate' && saw(finding, 'tls', 'expired')) return 'cause.certificate.expired';
-  if (kind === 'partition') return partitionCode(cause, scope);
+  if (kind === 'partition') return partitionCode(finding, scope);
   return `cause.${kind}`;
 };
 
@@ -201,7 +207,8 @@ export const headlineOf = (input: HeadlineInput): Headline => {
     const [first] = group ?? [];
     if (group === undefined || first === undefined) return null;
     const code = codeOf(first, scope);
-    const what = NEXT_BY_CODE[code] ?? NEXT[first.cause.kind];
+    const usual = NEXT_BY_CODE[code] ?? NEXT[first.cause.kind];
+    const what = usual === 'network' && !showsNetwork(first) ? 'peers' : usual;
     const params = paramsOf(group);
     const isOnOneHost = WITH_HOST.includes(what) && new Set(group.map(({ cause }) => cause.place)).size === 1;
     return { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };

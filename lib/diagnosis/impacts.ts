@@ -69,6 +69,8 @@ export const impactsOf = ({
   if (leader !== null && (leader.state !== 'one' || leader.node === null))
     return [{ kind: 'leaderless', isLasting: level === 'lost', rule }, ...behind];
   if (isCommitStalled) return [{ kind: 'commit-stalled' }, ...behind];
+  // It refuses writes for a reason of its own, which its verdict names.
+  if (level === 'lost') return behind;
   const zones = quorum.zones.filter(({ losesQuorum }) => losesQuorum).map(({ zone }) => zone);
   const node = leader?.node ?? null;
   const isElected = leader !== null && leader.since !== null && leader.since >= since;

@@ -336,3 +336,19 @@ test('assigns alerts and events of an affected node or cluster to its incident',
   assert.ok(!isPartOf(incident, { cluster: 'fleet', node: 'n2' }, mustAgree));
   assert.ok(!isPartOf(incident, { cluster: null, node: null }, mustAgree));
 });
+
+test('an incident about refused writes has the system’s own reason, and advice for it', () => {
+  const { projection, pass } = createProjection({ kv: { mustAgree: true, nodes: { a: {} } } });
+  const sentence = message('verdict.refuses', { name: 'kv', writes: 'all', reason: 'quota' });
+  projection.clusters.set('kv', {
+    ...(projection.clusters.get('kv') ?? assert.fail()),
+    level: 'lost',
+    sentence,
+  });
+  pass(1);
+  const [incident] = projection.incidents.values();
+  assert.deepEqual(
+    [incident?.news, incident?.next],
+    [[sentence], message('next.refusal', { reason: 'quota' })],
+  );
+});

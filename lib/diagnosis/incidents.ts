@@ -2,6 +2,7 @@ import type { EventDraft, JsonObject } from '#lib/events/event.ts';
 import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import { message } from '#lib/messages/message.ts';
+import { refusalIn } from '#lib/model/write-refusal.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -97,6 +98,13 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
       .filter((trouble) => trouble.cluster === cluster)
       .flatMap((trouble) => trouble.nodes);
     const { diagnosis, level, sentence, why, quorum } = cluster;
+    const refusal = refusalIn(sentence);
+    if (refusal !== null)
+      return {
+        news: [sentence, ...(diagnosis?.news ?? [])],
+        next:
+          (nodes.length > 0 ? diagnosis?.next : null) ?? message('next.refusal', { reason: refusal.reason }),
+      };
     const down = nodes.filter(({ state }) => state === 'down');
     const isExplained = down.every(({ id }) => diagnosis?.nodes.includes(id) === true);
     const isWhole =

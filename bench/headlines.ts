@@ -58,12 +58,13 @@ const CASES: readonly Case[] = [
   {
     name: 'link-cut',
     inject: ({ a, b }) => [{ kind: 'partition', node: a, peer: b, direction: 'both' }],
-    says: ({ a, b }) => new RegExp(`(?=.*${a})(?=.*${b})Network split since`),
+    says: ({ a, b }) => new RegExp(`(?=.*${a})(?=.*${b}).*(Network split since|been able to talk to)`),
   },
   {
     name: 'member-cut-off',
     inject: ({ a }) => [{ kind: 'partition', node: a }],
-    says: ({ a }) => new RegExp(`Network split since .*${a}|${a} has been cut off`),
+    says: ({ a }) =>
+      new RegExp(`Network split since .*${a}|${a} (has been cut off|hasn’t been able to talk to)`),
   },
   {
     name: 'monitor-cut-from-one',

@@ -150,6 +150,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           )}
         </div>
       </section>
+      {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
     </>
   );
 };
@@ -169,9 +170,14 @@ export const Consensus = ({ id }: { id: string }) => {
         </div>
       </Loading>
     );
-  return cluster.leader === null ? (
-    <StatesOnly cluster={cluster} />
-  ) : (
-    <Body cluster={cluster} changed={row?.leader} />
+  return (
+    <>
+      {cluster.leader === null ? (
+        <StatesOnly cluster={cluster} />
+      ) : (
+        <Body cluster={cluster} changed={row?.leader} />
+      )}
+      {cluster.tried !== null && <p className="note mt-5">{cluster.tried.text}</p>}
+    </>
   );
 };

@@ -8,6 +8,9 @@ import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import type { RoleHistory } from './use-role-history.ts';
 
+/** Verdicts and reasons that the lanes and tables of the page don't show. */
+const OF_SETTINGS = /^(verdict\.(refuses|no-spare|known-voters)|why\.(assumes|unmonitored))$/;
+
 /** Who leads, how many members agree and who disagrees. Without a leader, the cluster's own verdict. */
 const useSentence = () => {
   const t = useTranslations();
@@ -15,6 +18,7 @@ const useSentence = () => {
   return ({ leader, members, quorum, summary, verdict }: ClusterDto): string => {
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
+    if (voters.size === 0 || OF_SETTINGS.test(verdict.sentence.code)) return verdict.sentence.text;
     const backers = members.filter((member) => member.agrees === true && voters.has(member.node)).length;
     const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
     const silent = members.filter((member) => member.role === 'unknown').map((member) => member.node);
@@ -73,7 +77,11 @@ const useLede = () => {
         );
       else if (last !== undefined) sentences.push(t('consensus.none-shared'));
     }
-    if (leader?.state !== 'one' && cluster.verdict.why !== null) sentences.push(cluster.verdict.why.text);
+    if (
+      cluster.verdict.why !== null &&
+      (leader?.state !== 'one' || OF_SETTINGS.test(cluster.verdict.why.code))
+    )
+      sentences.push(cluster.verdict.why.text);
     return sentences.join(between);
   };
 };

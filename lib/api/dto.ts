@@ -11,6 +11,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { message } from '#lib/messages/message.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
+import { triedText } from '#lib/systems/tried.ts';
 
 import { firingOf } from './alert-places.ts';
 import type {
@@ -175,6 +176,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
   });
   return {
     ...row,
+    tried: textOrNull(triedText(status.system), lang),
     leader:
       status.leader === null || row.leader === null
         ? null

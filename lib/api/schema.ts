@@ -191,6 +191,8 @@ export const ReplicationGroupsSchema = z.object({
 export type ReplicationGroupsDto = z.infer<typeof ReplicationGroupsSchema>;
 
 export const ClusterSchema = ClusterRowSchema.extend({
+  /** Which versions of its system were tried on a real cluster; null: it isn’t a particular product. */
+  tried: TextSchema.nullable(),
   leader: ClusterRowSchema.shape.leader
     .unwrap()
     .extend({

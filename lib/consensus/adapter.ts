@@ -129,8 +129,8 @@ export type Endpoint = (
   readonly ofCluster?: true;
   /** Many members don't offer it, and another service may respond in its place. So a rejection isn't worth reporting. */
   readonly optional?: true;
-  /** Requested only if the members were found by their list: its ids aren't those of configured members. */
-  readonly ofSeeds?: true;
+  /** Requested only if the members were found by their list: its ids aren't those of configured members. False: only if they weren't. */
+  readonly ofSeeds?: boolean;
 };
 
 /** Where a member responds, and how to connect to it. */

@@ -38,6 +38,7 @@ import { createUncleanElections } from './unclean-elections.ts';
 import type { UncleanElections } from './unclean-elections.ts';
 import { createClusterView } from './view.ts';
 import type { ClusterSnapshot, ClusterView, ViewMember } from './view.ts';
+import { withWrites } from './write-verdict.ts';
 
 /** How to monitor a cluster. */
 export interface ClusterPlan {
@@ -191,7 +192,9 @@ const readingOf = (
   const { body } = answer;
   const known = { ...reported, cluster: spec.job, httpStatus: answer.status };
   const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
-  return { ...base, ...('groups' in rules ? bodies.of(endpoint, body, read) : read()) };
+  // A refusal also depends on earlier responses.
+  const isRepeatable = 'groups' in rules && !('refusal' in rules);
+  return { ...base, ...(isRepeatable ? bodies.of(endpoint, body, read) : read()) };
 };
 
 const reportOf = ({ observedAt, fields }: Reading): SelfReport => {
@@ -446,6 +449,7 @@ export const createGroup = (
           ...snapshot,
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
+      snapshot = { ...snapshot, status: withWrites(snapshot.status, snapshot.writes, snapshot.groups) };
       const unread = unreadableIn(snapshot.status, liveness);
       unreadable = unread.length;
       snapshot = { ...snapshot, status: withReasons(snapshot.status, unread, liveness, status, wall) };

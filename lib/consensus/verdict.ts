@@ -144,7 +144,9 @@ export const judge = (input: VerdictInput): ClusterVerdict => {
     };
   const incomplete = incompleteOf(input, why);
   if (incomplete !== null) return incomplete;
-  if (voters === 0) return { level: 'unknown', sentence: message('verdict.unread', { rule, name }), why };
+  // A server needs no sentinels.
+  if (voters === 0 && (rule !== 'sentinels' || leader.state === 'unknown'))
+    return { level: 'unknown', sentence: message('verdict.unread', { rule, name }), why };
   if (isByView(rule) && leader.state === 'contested' && margin.optimistic < 0)
     return { level: 'lost', sentence: message('verdict.contested', { rule: 'component', name }), why };
   const outage = outageOf(input, why);

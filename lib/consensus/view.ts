@@ -24,6 +24,7 @@ import type { MemberReports } from './member-reports.ts';
 import { createMembership } from './membership.ts';
 import type { Commit } from './progress.ts';
 import { createGroupQuorum } from './group-quorum.ts';
+import type { Writes } from './group-quorum.ts';
 import { quorumSizeOf } from './quorum.ts';
 import { createReplicationGroups } from './replication-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
@@ -31,6 +32,7 @@ import { membershipOf } from './statement.ts';
 import type { Statement } from './statement.ts';
 import { createTenure } from './tenure.ts';
 import { judge } from './verdict.ts';
+import { writeRulesOf } from './write-rules.ts';
 
 export interface ViewMember {
   readonly node: NodeId;
@@ -78,6 +80,7 @@ export interface ClusterSnapshot {
   readonly observedAt: Ms | null;
   readonly commit: Commit | null;
   readonly stalled: boolean;
+  readonly writes: Writes;
   /** There has been no leader for two election timeouts. */
   readonly leaderless: boolean;
   /** At least how many members aren't monitored. */
@@ -291,7 +294,8 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         (node) => ['suspect', 'down'].includes(detected(node).state),
       );
       const broken = isByView(rule) ? mutualLinks(reported) : reported;
-      const { voters } = roster;
+      const rules = writeRulesOf(reports, fresh, roster.voters);
+      const voters = [...roster.voters, ...rules.unlisted];
       const found = resolve({
         fresh,
         voters,
@@ -299,7 +303,8 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         isAlive,
         last: tenure.leader(),
       });
-      const quorum = quorumOf({
+      const writes = quorumOf({
+        rules,
         roster,
         dissent,
         statedBy,
@@ -308,6 +313,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         unconfirmed,
         stateOf: (node) => (reports.isRejected(node) ? 'unknown' : stateOf(node)),
       });
+      const { quorum } = writes;
       const leading = tenure.follow(found, now, wall);
       const { commit, stalled } = numbers.commit(fresh, now);
       const indexes = numbers.of(ids, statedBy, found.node).map(shown);
@@ -361,6 +367,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         ...shown({ observedAt: latestOf(fresh) }),
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
+        writes,
         leaderless,
         unmonitored,
         alarms,

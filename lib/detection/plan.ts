@@ -155,7 +155,7 @@ const probesOf = (
     if (request.insteadOf !== undefined && !without.has(probeKey(cluster.name, node, request.insteadOf)))
       return [];
     if (request.needsLogin === true && cluster.access.authorization === null) return [];
-    if (request.ofSeeds === true && cluster.seeds.length === 0) return [];
+    if (request.ofSeeds === (cluster.seeds.length === 0)) return [];
     if (request.ofLeader === true && leader(cluster.name) !== node) return [];
     if (request.ofCluster === true && (leader(cluster.name) ?? first) !== node) return [];
     // Keep probing liveness and the member's own status even if the endpoint is missing: it may come back.

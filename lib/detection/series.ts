@@ -5,6 +5,7 @@ import { NODE_STATES, ROLES } from '#lib/model/node.ts';
 import type { ProbeOutcome } from '#lib/model/node.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Histogram } from '#lib/model/reading.ts';
+import { refusalIn } from '#lib/model/write-refusal.ts';
 
 import type { JudgedNode, LiveCluster } from './live.ts';
 
@@ -186,6 +187,9 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
     for (const view of ['optimistic', 'pessimistic'] as const)
       out('quorate_cluster_quorum_margin', { ...cluster, view }, status.quorum.margin[view]);
   }
+  const refusal = refusalIn(status.sentence);
+  if (refusal !== null)
+    out('quorate_cluster_writes_refused', { ...cluster, system: status.system, ...refusal }, 1);
   if (live.groups !== null) {
     const { total, withoutLeader, underReplicated, belowMinIsr } = live.groups;
     out('quorate_cluster_groups', cluster, total);

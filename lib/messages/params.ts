@@ -370,6 +370,8 @@ export interface MessageParams {
   'consensus.no-consensus': { name: string | null };
   'consensus.no-consensus-lede': { verdict: string | null };
   'consensus.equal-lede': NoParams;
+  'consensus.tried': { versions: string | null };
+  'consensus.untried': NoParams;
   'consensus.states': NoParams;
   'consensus.unknown-cluster': { name: string | null };
   'consensus.known': NoParams;
@@ -379,6 +381,7 @@ export interface MessageParams {
   'groups.title.queue': NoParams;
   'groups.title.stream': NoParams;
   'groups.title.range': NoParams;
+  'groups.title.shard': NoParams;
   'groups.counts': { total: number; withoutLeader: number; underReplicated: number; belowMinIsr: number };
   'groups.search': NoParams;
   'groups.name': NoParams;
@@ -424,6 +427,10 @@ export interface MessageParams {
   'verdict.unread': { rule: string; name: string | null };
   'verdict.at-risk': { lack: string; name: string | null; alive: number; voters: number; quorumSize: number };
   'verdict.maybe-at-risk': { name: string | null; low: number; high: number };
+  'verdict.no-sentinel': { name: string | null };
+  'verdict.known-voters': { name: string | null; alive: number; voters: number; quorumSize: number };
+  'verdict.no-spare': { name: string | null; limit: string };
+  'verdict.refuses': { name: string | null; writes: string; reason: string };
   'verdict.quorum-lost': { lack: string; name: string | null; alive: number; voters: number; quorumSize: number };
   'verdict.no-leader': { rule: string; name: string | null; silent: number };
   'verdict.contested': { rule: string; name: string | null };
@@ -461,6 +468,8 @@ export interface MessageParams {
   'why.not-serving': { nodes: string | null };
   'why.not-primary': { rule: string; nodes: string | null };
   'why.lagging': { nodes: string | null };
+  'why.assumes': { assumes: string };
+  'why.unmonitored': { members: number };
   'why.groups-below-min': { groups: string | null };
   'why.groups-behind': { groups: string | null };
   'why.alarm': { alarms: string | null };
@@ -551,6 +560,7 @@ export interface MessageParams {
   'cause.failing': { nodes: string | null; count: number; sinceAt: string | null };
   'cause.zone-outage': { place: string | null; sinceAt: string | null; count: number };
   'cause.partition': { sinceAt: string | null; nodes: string | null; others: string | null };
+  'cause.partition.members': { nodes: string | null; count: number; others: string | null; sinceAt: string | null };
   'cause.partition.unheard': { nodes: string | null; count: number; sinceAt: string | null };
   'cause.partition.monitor': { nodes: string | null; sinceAt: string | null };
   'cause.one-way': { nodes: string | null; others: string | null; sinceAt: string | null };
@@ -588,6 +598,7 @@ export interface MessageParams {
   'next.logs': { nodes: string | null };
   'next.load': { nodes: string | null };
   'next.disk': { nodes: string | null };
+  'next.refusal': { reason: string };
   'next.clock': { nodes: string | null };
   'next.certificate': { count: number; nodes: string | null };
   'next.tls': { nodes: string | null };
@@ -596,6 +607,7 @@ export interface MessageParams {
   'next.push': { nodes: string | null };
   'next.zone': NoParams;
   'next.network': { nodes: string | null; others: string | null };
+  'next.peers': { nodes: string | null; others: string | null };
   'next.path': { nodes: string | null };
   'next.monitor-network': NoParams;
   'next.monitor-load': NoParams;
@@ -2086,6 +2098,7 @@ export interface MessageParams {
   'places.queue': { count: number };
   'places.stream': { count: number };
   'places.range': { count: number };
+  'places.shard': { count: number };
   'places.entry': { count: number };
   'places.byte': { count: number };
   'places.host': { count: number };

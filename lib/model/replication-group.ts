@@ -1,5 +1,5 @@
 /** What a system calls its replication groups. */
-export const GROUP_UNITS = ['partition', 'queue', 'stream', 'range'] as const;
+export const GROUP_UNITS = ['partition', 'queue', 'stream', 'range', 'shard'] as const;
 export type GroupUnit = (typeof GROUP_UNITS)[number];
 
 /** The state of a replication group, worst first. */

@@ -195,7 +195,7 @@ void test('RabbitMQ needs a majority with Khepri, and blocks publishers on an al
       `rabbitmq_identity_info{rabbitmq_node="n${i}"} 1\nrabbitmq_raft_term{module="rabbit_khepri"} 2\n${more}`;
   assert.deepEqual(verdicts('rabbitmq', 3, [2, 3], khepri('')), ['healthy 1 healthy', 'lost -1 quorum-lost']);
   assert.equal(
-    verdicts('rabbitmq', 3, [2, 3], khepri('erlang_mnesia_committed_transactions 9\n'))[1],
+    verdicts('rabbitmq', 3, [2, 3], khepri('erlang_mnesia_committed_transactions_total 9\n'))[1],
     'degraded nodes-down',
   );
   assert.equal(

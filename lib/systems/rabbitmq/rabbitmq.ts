@@ -39,6 +39,7 @@ const metrics: Rules = {
   // Khepri also runs while Mnesia still holds the metadata.
   needsMajority: [
     { metric: 'erlang_mnesia_committed_transactions', map: { '~.*': false } },
+    { metric: 'erlang_mnesia_committed_transactions_total', map: { '~.*': false } },
     { metric: 'rabbitmq_raft_term', labels: { module: 'rabbit_khepri' }, map: { '~.*': true } },
   ],
   queueCount: { metric: 'rabbitmq_queues' },

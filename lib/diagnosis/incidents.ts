@@ -124,9 +124,10 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
   return { news: [...news.values()], next: summaries.find(({ next }) => next !== null)?.next ?? null };
 };
 
-/** How informative a summary is: a cause counts more than a state, and many nodes more than one. */
+/** How informative a summary is: refused writes count most, a cause more than a state, and many nodes more than one. */
 const weightOf = ({ news }: Summary): number =>
   news.reduce((sum, { code, params }) => {
+    if (refusalIn({ code, params })?.writes === 'all') return sum + 10_000;
     const count = typeof params.count === 'number' ? params.count : 0;
     return sum + count + (code.startsWith('cause.') ? 1000 : 0);
   }, 0);

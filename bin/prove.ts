@@ -58,6 +58,7 @@ const PROOFS: Readonly<
   },
   house: { args: ['bench/house.ts'], isUnbuilt: true },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
+  membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
   browsers: { args: ['node_modules/@playwright/test/cli.js', 'test', '--grep=@long'] },
   durability: {

@@ -115,6 +115,8 @@ export interface MessageParams {
   'runbook.MemberUnreadable': NoParams;
   'runbook.NoLeader': NoParams;
   'runbook.LeaderContested': NoParams;
+  'runbook.ClusterSplit': NoParams;
+  'runbook.MembersMissing': NoParams;
   'runbook.LeaderChurn': NoParams;
   'runbook.GroupsWithoutLeader': NoParams;
   'runbook.GroupsBelowMinIsr': NoParams;
@@ -295,6 +297,8 @@ export interface MessageParams {
   'consensus.disagree': { nodes: string | null; count: number };
   'consensus.silent': { nodes: string | null; count: number };
   'consensus.since': { time: string | null; forMs: number | null };
+  'consensus.accept-size': NoParams;
+  'consensus.since-found': { time: string | null };
   'consensus.before': { node: string | null; term: string | null; time: string | null };
   'consensus.before-elections': { node: string | null; term: string | null; time: string | null; count: number };
   'consensus.none-shared': NoParams;
@@ -322,6 +326,7 @@ export interface MessageParams {
   'consensus.kind.view': NoParams;
   'consensus.lost-at': { time: string | null };
   'consensus.elected-at': { time: string | null };
+  'consensus.found': NoParams;
   'consensus.elected-gap': { time: string | null; gapMs: number | null };
   'consensus.elected-after': { time: string | null; count: number; gapMs: number | null };
   'consensus.agree': NoParams;
@@ -445,6 +450,9 @@ export interface MessageParams {
   'verdict.none-serving': { name: string | null };
   'verdict.nodes-unknown': { name: string | null };
   'why.down': { nodes: string | null };
+  'why.unstarted': { nodes: string | null };
+  'why.missing': { nodes: string | null };
+  'why.split': { nodes: string | null };
   'why.down-zone': { nodes: string | null; zones: string | null };
   'why.suspect': { nodes: string | null };
   'why.recovering': { nodes: string | null };
@@ -469,6 +477,9 @@ export interface MessageParams {
   'why.failing': { list: string; nodes: string | null; kind: string; error: string | null };
   'check.reason': { kind: string; error: string | null };
   'verdict.unreadable': { name: string | null; error: string | null };
+  'verdict.data-unread': { name: string | null; error: string | null };
+  'verdict.missing': { name: string | null; voters: number; expected: number; margin: number };
+  'verdict.split': { name: string | null; parts: number };
   'why.contested': { nodes: string | null };
   'why.no-lock': NoParams;
   'heading.consistent': NoParams;
@@ -481,6 +492,7 @@ export interface MessageParams {
   'heading.rtt': NoParams;
   'leader.lost': { cluster: string | null; node: string | null; term: string | null };
   'leader.elected': { node: string | null; cluster: string | null; term: string | null };
+  'leader.found': { node: string | null; cluster: string | null; term: string | null };
   'leader.contested': { nodes: string | null; cluster: string | null };
   'leader.stale': { node: string | null; cluster: string | null; leader: string | null };
   'quorum.lost': { rule: string; cluster: string | null };
@@ -494,6 +506,7 @@ export interface MessageParams {
   'member.readable': { node: string | null };
   'member.added': { node: string | null; cluster: string | null };
   'member.removed': { node: string | null; cluster: string | null };
+  'member.missing': { node: string | null; cluster: string | null };
   'member.promoted': { node: string | null; membership: string | null };
   'link.cut': { to: string | null; from: string | null };
   'link.cut.monitor': { from: string | null };
@@ -501,6 +514,8 @@ export interface MessageParams {
   'link.healed.monitor': { from: string | null };
   'term.regressed': { cluster: string | null; before: string | null; term: string | null };
   'cluster.gone': { cluster: string | null };
+  'cluster.resized': { cluster: string | null; nodes: string | null };
+  'cluster.rebuilt': { cluster: string | null; sign: string };
   'commit.stalled': { cluster: string | null };
   'commit.resumed': { cluster: string | null };
   'log.diverged': { rule: string; leader: string | null; amount: string | null; node: string | null };
@@ -751,6 +766,8 @@ export interface MessageParams {
   'target.removed': { address: string | null; name: string | null };
   'node.added': { node: string | null };
   'node.removed': { node: string | null };
+  'node.renamed': { node: string | null; name: string | null };
+  'node.resolved': { cluster: string | null; node: string | null };
   'node.up': { node: string | null };
   'node.suspect': { node: string | null; silentMs: number | null };
   'node.down.certain': { node: string | null };

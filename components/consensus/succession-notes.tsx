@@ -78,10 +78,13 @@ export const SuccessionNotes = ({
       notes.push({
         x,
         glyph: 'leader',
-        labels: [
-          t(code, { time: clock(elected.at), gapMs, count: attempts ?? 0 }),
-          t('consensus.elected-at', { time: clock(elected.at) }),
-        ],
+        labels:
+          elected.isFound === true
+            ? [t('consensus.found')]
+            : [
+                t(code, { time: clock(elected.at), gapMs, count: attempts ?? 0 }),
+                t('consensus.elected-at', { time: clock(elected.at) }),
+              ],
         leftOf: lost === null ? x : scale.x(lost.at),
       });
     }

@@ -35,11 +35,13 @@ const membersOf = ({ timeline, to }: Log): MemberHistory[] =>
     .toSorted((a, b) => compareNaturally(a.node, b.node));
 
 const changesOf = ({ events }: Log): LeaderChange[] =>
-  events.events.toReversed().flatMap(({ at, kind, node, detail }): LeaderChange[] => {
+  events.events.toReversed().flatMap(({ at, kind, node, title, detail }): LeaderChange[] => {
     if (node === null) return [];
     const change = kind === 'leader.lost' ? 'lost' : 'elected';
     const [term, commitIndex] = [text(detail.term), text(detail.commitIndex)];
-    return [{ at: Date.parse(at), kind: change, node, term, commitIndex }];
+    return [
+      { at: Date.parse(at), kind: change, node, term, commitIndex, isFound: title.code === 'leader.found' },
+    ];
   });
 
 /** Roles and changes of leader over a range that ends at the page's time. Refreshes when `changed` changes. */

@@ -6,13 +6,16 @@ import type { ClusterDto } from '#lib/api/schema.ts';
 import { sharedTerm } from '#lib/consensus/role-history.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
+import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
 
 /** Who leads, how many members agree and who disagrees. Without a leader, the cluster's own verdict. */
 const useSentence = () => {
   const t = useTranslations();
   const between = useBetween();
-  return ({ leader, members, quorum, summary, verdict }: ClusterDto): string => {
+  return ({ leader, members, quorum, summary, verdict, missingMembers }: ClusterDto): string => {
+    if (verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0)
+      return verdict.sentence.text;
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
     const backers = members.filter((member) => member.agrees === true && voters.has(member.node)).length;
@@ -49,10 +52,14 @@ const useLede = () => {
   const { now, clock } = useTimes();
   return (cluster: ClusterDto, history: RoleHistory | undefined): string => {
     const { leader } = cluster;
+    if (cluster.splitLeaders.length > 0) return cluster.verdict.why?.text ?? '';
     const sentences: string[] = [];
     if (leader?.since != null) {
+      const isFound = history?.successions.at(-1)?.elected?.isFound === true;
       const forMs = wholeSeconds(now - Date.parse(leader.since));
-      sentences.push(t('consensus.since', { time: clock(leader.since), forMs }));
+      sentences.push(
+        t(isFound ? 'consensus.since-found' : 'consensus.since', { time: clock(leader.since), forMs }),
+      );
     }
     const last = history?.successions.findLast((each) => each.lost !== null);
     if (last?.lost != null)
@@ -73,7 +80,13 @@ const useLede = () => {
         );
       else if (last !== undefined) sentences.push(t('consensus.none-shared'));
     }
-    if (leader?.state !== 'one' && cluster.verdict.why !== null) sentences.push(cluster.verdict.why.text);
+    const { why } = cluster.verdict;
+    if (
+      why !== null &&
+      why.code !== 'why.missing' &&
+      (leader?.state !== 'one' || why.code === 'why.unstarted')
+    )
+      sentences.push(why.text);
     return sentences.join(between);
   };
 };
@@ -90,6 +103,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       <p className="lede col-start-2 mt-1" data-testid="lede">
         {lede(cluster, history)}
       </p>
+      {cluster.missingMembers.length > 0 && <MissingMembers cluster={cluster} />}
     </Lead>
   );
 };

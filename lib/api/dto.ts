@@ -234,6 +234,8 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
       };
     }),
     peers: cluster.peers.map((peer) => ({ ...peer, observedAt: isoOrNull(peer.observedAt) })),
+    missingMembers: [...(status.size?.missing ?? [])],
+    splitLeaders: [...(status.splitLeaders ?? [])],
     brokenLinks: cluster.status.brokenLinks.map((cut) => ({ ...cut })),
     groups:
       cluster.groups === null

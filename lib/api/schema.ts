@@ -278,6 +278,10 @@ export const ClusterSchema = ClusterRowSchema.extend({
   ),
   /** Directed broken links: messages from `from` don't reach `to`. `to` may be `monitor`. */
   brokenLinks: z.array(z.object({ from: z.string(), to: z.string(), by: z.enum(['member', 'monitor']) })),
+  /** Voters that were removed after a failure, and not replaced. */
+  missingMembers: z.array(z.string()),
+  /** The leaders of its parts, if several accept writes. */
+  splitLeaders: z.array(z.string()),
   /** Partitions, queues or streams with replicas of their own. Null: there are none, or the time is past. */
   groups: z
     .object({

@@ -103,7 +103,7 @@ logs(
   1,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     1.0  b:a/7 c:a/7 a=suspect
       kv can’t tolerate another failure.
@@ -123,7 +123,7 @@ logs(
   0,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     2.0  a:a/7
       kv is degraded.
@@ -138,7 +138,7 @@ logs(
   1,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     2.0
       kv is degraded.
@@ -154,7 +154,7 @@ logs(
   0,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     2.0  a=down
       kv lost its leader a (term 7).
@@ -168,7 +168,7 @@ logs(
   1,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     1.0  a:a/8 b:a/8 c:a/8
       a became leader of kv (term 8).
@@ -180,14 +180,14 @@ logs(
   1,
   `
     0.0  a:a/7 b:a/7 c:a/7
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv is healthy.
     1.0  a:a/7 b=down c=down
       kv lost its leader a (term 7).
       kv lost quorum.
       kv is unavailable.
     2.0  a:a/7 b:a/7 c:a/7 b=up c=up
-      a became leader of kv (term 7).
+      a was the leader of kv when first seen (term 7).
       kv regained quorum.
       kv is healthy.
 `,

@@ -5,6 +5,8 @@ import type { Statement } from './statement.ts';
 /** The statements that count for a group. */
 export interface EligibleStatements {
   readonly counted: readonly Statement[];
+  /** Those with another group id. */
+  readonly foreign: readonly Statement[];
   /** Why the statements of other nodes don't count, verbatim. */
   readonly rejected: ReadonlyMap<NodeId, string>;
   /** The group's own id, if its members report it. */
@@ -25,6 +27,7 @@ export const groupMeant = (ids: readonly string[], usual: string | null): string
 /** Before any member has responded. */
 export const NO_STATEMENTS: EligibleStatements = {
   counted: [],
+  foreign: [],
   rejected: new Map(),
   groupId: null,
   speakers: new Map(),
@@ -60,5 +63,6 @@ export const eligibleStatements = (
     if (speaker !== node) rejected.set(node, 'this member is already probed at another address');
     return speaker === node;
   });
-  return { counted, rejected, groupId: groupId ?? before.groupId, speakers };
+  const foreign = fresh.filter((statement) => !own.includes(statement));
+  return { counted, foreign, rejected, groupId: groupId ?? before.groupId, speakers };
 };

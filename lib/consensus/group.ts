@@ -10,6 +10,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { isDependent, neededFields, reportsMembers, statementEndpoint } from './adapter.ts';
 import type { Adapter, Endpoint } from './adapter.ts';
+import { createBlindSpots } from './blind-spots.ts';
 import { bodyOf } from './body.ts';
 import { createConsumerGroups } from './consumer-groups.ts';
 import type { ConsumerGroup, ConsumerGroups, ConsumerGroupsSummary } from './consumer-groups.ts';
@@ -18,6 +19,10 @@ import type { Departures } from './departures.ts';
 import { createFormerLeaders } from './former-leaders.ts';
 import type { MemberLog } from './former-leaders.ts';
 import type { Headings } from './headings.ts';
+import { createIdentity } from './identity.ts';
+import type { Identity } from './identity.ts';
+import { createLeaderChanges } from './leader-changes.ts';
+import type { LeaderChanges } from './leader-changes.ts';
 import { leaderlessStatus } from './leaderless.ts';
 import { POLICIES } from './leadership-policy.ts';
 import type { NodeLiveness } from './liveness.ts';
@@ -74,6 +79,9 @@ export interface GroupNumbers {
 /** What outlives a change of the members. */
 interface GroupMemory {
   readonly departures: Departures;
+  /** Null: its members report nothing. */
+  readonly identity: Identity | null;
+  readonly leaderChanges: LeaderChanges;
   readonly consumers: ConsumerGroups;
   readonly elections: UncleanElections;
   readonly metrics: MemberMetricsLog;
@@ -227,7 +235,14 @@ const endpointsWith = (adapter: Adapter, field: string): string[] =>
 const fieldCurrentMs = (adapter: Adapter, field: string): Ms =>
   Math.max(0, ...endpointsWith(adapter, field).map((endpoint) => currentMs(adapter.endpoints[endpoint])));
 
-const createMemory = (cluster: string, adapter: Adapter | null): GroupMemory => ({
+const createMemory = (
+  cluster: string,
+  adapter: Adapter | null,
+  restored: ClusterStatus | null,
+): GroupMemory => ({
+  identity:
+    adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
+  leaderChanges: createLeaderChanges(restored),
   departures: createDepartures(),
   consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
   elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
@@ -241,7 +256,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
   let unreadable = 0;
   return {
     plan,
-    memory: createMemory(plan.id, null),
+    memory: createMemory(plan.id, null, null),
     read: () => false,
     known: () => ({}),
     needed: () => '',
@@ -314,6 +329,23 @@ const groupEndpoints = (adapter: Adapter): readonly Endpoint[] =>
       : [],
   );
 
+/** The endpoints that alone report on the data of the whole cluster, and how long their readings are current. */
+const dataEndpoints = (adapter: Adapter): ReadonlyMap<string, Ms> =>
+  new Map(
+    Object.entries(adapter.endpoints)
+      .filter(([, { ofCluster, optional }]) => ofCluster === true && optional !== true)
+      .filter(
+        ([name, endpoint]) =>
+          groupEndpoints(adapter).includes(endpoint) || endpointsWith(adapter, 'alarms').includes(name),
+      )
+      .map(([name, endpoint]) => [name, currentMs(endpoint)]),
+  );
+
+/** What a member is called in a plan. Before it had a name, it went by its id. */
+export const nameIn = ({ members }: ClusterPlan, node: NodeId): NodeId =>
+  (members.find((member) => member.node === node) ?? members.find(({ names }) => names.includes(node)))
+    ?.node ?? node;
+
 const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus | null): ClusterView => {
   // Consumers aren't members.
   const ofConsumers = endpointsWith(adapter, 'consumerGroups');
@@ -353,19 +385,23 @@ const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus
  * @param restored the status before this monitor restarted
  * @param madeAt the current monotonic time
  * @param before the same cluster before its plan changed
+ * @param remembered the status that has its members and identity, if `restored` was made without it
  */
 export const createGroup = (
   plan: ClusterPlan,
   restored: ClusterStatus | null,
   madeAt: Ms,
   before: Group | null = null,
+  remembered: ClusterStatus | null = restored,
 ): Group => {
   const { adapter } = plan;
   if (adapter === null) return createPlain(plan, restored);
   const statement = statementEndpoint(adapter) ?? null;
-  const view = createView(plan, adapter, restored);
-  const memory = before?.plan.adapter === adapter ? before.memory : createMemory(plan.id, adapter);
-  const { consumers, elections, departures, metrics } = memory;
+  const view = createView(plan, adapter, remembered);
+  const memory =
+    before?.plan.adapter === adapter ? before.memory : createMemory(plan.id, adapter, remembered);
+  const blindSpots = createBlindSpots(dataEndpoints(adapter));
+  const { consumers, elections, departures, metrics, identity, leaderChanges } = memory;
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');
   const responded = new Set<NodeId>();
@@ -387,7 +423,6 @@ export const createGroup = (
   let lastGroups: GroupsSummary | null = null;
   let leadership = restored?.leader ?? null;
   let unreadable = 0;
-  let leaderChanges = 0;
   /** The commit index at which writes got stuck; null: they aren't. */
   let stuckAt: string | null = null;
   /** Whether the cluster has a quorum, and we know which members it needs. */
@@ -396,6 +431,8 @@ export const createGroup = (
     plan,
     memory,
     read: (spec, answer) => {
+      if (spec.endpoint === 'liveness' && answer.outcome === 'refused')
+        leaderChanges.stopped(spec.node, answer.monoAt);
       if (spec.reads === null) return false;
       const isStatement = spec.reads === statement;
       const isLater = isDependent(adapter, spec.reads);
@@ -404,10 +441,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
-      consumers.take(reading);
-      elections.take(reading);
-      departures.take(reading);
-      metrics.take(reading);
+      for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
         isLater ||
         (isStatement && needed(spec.node) === '') ||
@@ -448,10 +482,13 @@ export const createGroup = (
         };
       const unread = unreadableIn(snapshot.status, liveness);
       unreadable = unread.length;
-      snapshot = { ...snapshot, status: withReasons(snapshot.status, unread, liveness, status, wall) };
+      const known = identity?.follow(snapshot.status, snapshot.evidence, liveness, mono);
+      const judged = blindSpots.follow(known?.status ?? snapshot.status, mono);
+      snapshot = { ...snapshot, status: withReasons(judged, unread, liveness, status, wall) };
       const stateOf = (node: NodeId): NodeState => liveness(node).state;
       const index = snapshot.commit?.index ?? null;
-      const drafts = transitions(status, snapshot.status, stateOf, leadership).map(withCommitIndex(index));
+      const changes = transitions(status, snapshot.status, stateOf, leadership, (node) => nameIn(plan, node));
+      const drafts = leaderChanges.follow(changes, snapshot.status, mono).map(withCommitIndex(index));
       leadership = knownLeadership(leadership, snapshot.status, stateOf);
       // Writes that failed, or members that don't respond, don't show that the cluster is committing again.
       const isResumed = stuckAt !== null && !snapshot.stalled && index !== null && index !== stuckAt;
@@ -463,10 +500,9 @@ export const createGroup = (
         ...formerLeaders.follow(leaderOf(snapshot.status), logsOf(snapshot, wall - mono), mono),
         ...groupEvents(plan.id, lastGroups, snapshot.groups),
         ...elections.events(),
+        ...(known?.events ?? []),
       );
       lastGroups = snapshot.groups ?? lastGroups;
-      // Finding the first leader isn't a change, so the counter starts at 0.
-      if (status !== null) leaderChanges += drafts.filter((draft) => draft.kind === 'leader.elected').length;
       status = snapshot.status;
       evaluatedAt = { mono, wall };
       return drafts;
@@ -489,7 +525,7 @@ export const createGroup = (
           },
     alarms: () => snapshot?.alarms ?? [],
     unreadable: () => unreadable,
-    leaderChanges: () => leaderChanges,
+    leaderChanges: leaderChanges.total,
     uncleanElections: elections.total,
     isElecting: () =>
       snapshot !== null &&

@@ -21,6 +21,8 @@ export interface MemberReports {
   known(node: NodeId): Readonly<Record<string, FieldValue>>;
   /** The current statements of the members that count. */
   fresh(now: Ms, counts: (node: NodeId) => boolean): readonly Statement[];
+  /** The statements that `fresh` last left out for their group id. */
+  foreign(): readonly Statement[];
   /** Whether a member's statements are ignored, because it belongs to another group for example. */
   isRejected(node: NodeId): boolean;
   /** Why there is no current statement of a member. */
@@ -63,12 +65,16 @@ export const createMemberReports = (
     termKind,
     leadership,
     indexPerTerm = false,
-  }: Pick<ViewOptions, 'staleMs' | 'slowestMs' | 'members' | 'termKind' | 'leadership' | 'indexPerTerm'>,
+    restored,
+  }: Pick<
+    ViewOptions,
+    'staleMs' | 'slowestMs' | 'members' | 'termKind' | 'leadership' | 'indexPerTerm' | 'restored'
+  >,
   leader: () => { readonly node: NodeId; readonly term: Term | null } | null,
 ): MemberReports => {
   const readings = createReadings(staleMs, slowestMs);
   const aliases = createAliases(members);
-  let eligible = NO_STATEMENTS;
+  let eligible = { ...NO_STATEMENTS, groupId: restored?.lineage?.groupId ?? null };
   /** What each member last reported, whether it had named the same leader before, and since when it has its role. */
   const said = new Map<NodeId, Said>();
 
@@ -93,9 +99,19 @@ export const createMemberReports = (
     if (isMembers(fields.members)) aliases.meet(fields.members);
   };
 
+  /** Behind a load balancer, or after addresses were reassigned, another listed member may answer. */
+  const checked = (reading: Reading): Reading => {
+    const id = text(reading.fields.memberId);
+    const owners =
+      id === null ? [] : members.filter(({ names }) => names.includes(id)).map(({ node }) => node);
+    return owners.length === 0 || owners.includes(reading.node)
+      ? reading
+      : { ...reading, error: 'another member answers at its address', fields: {} };
+  };
+
   return {
     take: (reading) => {
-      if (!readings.take(reading)) return false;
+      if (!readings.take(checked(reading))) return false;
       learnNames(reading);
       const { node, fields } = reading;
       if (fields.role == null && fields.term == null) return true;
@@ -122,6 +138,7 @@ export const createMemberReports = (
         indexPerTerm,
       });
     },
+    foreign: () => eligible.foreign,
     isRejected: (node) => eligible.rejected.has(node),
     readError: (node) => eligible.rejected.get(node) ?? readings.error(node),
     denial: readings.denial,

@@ -5,7 +5,7 @@ import type { MemberSeen } from '#lib/model/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberReports } from './member-reports.ts';
-import { isMajority } from './quorum.ts';
+import { isMajority, majorityOf } from './quorum.ts';
 import { dissenters, rosterByRole, rosterOf, sameSet } from './statement.ts';
 import type { Roster, Statement } from './statement.ts';
 import type { VoterGroups } from './voter-groups.ts';
@@ -13,6 +13,10 @@ import type { VoterGroups } from './voter-groups.ts';
 /** Follows who belongs to a group, by the reports of its members. */
 export interface Membership {
   roster(): Roster;
+  /** The roster without voters that never started; null until the members have confirmed one. */
+  confirmed(): Roster | null;
+  /** Voters that were added, but have never run. */
+  unstarted(): readonly NodeId[];
   /** The member list that a majority of its voters agrees on; null if there is none. */
   listed(): readonly MemberSeen[] | null;
   /** Null: every majority of the voters is a quorum, as far as we know. */
@@ -22,6 +26,23 @@ export interface Membership {
   /** Whether members have reported different voters for at least `ms`. */
   isDisputedFor(ms: Ms, now: Ms): boolean;
 }
+
+/** How long members have for their first response before a minority may go on without them. */
+const FIRST_RESPONSE_MS: Ms = 10_000;
+
+/** A member publishes its name and client address when it first starts. */
+const isUnstarted = ({ name, urls, peerUrls, isLearner }: MemberSeen): boolean =>
+  !isLearner && name === null && urls.length === 0 && peerUrls.length > 0;
+
+/** The larger roster that all known voters report. They may be no majority of it, and new ones aren't probed yet. */
+const grown = (fresh: readonly Statement[], known: Roster): Roster => {
+  const own = fresh.filter(({ node }) => known.voters.includes(node));
+  const voters = own[0]?.voters ?? [];
+  const isAgreed =
+    own.length === known.voters.length &&
+    own.every((each) => voters.includes(each.node) && sameSet(each.voters ?? [], voters));
+  return isAgreed ? { voters, learners: own[0]?.learners ?? [] } : known;
+};
 
 /**
  * @param configured the members by configuration, in case that none reports a list
@@ -38,7 +59,7 @@ export const createMembership = (
   const known = (isVoter: boolean): NodeId[] =>
     restored?.members
       .filter(({ membership }) => (membership === 'voter') === isVoter)
-      .map(({ node }) => node) ?? [];
+      .map(({ node }) => reports.resolve(node)) ?? [];
   const before: Roster = { voters: known(true), learners: known(false) };
   let roster: Roster =
     before.voters.some((node) => configured.includes(node)) &&
@@ -48,6 +69,32 @@ export const createMembership = (
   let listed: readonly MemberSeen[] | null = null;
   let disputedSince: Ms | null = null;
   let groups: VoterGroups | null = null;
+  const isRemembered = roster === before && restored?.size !== undefined;
+  let isConfirmed = false;
+  let begunAt: Ms | null = null;
+  let unstarted: readonly NodeId[] = [];
+
+  /** Whether the voters that a roster leaves out are a majority that may go on by itself. */
+  const isSecession = ({ voters }: Roster, fresh: readonly Statement[], isEarly: boolean): boolean =>
+    roster.voters.filter((node) => {
+      if (voters.includes(node)) return false;
+      const stated = fresh.find((each) => each.node === node);
+      if (stated === undefined)
+        return isEarly && !reports.hasReported(node) && reports.readError(node) !== 'refused';
+      return (
+        !voters.includes(stated.leader ?? '') &&
+        (stated.voters?.includes(node) ?? (isEarly || stated.leader !== null))
+      );
+    }).length >= majorityOf(roster.voters.length);
+
+  const nextRoster = (fresh: readonly Statement[], now: Ms): Roster => {
+    begunAt ??= now;
+    if (!isListed) return rosterByRole(fresh, roster, rule);
+    const next = rosterOf(fresh, roster, rule);
+    if (!isMajority(rule) || !(isConfirmed || isRemembered)) return next;
+    if (next === roster) return grown(fresh, roster);
+    return isSecession(next, fresh, now - begunAt < FIRST_RESPONSE_MS) ? roster : next;
+  };
 
   const listOf = ({ node }: Statement): (readonly MemberSeen[])[] => {
     const { members } = reports.known(node);
@@ -55,12 +102,16 @@ export const createMembership = (
   };
   return {
     roster: () => roster,
+    confirmed: () =>
+      isConfirmed ? { ...roster, voters: roster.voters.filter((node) => !unstarted.includes(node)) } : null,
+    unstarted: () => unstarted,
     listed: () => listed,
     voterGroups: () =>
       groups?.flat().every(({ node }) => roster.voters.includes(node)) === true ? groups : null,
     follow: (fresh, now) => {
-      const next = isListed ? rosterOf(fresh, roster, rule) : rosterByRole(fresh, roster, rule);
-      if (next !== roster || listed === null || !isListed) {
+      const next = nextRoster(fresh, now);
+      isConfirmed ||= isListed && next !== roster && fresh.some(({ voters }) => voters !== null);
+      if (next !== roster || listed === null || !isListed || unstarted.length > 0) {
         roster = next;
         listed =
           fresh
@@ -68,6 +119,10 @@ export const createMembership = (
             .flatMap(listOf)
             .at(-1) ?? listed;
       }
+      unstarted = (listed ?? [])
+        .filter(isUnstarted)
+        .map(({ id }) => reports.resolve(id))
+        .filter((node) => !reports.hasReported(node));
       groups = fresh.find(({ voterGroups }) => voterGroups != null)?.voterGroups ?? groups;
       const others = isListed && isMajority(rule) ? dissenters(fresh, roster) : [];
       disputedSince = others.length === 0 ? null : (disputedSince ?? now);

@@ -5,6 +5,9 @@ import type { Ms } from '#lib/model/time.ts';
 /** A slower response comes from a process that was suspended in the meantime, so it may be outdated. */
 const THAWED_MS = 1000;
 
+const isOther = (before: Reading | undefined, { fields }: Reading): boolean =>
+  before?.fields.groupId != null && fields.groupId != null && before.fields.groupId !== fields.groupId;
+
 /**
  * The latest response of each endpoint of each member.
  * @param staleMs how long a response counts as current, by endpoint in order of priority
@@ -33,6 +36,8 @@ export const createReadings = (staleMs: Readonly<Record<string, Ms>>, thawedMs: 
       }
       const { node, endpoint, observedAt, sentAt } = reading;
       if (endpoint === order[0] && observedAt - sentAt > thawedMs) return false;
+      // What it reported in another group, such as its member list, is no longer true.
+      if (endpoint === order[0] && isOther(good.get(node)?.get(endpoint), reading)) good.delete(node);
       bad.get(node)?.delete(endpoint);
       put(good, reading);
       merged.delete(node);

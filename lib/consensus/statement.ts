@@ -54,6 +54,8 @@ export interface Statement {
   readonly log?: LogTerms | null;
   readonly voters: readonly string[] | null;
   readonly learners: readonly string[] | null;
+  /** When it was asked for its voters. */
+  readonly listedAt?: Ms | undefined;
   /** Null: every majority of the voters is a quorum, as far as the member reports. */
   readonly voterGroups?: VoterGroups | null;
   readonly peers: readonly StatedPeer[];
@@ -225,6 +227,7 @@ export const statementOf = (
     log: logTermsOf(own.fields),
     voters: named(false, voters),
     learners: named(true, learners),
+    listedAt: readings.find(({ fields }) => (fields.members ?? fields.voters) != null)?.sentAt,
     voterGroups: voterGroups.length === 0 ? null : voterGroupsOf(voterGroups, weightOf, resolve),
     peers: peersOf(readings, resolve),
     pending: {

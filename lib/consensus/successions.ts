@@ -6,6 +6,8 @@ export interface LeaderChange {
   readonly at: Ms;
   readonly kind: 'lost' | 'elected';
   readonly node: NodeId;
+  /** It already led when monitoring began. */
+  readonly isFound?: boolean;
   readonly term: string | null;
   /** How far the group had committed then, as far as we knew. */
   readonly commitIndex: string | null;

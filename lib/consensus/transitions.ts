@@ -55,12 +55,14 @@ export const knownLeadership = (
 /**
  * The events between two snapshots of a cluster. The last event contains the new status.
  * @param known the last `knownLeadership`
+ * @param renamed what a member of `before` is called now
  */
 export const transitions = (
   before: ClusterStatus | null,
   after: ClusterStatus,
   stateOf: StateOf = () => 'up',
   known: ClusterStatus['leader'] = before?.leader ?? null,
+  renamed: (node: NodeId) => NodeId = (node) => node,
 ): EventDraft[] => {
   const hasSameMembers = before !== null && sameMembers(before, after);
   if (hasSameMembers && textWithoutMembers(before) === textWithoutMembers(after)) return [];
@@ -84,7 +86,7 @@ export const transitions = (
       detail: { ...params, ...detail },
     });
 
-  if (!hasSameMembers) memberChanges(before, after, emit);
+  if (!hasSameMembers) memberChanges(before, after, renamed, emit);
   if (!isLeaderUnread(known, after, stateOf)) leaderChanges(known, after.leader, emit);
   quorumChanges(before, after, emit);
   linkChanges(before, after, stateOf, emit);
@@ -109,9 +111,14 @@ type Emit = (
   detail?: JsonObject,
 ) => void;
 
-const memberChanges = (before: ClusterStatus | null, after: ClusterStatus, emit: Emit): void => {
+const memberChanges = (
+  before: ClusterStatus | null,
+  after: ClusterStatus,
+  renamed: (node: NodeId) => NodeId,
+  emit: Emit,
+): void => {
   const isComponent = after.quorum?.rule === 'component';
-  const old = new Map<string, MemberStatus>(before?.members.map((member) => [member.node, member]));
+  const old = new Map<string, MemberStatus>(before?.members.map((member) => [renamed(member.node), member]));
   for (const member of after.members) {
     const was = old.get(member.node);
     old.delete(member.node);

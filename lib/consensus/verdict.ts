@@ -17,6 +17,8 @@ export interface VerdictInput {
   readonly dissenters: readonly NodeId[];
   /** At least how many members aren't in `members`. */
   readonly unmonitored: number;
+  /** Voters that were added, but have never run. */
+  readonly unstarted?: readonly NodeId[];
   /** How many voters have been read at least once. */
   readonly everRead: number;
   /** No valid leader for two election timeouts. */
@@ -67,6 +69,9 @@ const reasonOf = (input: VerdictInput): Text | null => {
   const withheld = members.filter((member) => member.withheld).map((member) => member.node);
   if (withheld.length > 0) return message('why.withheld', { nodes: names(withheld) });
   const down = inState('down');
+  const { unstarted = [] } = input;
+  if (unstarted.length > 0 && down.every((node) => unstarted.includes(node)))
+    return message('why.unstarted', { nodes: names(unstarted) });
   const breaking = quorum.zones.filter((zone) => zone.losesQuorum).map((zone) => zone.zone);
   if (down.length > 0)
     return breaking.length > 0 && quorum.margin.optimistic >= 0

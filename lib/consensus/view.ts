@@ -12,6 +12,7 @@ import type { Leadership } from './claims.ts';
 import { joiningIn, mutualLinks } from './component.ts';
 import { headingsOf } from './headings.ts';
 import type { Headings } from './headings.ts';
+import type { IdentityEvidence } from './identity.ts';
 import { POLICIES } from './leadership-policy.ts';
 import type { LeadershipPolicy } from './leadership-policy.ts';
 import { createLinkMemory } from './links.ts';
@@ -75,6 +76,7 @@ export interface ViewOptions {
 
 export interface ClusterSnapshot {
   readonly status: ClusterStatus;
+  readonly evidence: IdentityEvidence;
   readonly observedAt: Ms | null;
   readonly commit: Commit | null;
   readonly stalled: boolean;
@@ -282,7 +284,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const { isAlive, stateOf } = correctLiveness(liveness, reportedAt);
       const fresh = reports.fresh(now, isAlive);
       const dissent = membership.follow(fresh, now);
-      const roster = membership.roster();
+      const [roster, unstarted] = [membership.roster(), membership.unstarted()];
       const ids = [...new Set([...roster.voters, ...roster.learners])];
       const statedBy = new Map(fresh.map((statement) => [statement.node, statement]));
       const { broken: reported, unconfirmed } = links.at(
@@ -306,7 +308,8 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         leader: found,
         broken,
         unconfirmed,
-        stateOf: (node) => (reports.isRejected(node) ? 'unknown' : stateOf(node)),
+        stateOf: (node) =>
+          unstarted.includes(node) ? 'down' : reports.isRejected(node) ? 'unknown' : stateOf(node),
       });
       const leading = tenure.follow(found, now, wall);
       const { commit, stalled } = numbers.commit(fresh, now);
@@ -333,6 +336,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         })),
         dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
         unmonitored,
+        unstarted,
         everRead: voters.filter((node) => reports.hasReported(node)).length,
         leaderless,
         lagging: indexes.filter(({ isLagging }) => isLagging === true).map(({ node }) => node),
@@ -357,6 +361,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           quorum,
           members,
           brokenLinks,
+        },
+        evidence: {
+          fresh,
+          foreign: reports.foreign().filter(({ node }) => isAlive(node)),
+          roster: membership.confirmed(),
         },
         ...shown({ observedAt: latestOf(fresh) }),
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },

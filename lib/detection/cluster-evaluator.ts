@@ -1,4 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
+import { message } from '#lib/messages/message.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -37,7 +38,11 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     const listed = group.listed();
     if (listed === null || listed === followed.get(group)) return;
     followed.set(group, listed);
-    output.effects().listed.push({ cluster: group.plan.id, members: listed });
+    const nodes = group.status()?.size?.missing ?? [];
+    const missing = group.plan.members.flatMap(({ node, address }) =>
+      nodes.includes(node) ? (address ?? []) : [],
+    );
+    output.effects().listed.push({ cluster: group.plan.id, members: listed, missing });
   };
 
   /** @returns whether the group has a new leader */
@@ -68,6 +73,19 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   };
 
   return {
+    /** Stops expecting the missing members of a cluster, if it has any. */
+    acceptSize: (cluster: string, actor: string | null): void => {
+      const group = registry.groups.get(cluster);
+      const nodes = group?.memory.identity?.acceptSize().join(', ') ?? '';
+      if (group === undefined || nodes === '') return;
+      const title = message('cluster.resized', { cluster, nodes });
+      output.emit(
+        [{ kind: 'cluster.resized', severity: 'info', cluster, node: null, title, detail: { nodes } }],
+        actor,
+      );
+      followed.delete(group);
+      registry.changed.add(group);
+    },
     /**
      * Evaluates groups that changed since the last round; all groups when `isFull`.
      * @returns whether any has a new leader

@@ -101,6 +101,12 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
           out('quorate_cluster_unknown', { cluster: status.id }, Number(status.level === 'unknown'));
           out('quorate_cluster_unreadable_members', { cluster: status.id }, group.unreadable());
         }
+        if (status.leader !== null)
+          out(
+            'quorate_cluster_restarted_leaders',
+            { cluster: status.id },
+            group.memory.leaderChanges.restarted(),
+          );
         const unclean = group.uncleanElections();
         if (unclean !== null) out('quorate_cluster_unclean_elections_total', { cluster: status.id }, unclean);
       });

@@ -86,7 +86,14 @@ const play = (config: string, past: Past | null = null, from: Ms = 0) => {
           step({
             kind: 'answer',
             key,
-            answer: { sentAt: now, at: now, monoAt: now, rttMs: 1, body, ...(byNode[node] ?? result) },
+            answer: {
+              sentAt: now,
+              at: now,
+              monoAt: now,
+              rttMs: 1,
+              body,
+              ...(byNode[key] ?? byNode[node] ?? result),
+            },
           });
         }
         step({ kind: 'tick', loopCounters: { main: now, data: now } });
@@ -190,4 +197,36 @@ test('a network that has never worked doesn’t hold up verdicts about local clu
   const remote = { 'web:80': TIMEOUT, 'gw:53': TIMEOUT };
   assert.match(run(40, OK, remote), /^healthy/);
   assert.match(run(5, REFUSED, { ...remote, n1: OK }), /^lost/);
+});
+
+test('a cluster that is first seen without its majority has lost its quorum', () => {
+  assert.match(play(ETCD).run(10, REFUSED, { n1: OK }), /^lost/);
+});
+
+test('without responses after a restart, a cluster is at first neither healthy nor lost', () => {
+  const first = play(ETCD);
+  assert.match(first.run(5, OK), /^healthy/);
+  const { run } = play(...first.stop());
+  run(4, TIMEOUT);
+  for (let i = 0; i < 15; i += 1) assert.match(run(1, TIMEOUT), /^unknown/, `after ${i + 5} s`);
+});
+
+test('a cluster whose statuses all come too late to count becomes unknown', () => {
+  const { run } = play(ETCD);
+  run(5, OK);
+  const late = { ...OK, rttMs: 1500 };
+  assert.match(run(15, late), /^unknown/);
+  assert.match(run(2, OK), /^healthy/);
+});
+
+test('an exporter that is up, but can’t read its cluster, is no good news', () => {
+  const { run } = play(
+    'clusters: [{ name: x, system: kafka-exporter, members: [{ node: e, address: "h:1" }] }]',
+  );
+  const page = { ...OK, body: Buffer.from('<h1>Kafka Exporter</h1>') };
+  const metrics = { ...OK, body: Buffer.from('kafka_brokers 3\n') };
+  assert.match(run(5, page, { 'x/e/cluster': metrics }), /^healthy/);
+  assert.match(run(1, page, { 'x/e/cluster': TIMEOUT }), /^healthy/);
+  assert.match(run(1, page, { 'x/e/cluster': TIMEOUT }), /^unknown: .*timeout/);
+  assert.match(run(1, page, { 'x/e/cluster': metrics }), /^healthy/);
 });

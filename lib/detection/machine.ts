@@ -48,6 +48,8 @@ export type Input =
   | { readonly kind: 'symptoms'; readonly symptoms: readonly Symptom[] }
   /** State from before this start; null: there is none. Sent once, before the first `configured`. */
   | { readonly kind: 'restored'; readonly past: Past | null }
+  /** The stored status of clusters, if it came too late for `restored`. Takes effect at the next tick. */
+  | { readonly kind: 'recalled'; readonly clusters: ProjectionJson['clusters'] }
   /** What to monitor from now on, with file discovery targets by job. Nothing is monitored before the first one. */
   | {
       readonly kind: 'configured';
@@ -56,6 +58,8 @@ export type Input =
     }
   /** Result of contacting the seeds of a cluster; null: none yet. Takes effect at the next tick. */
   | { readonly kind: 'found'; readonly cluster: ClusterId; readonly found: Found | null }
+  /** A user accepts a cluster without its missing members. */
+  | { readonly kind: 'size-accepted'; readonly cluster: ClusterId; readonly actor: string | null }
   /** Something happened elsewhere in this process. Recorded here so that a single log holds all events in order. */
   | { readonly kind: 'event'; readonly event: EventDraft; readonly actor: string | null }
   /** The caller's work for an item threw. Recorded as an error of that item. */
@@ -91,7 +95,12 @@ export interface Effects {
   /** All endpoints to probe on their interval from now on; null: unchanged. */
   readonly probes: readonly ProbeSpec[] | null;
   /** Member lists as reported by the clusters themselves, whenever one changed. */
-  readonly listed: readonly { readonly cluster: ClusterId; readonly members: readonly MemberSeen[] }[];
+  readonly listed: readonly {
+    readonly cluster: ClusterId;
+    readonly members: readonly MemberSeen[];
+    /** The addresses of members that are no longer listed, but still expected. */
+    readonly missing: readonly string[];
+  }[];
   /** Heartbeats of this step that were rejected. */
   readonly rejected: readonly Rejected[];
   /** Exceptions in the processing of single items; the other items were processed. */

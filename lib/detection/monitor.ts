@@ -148,12 +148,17 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return symptoms.take(input.symptoms, at);
       case 'restored':
         return restore(input.past, at);
+      case 'recalled':
+        registry.recall(input.clusters);
+        return planning.outdate();
       case 'configured':
         planning.configure(input.config, input.discovered);
         pushes.keep(new Set(input.config.heartbeats.flatMap((job) => (job.push === null ? [] : job.name))));
         return follow(at);
       case 'found':
         return planning.found(input.cluster, input.found);
+      case 'size-accepted':
+        return clusterEvaluator.acceptSize(input.cluster, input.actor);
       case 'event':
         if (input.event.cluster !== null) versions.touch(`c:${input.event.cluster}`);
         return output.emit([input.event], input.actor);

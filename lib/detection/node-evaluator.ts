@@ -1,3 +1,4 @@
+import { STILL_LISTED_MS } from '#lib/consensus/expected-size.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/node.ts';
@@ -90,12 +91,13 @@ const requestFromOthers = (
   output: Output,
   entry: MonitoredNode,
   endpointsOf: (group: Group) => readonly string[],
+  afterMs: Ms = 0,
 ): void => {
   for (const group of entry.groups)
     // Endpoints first: a plain group has none, but may have thousands of members that all fail together.
     for (const endpoint of endpointsOf(group))
       for (const { node } of group.plan.members)
-        if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint));
+        if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint), afterMs);
 };
 
 const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {
@@ -179,7 +181,9 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     entry.peakPhi = level; // the largest φ before belongs to the previous state
     derivedMetrics.writeNode(entry, at);
     // A removed member stops like a crashed one. Only the member lists of the others show the difference.
-    if (decision.state === 'down') requestFromOthers(output, entry, (group) => group.endpoints.lists);
+    if (decision.state === 'down')
+      for (const afterMs of [0, STILL_LISTED_MS + CONFIRM_MS])
+        requestFromOthers(output, entry, (group) => group.endpoints.lists, afterMs);
   };
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {

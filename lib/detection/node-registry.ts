@@ -1,9 +1,11 @@
-import { createGroup } from '#lib/consensus/group.ts';
+import { createGroup, nameIn } from '#lib/consensus/group.ts';
 import type { Group } from '#lib/consensus/group.ts';
+import type { ClusterStatus } from '#lib/events/projection.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { ProbeSpec } from '#lib/model/probe.ts';
 import { message } from '#lib/messages/message.ts';
+import type { Text } from '#lib/model/text.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { DerivedMetrics } from './derived-metrics.ts';
@@ -40,6 +42,8 @@ export interface NodeRegistry {
   readonly changed: Set<Group>;
   /** Updates the role and membership of a group's nodes from its current status. */
   refreshMemberships(group: Group): void;
+  /** Makes groups start over from their stored members and identity with the next plan. */
+  recall(stored: readonly ClusterStatus[]): void;
   /** Applies a plan, and emits events for added and removed nodes. Unchanged nodes keep what they learned. */
   sync(plan: Plan, detection: DetectionConfig, at: Instant): void;
 }
@@ -57,11 +61,27 @@ const HISTORY = 300;
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
+/** Whether a plan has the members of a cluster of which only the seeds were known. */
+const isResolved = (before: Group | undefined, { clusters }: Plan): boolean =>
+  before?.plan.areSeeds === true &&
+  clusters.has(before.plan.id) &&
+  clusters.get(before.plan.id)?.areSeeds !== true;
+
+/** Why a node is no longer in the plan. A seed, or a member without a name, only stood in for one that is. */
+const removalOf = (node: NodeId, before: Group | undefined, plan: Plan): Text => {
+  const cluster = plan.clusters.get(before?.plan.id ?? '');
+  if (cluster?.adapter == null) return message('node.removed', { node });
+  if (isResolved(before, plan)) return message('node.resolved', { node, cluster: cluster.id });
+  const name = nameIn(cluster, node);
+  return name === node ? message('node.removed', { node }) : message('node.renamed', { node, name });
+};
+
 export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry => {
   const { output, versions, pools, derivedMetrics, health } = options;
   const nodes = new Map<NodeId, MonitoredNode>();
   const groups = new Map<string, Group>();
   const changed = new Set<Group>();
+  const recalled = new Map<string, ClusterStatus>();
   const historySteps = new TraceSteps(HISTORY);
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
   let due = new DueNodes([]);
@@ -73,9 +93,9 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   /** Emits events for nodes and clusters that are in the event log but no longer in the plan. */
   const emitRemoved = (plan: Plan): void => {
     const projection = output.projection();
-    for (const id of projection.nodes.keys())
+    for (const [id, { job = '' }] of projection.nodes)
       if (!plan.nodes.has(id))
-        output.emitNode('node.removed', 'info', id, message('node.removed', { node: id }), {});
+        output.emitNode('node.removed', 'info', id, removalOf(id, groups.get(job), plan), {});
     for (const id of projection.clusters.keys())
       if (!plan.clusters.has(id))
         output.emit([
@@ -157,18 +177,27 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     },
     onHost: (host) => byHost.get(host) ?? [],
     refreshMemberships,
+    recall: (stored) => {
+      for (const status of stored) if (status.quorum !== null) recalled.set(status.id, status);
+    },
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
       detection = by;
       removeGone(plan);
       emitRemoved(plan);
       for (const node of plan.nodes.values()) watch(node, by, isStale, at);
-      for (const [id, cluster] of plan.clusters)
-        if (!same(groups.get(id)?.plan, cluster))
-          groups.set(
-            id,
-            createGroup(cluster, output.projection().clusters.get(id) ?? null, at.mono, groups.get(id)),
-          );
+      for (const [id, cluster] of plan.clusters) {
+        const before = groups.get(id);
+        const stored = recalled.get(id);
+        if (stored === undefined && same(before?.plan, cluster)) continue;
+        // Seeds weren't members, so nobody has joined or left.
+        const status = isResolved(before, plan) ? undefined : output.projection().clusters.get(id);
+        groups.set(
+          id,
+          createGroup(cluster, status ?? null, at.mono, stored === undefined ? before : null, stored),
+        );
+      }
+      recalled.clear();
       const groupsOf = Map.groupBy(
         groups.values().flatMap((group) => group.plan.members.map(({ node }) => ({ node, group }))),
         ({ node }) => node,

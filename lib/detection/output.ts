@@ -1,9 +1,8 @@
 import type { EventDraft, JsonObject, NewEvent } from '#lib/events/event.ts';
 import { apply, liveProjection, reduceAll } from '#lib/events/reduce.ts';
 import type { Projection } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/node.ts';
 import type { ProbeSpec } from '#lib/model/probe.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
@@ -19,7 +18,7 @@ interface Draft extends Effects {
   readonly series: SeriesBatch[];
   readonly requests: ProbeRequest[];
   probes: readonly ProbeSpec[] | null;
-  readonly listed: { readonly cluster: ClusterId; readonly members: readonly MemberSeen[] }[];
+  readonly listed: Effects['listed'][number][];
   rejected: readonly Rejected[];
   readonly failures: Failure[];
 }

@@ -111,6 +111,7 @@ const leaderSeries = (status: ClusterStatus, cluster: Labels, out: SeriesOut): v
   if (leader === null) return;
   // Members that we can't read may still follow a leader, so unknown doesn't mean that there is none.
   if (leader.state !== 'unknown') out('quorate_cluster_has_leader', cluster, leader.state === 'one' ? 1 : 0);
+  out('quorate_cluster_split', cluster, Number(status.splitLeaders !== undefined));
   out('quorate_cluster_contested', cluster, leader.state === 'contested' ? 1 : 0);
   if (leader.node !== null) out('quorate_cluster_leader_info', { ...cluster, node: leader.node }, 1);
   if (leader.term !== null) out('quorate_cluster_term', cluster, Number(leader.term.major));
@@ -186,6 +187,7 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
     for (const view of ['optimistic', 'pessimistic'] as const)
       out('quorate_cluster_quorum_margin', { ...cluster, view }, status.quorum.margin[view]);
   }
+  if (status.size !== undefined) out('quorate_cluster_missing_members', cluster, status.size.missing.length);
   if (live.groups !== null) {
     const { total, withoutLeader, underReplicated, belowMinIsr } = live.groups;
     out('quorate_cluster_groups', cluster, total);

@@ -8,6 +8,9 @@ export type JsonObject = { readonly [key: string]: Json };
 
 export const EVENT_KINDS = [
   'cluster.level',
+  'cluster.split',
+  'cluster.rebuilt',
+  'cluster.resized',
   'member.statement',
   'member.unreadable',
   'member.readable',
@@ -35,6 +38,7 @@ export const EVENT_KINDS = [
   'role.changed',
   'member.added',
   'member.removed',
+  'member.missing',
   'member.promoted',
   'leader.lost',
   'leader.elected',

@@ -107,6 +107,16 @@ export const ClusterStatusSchema = z.object({
   ),
   /** Directed links on which no messages arrive. */
   brokenLinks: z.array(z.object({ from: z.string(), to: z.string(), by: z.enum(['member', 'monitor']) })),
+  /** The system's own id for the cluster and its term, when it last had one leader. */
+  lineage: z
+    .object({ groupId: z.string().nullable(), term: z.string().regex(/^\d+$/).nullable() })
+    .optional(),
+  /** How many voters it should have, those that count, and those that were removed after a failure and not replaced. */
+  size: z
+    .object({ expected: z.number(), voters: z.array(z.string()), missing: z.array(z.string()) })
+    .optional(),
+  /** The leaders of its parts, while several accept writes. */
+  splitLeaders: z.array(z.string()).optional(),
 });
 
 /** The status of a cluster. */
@@ -114,6 +124,8 @@ export interface ClusterStatus extends Frozen<z.infer<typeof ClusterStatusSchema
   /** Absent if nothing is known to be wrong. */
   readonly diagnosis?: DiagnosisStatus | undefined;
 }
+export type ClusterLineage = NonNullable<ClusterStatus['lineage']>;
+export type ClusterSize = NonNullable<ClusterStatus['size']>;
 export type MemberStatus = ClusterStatus['members'][number];
 export type LeadershipClaim = NonNullable<ClusterStatus['leader']>['claims'][number];
 export type BrokenLink = ClusterStatus['brokenLinks'][number];

@@ -8,6 +8,8 @@ export const RUNBOOKS = [
   'MemberUnreadable',
   'NoLeader',
   'LeaderContested',
+  'ClusterSplit',
+  'MembersMissing',
   'LeaderChurn',
   'GroupsWithoutLeader',
   'GroupsBelowMinIsr',

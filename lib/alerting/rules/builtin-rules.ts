@@ -31,7 +31,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     name: 'QuorumAtRisk',
     // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
     // One that can't be read has its own alert. One that is only unknown, as after a slow start, keeps this one.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)',
+    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)',
     forMs: 15_000,
     severity: 'warning',
     summary: '{{ $labels.cluster }} can’t tolerate another failure.',
@@ -83,8 +83,24 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
       'Several members of {{ $labels.cluster }} have claimed leadership for 5 s. Open the cluster to see whose claim is valid.',
   },
   {
+    name: 'ClusterSplit',
+    expr: 'quorate_cluster_split == 1',
+    severity: 'critical',
+    summary: 'Several parts of {{ $labels.cluster }} accept writes.',
+    description: 'Their data is diverging. Keep clients away from all parts but one.',
+  },
+  {
+    name: 'MembersMissing',
+    expr: 'quorate_cluster_missing_members > 0',
+    forMs: 15_000,
+    severity: 'warning',
+    summary: '{{ $labels.cluster }} lacks {{ $value }} of its voters.',
+    description: 'Replace what is missing, or accept the smaller cluster on its page.',
+  },
+  {
     name: 'LeaderChurn',
-    expr: 'increase(quorate_cluster_leader_changes_total[10m]) > 3',
+    // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader.
+    expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)',
     severity: 'warning',
     summary: '{{ $labels.cluster }} changes leaders too often.',
     description:

@@ -179,12 +179,48 @@ export const TESTS: Readonly<Record<string, string>> = {
               summary: More than one member claims to lead kv.
               description: Several members of kv have claimed leadership for 5 s. Open the cluster to see whose claim is valid.
 `,
+  ClusterSplit: `
+  - name: a split fires at once
+    interval: 5s
+    input_series:
+      - series: quorate_cluster_split{cluster="kv"}
+        values: 0 1x10
+    alert_rule_test:
+      - { alertname: ClusterSplit, eval_time: 0s, exp_alerts: [] }
+      - alertname: ClusterSplit
+        eval_time: 5s
+        exp_alerts:
+          - exp_labels: { cluster: kv, severity: critical }
+            exp_annotations:
+              summary: Several parts of kv accept writes.
+              description: Their data is diverging. Keep clients away from all parts but one.
+`,
+  MembersMissing: `
+  - name: a missing member fires unless it is replaced at once
+    interval: 5s
+    input_series:
+      - series: quorate_cluster_missing_members{cluster="kv"}
+        values: 0 1x10
+    alert_rule_test:
+      - { alertname: MembersMissing, eval_time: 15s, exp_alerts: [] }
+      - alertname: MembersMissing
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels: { cluster: kv, severity: warning }
+            exp_annotations:
+              summary: kv lacks 1 of its voters.
+              description: Replace what is missing, or accept the smaller cluster on its page.
+`,
   LeaderChurn: `
-  - name: one leader change doesn’t fire, five in a few minutes do
+  - name: three leader changes or a rolling restart don’t fire, five other changes do
     interval: 7s
     input_series:
       - series: quorate_cluster_leader_changes_total{cluster="calm"}
-        values: 0x40 1x60
+        values: 0x5 1x2 2x2 3x90
+      - series: quorate_cluster_leader_changes_total{cluster="restarted"}
+        values: 0x10 1x5 2x5 3x5 4x5 5x70
+      - series: quorate_cluster_restarted_leaders{cluster="restarted"}
+        values: 0x10 1x5 2x5 3x5 4x5 5x70
       - series: quorate_cluster_leader_changes_total{cluster="kv"}
         values: 0x10 1x5 2x5 3x5 4x5 5x70
     alert_rule_test:

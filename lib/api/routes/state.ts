@@ -5,6 +5,7 @@ import { NODE_STATES } from '#lib/model/node.ts';
 
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '../infrastructure.ts';
 import { live } from '../live.ts';
+import { actor } from '../principal.ts';
 import { Problem } from '../problem.ts';
 import { AT, choice, choices, count, instant, LANG, page, text } from '../query.ts';
 import {
@@ -65,6 +66,14 @@ export const stateRoutes = [
     query: GROUPS_QUERY,
     answer: ReplicationGroupsSchema,
     handle: ({ params, query }) => readReplicationGroups(params.cluster, query),
+  }),
+  route('post /api/clusters/{cluster}/accept-size', {
+    summary: 'Accept a cluster without its missing members; changes nothing if there are none',
+    clusterScope: async ({ params }) => [params.cluster],
+    handle: async ({ params, lang }) => {
+      const { id } = await readCluster(params.cluster, { lang, at: null });
+      await live().detection.acceptSize(id, actor());
+    },
   }),
   route('get /api/nodes', {
     summary: 'Nodes, worst first',

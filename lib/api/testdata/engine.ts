@@ -637,6 +637,7 @@ export const engine: Engine = {
     changesSince: async () => live,
     node: async (id) => (id === 'x' ? detail : null),
     heartbeatTargets: async () => [],
+    acceptSize: async () => undefined,
     groups: async () => ({
       observedAt: AT,
       found: 1,

@@ -1,10 +1,15 @@
 import { clientAddress, isLocal, peerHost } from '#lib/consensus/addresses.ts';
 import type { ClusterConfig } from '#lib/detection/config.ts';
 import type { Found } from '#lib/detection/plan.ts';
+import { hostOf, portOf } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
 
 const MAX_UNUSABLE = 20;
+
+const spelledOut = (address: HostPort): string =>
+  `${hostOf(address).replace(/^localhost$/, '127.0.0.1')} ${portOf(address, 0)}`;
+const isSamePlace = (a: HostPort, b: HostPort): boolean => spelledOut(a) === spelledOut(b);
 
 /**
  * Finds the address at which each member that a cluster lists can be probed.
@@ -14,22 +19,24 @@ export const createMemberAddresses = (
   scheme: ClusterConfig['scheme'],
   onUnusable: (member: string, error: string) => void,
 ) => {
-  /** The address at which each member responded, by member id. */
-  const answered = new Map<string, HostPort>();
+  /** The address at which each member responded, by member id, and whether it advertised that one. */
+  const answered = new Map<string, { readonly address: HostPort; readonly isOwn: boolean }>();
   /** The name and address that others last listed for each member. Some members don't know their own. */
   const listed = new Map<string, { readonly name: string | null; readonly address: HostPort | null }>();
   /** Ids of members that were already reported for an invalid address. */
   const unusable = new Set<string>();
 
-  const isOfAnother = (address: HostPort, id: string): boolean =>
-    answered.get(id) !== address && [...answered.values()].includes(address);
+  /** The peer hosts of members that responded at a loopback address. */
+  const ourHosts = new Set<string | null>();
 
-  /** Whether a member is on our machine: it shares its host with a member that responded at a loopback address. */
-  const isHere = (members: readonly MemberSeen[]): ((member: MemberSeen) => boolean) => {
-    const hosts = new Set(
-      members.filter(({ id }) => isLocal(answered.get(id) ?? '')).map((member) => peerHost(member)),
-    );
-    return (member) => hosts.has(peerHost(member));
+  const advertised = (member: MemberSeen): HostPort | null =>
+    clientAddress(member, scheme, ourHosts.has(peerHost(member)));
+
+  /** Whether a member no longer advertises the address at which it responded. Without peer URLs, its port is a guess. */
+  const hasMoved = (member: MemberSeen): boolean => {
+    const [before, now] = [answered.get(member.id), advertised(member)];
+    if (before?.isOwn !== true || now === null) return false;
+    return member.peerUrls.length > 0 ? now !== before.address : hostOf(now) !== hostOf(before.address);
   };
   /** Reports a member once if it advertises an invalid address. A member that isn't serving yet advertises none. */
   const nameUnusable = ({ id, name, urls }: MemberSeen): void => {
@@ -40,15 +47,31 @@ export const createMemberAddresses = (
   };
 
   return {
-    /** A member responded at an address, so it is known to be reachable there. */
-    answered: (id: string, address: HostPort): void => void answered.set(id, address),
-    of: (members: readonly MemberSeen[]): Found['members'] => {
-      const isOurs = isHere(members);
+    /** The address that a member advertises, unless that is the seed at which it responded. */
+    alternative: (member: MemberSeen, seed: HostPort): HostPort | null => {
+      const own = clientAddress(member, scheme, isLocal(seed));
+      return own === null || isSamePlace(own, seed) ? null : own;
+    },
+    /** A member responded at an address, so it is reachable there, and no other member is. */
+    answered: (id: string, address: HostPort, member: MemberSeen | undefined): void => {
+      const isOwn = member !== undefined && clientAddress(member, scheme, isLocal(address)) === address;
+      answered.forEach((other, key) => other.address !== address || answered.delete(key));
+      answered.set(id, { address, isOwn });
+    },
+    of: (members: readonly MemberSeen[]): NonNullable<Found['members']> => {
+      for (const member of members) {
+        if (isLocal(answered.get(member.id)?.address ?? '')) ourHosts.add(peerHost(member));
+        if (hasMoved(member)) answered.delete(member.id);
+      }
+      // The address of a member that has left is free for its replacement.
+      const taken = new Set(members.flatMap(({ id }) => answered.get(id)?.address ?? []));
       return members.map((member) => {
         const { id, otherId } = member;
         const before = listed.get(id);
-        const found = answered.get(id) ?? clientAddress(member, scheme, isOurs(member));
-        const address = (found !== null && isOfAnother(found, id) ? null : found) ?? before?.address ?? null;
+        const address =
+          answered.get(id)?.address ??
+          [advertised(member), before?.address].find((each) => each != null && !taken.has(each)) ??
+          null;
         const name = member.name ?? before?.name ?? null;
         listed.set(id, { name, address });
         if (address === null) nameUnusable(member);

@@ -134,7 +134,7 @@ test('ignores a list of thousands of members, even one that was saved before a r
 
 test('reports a seed of another cluster, and ignores its member list', async (t) => {
   const identityOf = (id: string, group: string): { now: Identity } => ({
-    now: { id, group, members: [member(id, `${group}-${id}`, 'http://10.0.0.1:1', 'http://10.0.0.1:2')] },
+    now: { id, group, members: [member(id, `${group}-${id}`, 'http://127.0.0.1:1', 'http://127.0.0.1:2')] },
   });
   const foreign = await serve(t, identityOf('7', '8'));
   const own = [await serve(t, identityOf('1', '9')), await serve(t, identityOf('1', '9'))];

@@ -11,12 +11,13 @@ import { hostPort } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
-import type { Clock } from '#lib/model/time.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createMemberAddresses } from './member-addresses.ts';
 import type { MemberAddresses } from './member-addresses.ts';
+import { withKnown, withUnlisted } from './member-lists.ts';
 import { requestByProbe, querySeed } from './query-seed.ts';
-import type { SeedAnswer } from './query-seed.ts';
+import type { RequestEndpoint, SeedAnswer } from './query-seed.ts';
 
 import type { Config } from '#lib/config/config.ts';
 
@@ -42,8 +43,12 @@ export interface Seeds {
   sync(config: Config): void;
   /** Whether every cluster that needs discovery was contacted once. */
   isReady(): boolean;
-  /** Updates the members of a cluster from its own member list. @returns whether they changed */
-  follow(cluster: string, members: readonly MemberSeen[]): boolean;
+  /**
+   * Updates the members of a cluster from its own member list.
+   * @param missing the addresses of members that stay although they aren't listed
+   * @returns whether there is something new to save
+   */
+  follow(cluster: string, members: readonly MemberSeen[], missing?: readonly string[]): boolean;
   /** Discovered systems and members survive our own restart. */
   restore(saved: Readonly<Record<string, string>>): void;
   save(): Readonly<Record<string, string>>;
@@ -61,6 +66,8 @@ const foundIn = (text: string): Found | null => {
 const RETRY_MS = 2000;
 /** How often members are asked where one is that they weren't connected to. */
 const CONTACTS_MS = 10_000;
+/** How long an answer of the seeds is trusted, unless the members confirm it at their own addresses. */
+const RECHECK_MS = 30_000;
 const SAVED = 'seeds ';
 
 interface Open {
@@ -69,7 +76,11 @@ interface Open {
   found: Found | null;
   readonly addresses: MemberAddresses;
   wasContacted: boolean;
-  timer: NodeJS.Timeout | null;
+  /** When the members last agreed on a list. */
+  followedAt: Ms;
+  isSaved: boolean;
+  /** Cancels the next contact. */
+  cancel: (() => void) | null;
   closed: boolean;
 }
 
@@ -78,10 +89,10 @@ const listed = (
   { found, addresses }: Open,
   adapter: Adapter | null,
   members: readonly MemberSeen[],
-): Found['members'] => {
+): NonNullable<Found['members']> => {
   const now = addresses.of(members);
   const gone = found?.members?.filter(({ id }) => members.every((member) => member.id !== id)) ?? [];
-  return adapter?.forgets !== true || now === null || gone.length === 0
+  return adapter?.forgets !== true || gone.length === 0
     ? now
     : [...now, ...gone].sort((a, b) => (a.id < b.id ? -1 : 1));
 };
@@ -111,36 +122,86 @@ export interface SeedsOptions {
   readonly onFound: (cluster: string, found: Found | null) => void;
   /** A seed belongs to another cluster than the others, or a member advertises an invalid address. */
   readonly onForeignMember: (cluster: string, address: string, error: string) => void;
+  /** For simulations: how to send requests, and how to wait. `after` returns a function that cancels the work. */
+  readonly requestTo?: (address: HostPort) => RequestEndpoint;
+  readonly after?: (ms: Ms, work: () => void) => () => void;
 }
 
-export const createSeeds = ({ clock, connector, onFound, onForeignMember }: SeedsOptions): Seeds => {
+const afterTimeout = (ms: Ms, work: () => void): (() => void) => {
+  const timer = setTimeout(work, ms);
+  return () => clearTimeout(timer);
+};
+
+const ask = (
+  { clock, connector, requestTo }: SeedsOptions,
+  cluster: ClusterConfig,
+  address: HostPort,
+  known: Adapter | null,
+): Promise<SeedAnswer> =>
+  querySeed({
+    origin: `${cluster.scheme}://${address}`,
+    adapters: known === null ? SYSTEMS : [known],
+    request: requestTo?.(address) ?? requestByProbe({ ...cluster, address }, connector, clock),
+    cluster: cluster.name,
+  }).catch((cause: unknown) => ({ ok: false as const, error: messageOf(cause), groups: [] }));
+
+const askAll = (
+  options: SeedsOptions,
+  cluster: ClusterConfig,
+): Promise<(readonly [HostPort, SeedAnswer])[]> => {
+  const addresses =
+    cluster.seeds.length > 0 ? cluster.seeds : cluster.members.map((member) => member.address);
+  const known = systemOf(cluster.system);
+  return Promise.all(
+    addresses.map(async (address) => [address, await ask(options, cluster, address, known)] as const),
+  );
+};
+
+/**
+ * Notes where to probe the member that answered at a seed. The seed may be a load balancer, so the member's own address
+ * is better if it answers there too.
+ * @returns whether the seed has to stand in for that address
+ */
+const locate = async (
+  options: SeedsOptions,
+  { cluster, addresses }: Open,
+  seed: HostPort,
+  answer: Good,
+): Promise<boolean> => {
+  const { self, adapter } = answer;
+  if (self === null || cluster.seeds.length === 0) return false;
+  const member = answer.members?.find(({ id }) => id === self);
+  const own = member === undefined ? null : addresses.alternative(member, seed);
+  const there = own === null ? null : await ask(options, cluster, own, adapter);
+  const isThere =
+    own !== null && there?.ok === true && there.self === self && groupOf(there) === groupOf(answer);
+  addresses.answered(self, isThere ? own : seed, member);
+  return own !== null && !isThere;
+};
+
+/** Whether an edit leaves the way to a cluster as it is, so that its members stay known. */
+const isSameCluster = (a: ClusterConfig, b: ClusterConfig | undefined): boolean =>
+  a.system === b?.system && a.seeds.some((seed) => b.seeds.includes(seed));
+
+export const createSeeds = (options: SeedsOptions): Seeds => {
+  const { clock, onFound, onForeignMember, after = afterTimeout } = options;
   const open = new Map<string, Open>();
   let saved = new Map<string, Found>();
 
-  const put = (entry: Open, found: Found): boolean => {
+  const put = (entry: Open, found: Found): void => {
     const isOther = JSON.stringify(found) !== JSON.stringify(entry.found);
     entry.found = found;
+    entry.isSaved &&= !isOther;
     if (isOther) onFound(entry.cluster.name, found);
-    return isOther;
   };
 
-  const requestAll = (cluster: ClusterConfig): Promise<(readonly [HostPort, SeedAnswer])[]> => {
-    const known = systemOf(cluster.system);
-    const addresses =
-      cluster.seeds.length > 0 ? cluster.seeds : cluster.members.map((member) => member.address);
-    return Promise.all(
-      addresses.map(async (address): Promise<readonly [HostPort, SeedAnswer]> => {
-        const origin = `${cluster.scheme}://${address}`;
-        const request = requestByProbe({ ...cluster, address }, connector, clock);
-        const answer = await querySeed({
-          origin,
-          adapters: known === null ? SYSTEMS : [known],
-          request,
-          cluster: cluster.name,
-        }).catch((cause: unknown) => ({ ok: false as const, error: messageOf(cause), groups: [] }));
-        return [address, answer];
-      }),
-    );
+  const retry = (entry: Open, ms: Ms): void => {
+    entry.cancel = after(ms, () => begin(entry));
+  };
+  const isFollowed = ({ followedAt }: Open): boolean => clock.mono() - followedAt < RECHECK_MS;
+  /** Goes back to the seeds when the members stop listing each other: they may all have moved. */
+  const standBy = (entry: Open): void => {
+    entry.cancel = after(CONTACTS_MS, () => (isFollowed(entry) ? standBy(entry) : begin(entry)));
   };
 
   /** Contacts a cluster's addresses, and retries on failure. An exception becomes the error of each address. */
@@ -152,14 +213,13 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
       const addresses = seeds.length > 0 ? seeds : members.map((member) => member.address);
       const errors = Object.fromEntries(addresses.map((address) => [address, messageOf(cause)]));
       put(entry, { system: systemOf(system)?.id ?? null, members: entry.found?.members ?? null, errors });
-      entry.timer = setTimeout(() => begin(entry), RETRY_MS);
+      retry(entry, RETRY_MS);
     });
 
   const contact = async (entry: Open): Promise<void> => {
     const { cluster } = entry;
-    const replies = await requestAll(cluster);
+    const replies = await askAll(options, cluster);
     if (entry.closed) return;
-    entry.wasContacted = true;
     const errors = Object.fromEntries(
       replies.flatMap(([address, answer]) => (answer.ok ? [] : [[address, answer.error] as const])),
     );
@@ -169,41 +229,47 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
       null,
     );
     const own = good.filter(({ answer }) => groupOf(answer) === meant);
-    for (const { address, answer } of own)
-      if (answer.self !== null) entry.addresses.answered(answer.self, address);
+    const standIns = await Promise.all(
+      own.map(({ address, answer }) => locate(options, entry, address, answer)),
+    );
+    if (entry.closed) return;
+    entry.wasContacted = true;
     const best = (own.find(({ answer }) => answer.members !== null) ?? own[0])?.answer;
     const isComplete =
       best !== undefined &&
       (cluster.seeds.length === 0 || best.members !== null || !listsMembers(best.adapter));
     if (isComplete) {
       for (const { address, answer } of good)
-        if (groupOf(answer) !== meant)
+        if (groupOf(answer) !== meant && entry.followedAt === -Infinity)
           onForeignMember(
             cluster.name,
             address,
             `it is of group ${groupOf(answer)}, the others are of ${meant}`,
           );
-      put(entry, {
-        system: best.adapter.id,
-        members:
-          best.members === null || cluster.seeds.length === 0
-            ? null
-            : listed(entry, best.adapter, best.members),
-        errors: {},
-      });
-      if (lacksContact(entry, best.adapter)) entry.timer = setTimeout(() => begin(entry), CONTACTS_MS);
+      if (!isFollowed(entry) || lacksContact(entry, best.adapter))
+        put(entry, {
+          system: best.adapter.id,
+          members:
+            best.members === null || cluster.seeds.length === 0
+              ? null
+              : withKnown(listed(entry, best.adapter, best.members), entry.found?.members ?? []),
+          errors: {},
+        });
+      if (lacksContact(entry, best.adapter)) retry(entry, CONTACTS_MS);
+      else if (standIns.includes(true)) retry(entry, RECHECK_MS);
+      else if (entry.found?.members != null) entry.cancel = after(RECHECK_MS, () => standBy(entry));
     } else {
       if (entry.found?.members == null) {
         const system = best?.adapter.id ?? systemOf(cluster.system)?.id ?? null;
         put(entry, { system, members: null, errors });
       }
-      entry.timer = setTimeout(() => begin(entry), RETRY_MS);
+      retry(entry, RETRY_MS);
     }
   };
 
   const forget = (name: string, entry: Open): void => {
     entry.closed = true;
-    if (entry.timer !== null) clearTimeout(entry.timer);
+    entry.cancel?.();
     open.delete(name);
   };
 
@@ -213,6 +279,9 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
       for (const [name, entry] of open)
         if (JSON.stringify(wanted.get(name)) !== entry.key) {
           forget(name, entry);
+          if (entry.found !== null && isSameCluster(entry.cluster, wanted.get(name)))
+            saved.set(name, entry.found);
+          else saved.delete(name);
           onFound(name, null);
         }
       for (const [name, cluster] of wanted) {
@@ -225,7 +294,9 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
             onForeignMember(name, member, error),
           ),
           wasContacted: false,
-          timer: null,
+          followedAt: -Infinity,
+          isSaved: false,
+          cancel: null,
           closed: false,
         };
         open.set(name, entry);
@@ -234,11 +305,27 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
       }
     },
     isReady: () => [...open.values()].every((entry) => entry.wasContacted),
-    follow: (name, members) => {
+    follow: (name, members, missing = []) => {
       const entry = open.get(name);
-      if (entry?.found?.members == null || isSameByOtherIds(entry.found.members, members)) return false;
+      if (entry?.found?.members == null) return false;
+      entry.followedAt = clock.mono();
+      const known = entry.found.members;
+      const isMissing = ({ address }: (typeof known)[number]): boolean => missing.includes(address ?? '');
+      if (
+        isSameByOtherIds(
+          known.filter((member) => !isMissing(member)),
+          members,
+        )
+      )
+        return false;
       const adapter = systemOf(entry.found.system ?? '');
-      return put(entry, { ...entry.found, members: listed(entry, adapter, members) });
+      put(entry, {
+        ...entry.found,
+        members: withUnlisted(listed(entry, adapter, members), known, isMissing),
+      });
+      const isNew = !entry.isSaved;
+      entry.isSaved = true;
+      return isNew;
     },
     restore: (texts) => {
       saved = new Map(
@@ -249,7 +336,15 @@ export const createSeeds = ({ clock, connector, onFound, onForeignMember }: Seed
       );
       for (const [name, entry] of open) {
         const known = saved.get(name);
-        if (entry.found?.members == null && known !== undefined) put(entry, known);
+        entry.isSaved = false;
+        if (known === undefined) continue;
+        const { found } = entry;
+        put(
+          entry,
+          found?.members == null
+            ? known
+            : { ...found, members: withKnown(found.members, known.members ?? []) },
+        );
       }
     },
     save: () =>

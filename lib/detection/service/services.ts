@@ -14,6 +14,8 @@ export interface DetectionService {
   heartbeatTargets(): HeartbeatTarget[];
   /** A page of a cluster's replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
+  /** Stops expecting the missing members of a cluster. */
+  acceptSize(cluster: string, actor: string | null): void;
   /**
    * Processes heartbeats that nodes pushed, dated by their arrival.
    * @param jobs the jobs that the sender's token allows

@@ -9,6 +9,7 @@ const start = () => {
   const startup = createStartup({
     clock: { wall: () => state.now, mono: () => state.now },
     restore: (past) => log.push(past === null ? 'nothing stored' : 'restored'),
+    recall: () => log.push('recalled'),
     areSeedsReady: () => state.areSeedsReady,
     plan: () => log.push(`planned at ${state.now}`),
   });

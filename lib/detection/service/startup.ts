@@ -4,6 +4,8 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 export interface StartupOptions {
   readonly clock: Clock;
   readonly restore: (past: Past | null) => void;
+  /** The stored state has arrived after the start went on without it. */
+  readonly recall: (past: Past) => void;
   readonly areSeedsReady: () => boolean;
   readonly plan: () => void;
 }
@@ -15,9 +17,10 @@ const MAX_EARLY = 20_000;
  * The order of a start: first the stored state, then the members that seeds list, then the first plan, then pushed
  * heartbeats. The plan waits for the seeds, so that nodes aren't added by address first and by name later.
  */
-export const createStartup = ({ clock, restore, areSeedsReady, plan }: StartupOptions) => {
+export const createStartup = ({ clock, restore, recall, areSeedsReady, plan }: StartupOptions) => {
   let begunAt: Ms | null = null;
   let isPlanned = false;
+  let hasPast = false;
   const { promise: firstPlan, resolve: onFirstPlan } = Promise.withResolvers<void>();
   /** Number of pushed heartbeats that arrived before the first plan. */
   let early = 0;
@@ -30,8 +33,10 @@ export const createStartup = ({ clock, restore, areSeedsReady, plan }: StartupOp
     onFirstPlan();
   };
   return {
-    /** The stored state is known; null: there is none. Only the first call counts. */
+    /** The stored state is known; null: it takes too long. Only the first one counts. */
     begin: (past: Past | null): void => {
+      if (begunAt !== null && past !== null && !hasPast) recall(past);
+      hasPast ||= past !== null;
       if (begunAt !== null) return;
       begunAt = clock.mono();
       restore(past);
@@ -39,6 +44,7 @@ export const createStartup = ({ clock, restore, areSeedsReady, plan }: StartupOp
     },
     /** Makes the first plan, unless it has to wait. */
     planWhenReady,
+    hasPast: (): boolean => hasPast,
     isPlanned: (): boolean => isPlanned,
     /** Resolves after the first plan. Throws if too many pushed heartbeats are waiting for it. */
     firstPlan: (heartbeats: number): Promise<void> => {

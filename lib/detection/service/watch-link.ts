@@ -6,6 +6,7 @@ import type { Projection } from '#lib/events/projection.ts';
 import { createInbox } from '#lib/events/service/outbox.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { MachineReading } from '#lib/model/machine-reading.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
@@ -48,6 +49,9 @@ export const createWatchLink = (options: WatchLinkOptions) => {
   });
   const served: DataPeer = {
     ingest: async (delivery) => {
+      // Events of a start without the stored status must not replace it before `watch` has got it.
+      if (delivery.events.length > 0 && options.recovered() === null)
+        throw refusal('not-ready', 'storage is still loading');
       await storage.append(delivery.events);
       if (delivery.events.length > 0) await onEvents();
       inbox.take(delivery);

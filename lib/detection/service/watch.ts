@@ -64,7 +64,7 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
 };
 
 /** What pages read of a monitor. */
-const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, 'push'> => ({
+const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, 'push' | 'acceptSize'> => ({
   changesSince: (version) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at);
@@ -117,9 +117,9 @@ export const createWatch = (
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
       else probes.soon(key, afterMs, fresh);
-    for (const { cluster, members } of effects.listed)
+    for (const { cluster, members, missing } of effects.listed)
       contain(cluster, () => {
-        if (seeds.follow(cluster, members)) void keepLearned();
+        if (seeds.follow(cluster, members, missing)) void keepLearned();
       });
     return effects;
   };
@@ -145,7 +145,7 @@ export const createWatch = (
 
   const keepLearned = (): Promise<void> => {
     keptAt = clock.mono();
-    return delivery.keep({ ...monitor.state.learned(), ...seeds.save() });
+    return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
   const plan = (): void => void step({ kind: 'configured', config, discovered });
   const startup = createStartup({
@@ -153,6 +153,10 @@ export const createWatch = (
     restore: (past) => {
       step({ kind: 'restored', past });
       seeds.restore(past?.pools ?? {});
+    },
+    recall: ({ pools, projection }) => {
+      seeds.restore(pools);
+      step({ kind: 'recalled', clusters: projection.clusters });
     },
     areSeedsReady: seeds.isReady,
     plan,
@@ -175,6 +179,7 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
+    acceptSize: (cluster, actor) => void step({ kind: 'size-accepted', cluster, actor }),
     push: async (heartbeats, jobs) => {
       if (!startup.isPlanned()) await startup.firstPlan(heartbeats.length);
       const { rejected } = step({ kind: 'heartbeats', heartbeats, jobs });

@@ -18,7 +18,7 @@ groups:
           summary: "{{ $labels.node }} is suspect."
           description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s."
       - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) quorate_cluster_voters > 2 unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)
         for: 15s
         labels:
           severity: warning
@@ -64,8 +64,23 @@ groups:
         annotations:
           summary: More than one member claims to lead {{ $labels.cluster }}.
           description: Several members of {{ $labels.cluster }} have claimed leadership for 5 s. Open the cluster to see whose claim is valid.
+      - alert: ClusterSplit
+        expr: quorate_cluster_split == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Several parts of {{ $labels.cluster }} accept writes.
+          description: Their data is diverging. Keep clients away from all parts but one.
+      - alert: MembersMissing
+        expr: quorate_cluster_missing_members > 0
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} lacks {{ $value }} of its voters."
+          description: Replace what is missing, or accept the smaller cluster on its page.
       - alert: LeaderChurn
-        expr: increase(quorate_cluster_leader_changes_total[10m]) > 3
+        expr: changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)
         labels:
           severity: warning
         annotations:

@@ -1,0 +1,22 @@
+import { useRights } from '#components/accounts/rights.tsx';
+import { Button } from '#components/marks/button.tsx';
+import { showFailure } from '#components/shell/failure.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import type { ClusterDto } from '#lib/api/schema.ts';
+import { request } from '#lib/view/client/http.ts';
+
+/** Names the members that a cluster lacks, and offers to go on without them. */
+export const MissingMembers = ({ cluster: { id, missingMembers } }: { cluster: ClusterDto }) => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  const mayAccept = useRights().mayChange([id]);
+  const accept = (): void =>
+    void request('post /api/clusters/{cluster}/accept-size', { cluster: id }).catch(showFailure);
+  return (
+    <p className="col-start-2 mt-2 flex flex-wrap items-center gap-3">
+      {t('why.missing', { nodes: missingMembers.join(', ') })}
+      {mayAccept && !isPast && <Button onClick={accept}>{t('consensus.accept-size')}</Button>}
+    </p>
+  );
+};

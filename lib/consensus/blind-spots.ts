@@ -1,0 +1,43 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Reading } from '#lib/model/reading.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+/** Longer than an election or a pause hides the leader. */
+const LEADER_UNREAD_MS: Ms = 10_000;
+
+/**
+ * Withdraws good news while something that it rests on can't be read, although the members are up.
+ * @param needed the endpoints that report on the data of the whole cluster, and how long their readings are current
+ */
+export const createBlindSpots = (needed: ReadonlyMap<string, Ms>) => {
+  const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isRepeated: boolean }>();
+  let wasRead = false;
+  let leaderUnreadSince: Ms | null = null;
+  const errorAt = (now: Ms): string | null => {
+    for (const [endpoint, { error, observedAt, isRepeated }] of last)
+      if (error !== null && isRepeated && now - observedAt <= (needed.get(endpoint) ?? 0)) return error;
+    return null;
+  };
+  return {
+    take: ({ endpoint, error, observedAt }: Reading): void => {
+      if (!needed.has(endpoint)) return;
+      wasRead ||= error === null;
+      last.set(endpoint, { error, observedAt, isRepeated: last.get(endpoint)?.error != null });
+    },
+    /** @param now monotonic */
+    follow: (status: ClusterStatus, now: Ms): ClusterStatus => {
+      const { name, level, sentence } = status;
+      leaderUnreadSince = sentence.code === 'verdict.unread' ? (leaderUnreadSince ?? now) : null;
+      if (leaderUnreadSince !== null && now - leaderUnreadSince >= LEADER_UNREAD_MS)
+        return { ...status, level: 'unknown' };
+      // Controllers may be monitored without the servers that hold the data.
+      const hasData =
+        wasRead || status.quorum?.rule !== 'controllers' || status.members.length > status.quorum.voters;
+      const error = level === 'healthy' && hasData ? errorAt(now) : null;
+      return error === null
+        ? status
+        : { ...status, level: 'unknown', sentence: message('verdict.data-unread', { name, error }) };
+    },
+  };
+};

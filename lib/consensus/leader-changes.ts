@@ -1,0 +1,50 @@
+import type { EventDraft } from '#lib/events/event.ts';
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+/** A leader hands over before it stops, or is replaced afterwards. */
+const HANDOVER_MS: Ms = 30_000;
+/** The range of the rule `LeaderChurn`. */
+const WINDOW_MS: Ms = 600_000;
+
+const isKnown = (status: ClusterStatus | null): boolean => (status?.leader?.state ?? 'unknown') !== 'unknown';
+
+/** Counts changes of the leader, and those that a rolling restart explains. Times are monotonic. */
+export const createLeaderChanges = (restored: ClusterStatus | null) => {
+  let wasKnown = isKnown(restored) || restored?.lineage !== undefined;
+  let leader = restored?.leader?.node ?? null;
+  let total = 0;
+  const stoppedAt = new Map<NodeId, Ms>();
+  const replacedAt = new Map<NodeId, Ms>();
+  const restartedAt = new Map<NodeId, Ms>();
+  const expire = (times: Map<NodeId, Ms>, before: Ms): void =>
+    times.forEach((at, node) => at >= before || times.delete(node));
+  return {
+    /** A member's port is closed. */
+    stopped: (node: NodeId, at: Ms): void => void stoppedAt.set(node, at),
+    /** Takes the events that led to a status. The leader that we find at first was elected at an unknown time. */
+    follow: (drafts: readonly EventDraft[], status: ClusterStatus, now: Ms): EventDraft[] => {
+      const elected = drafts.find(({ kind }) => kind === 'leader.elected');
+      const found = wasKnown ? undefined : elected;
+      if (elected !== undefined && wasKnown) {
+        total += 1;
+        if (leader !== null) replacedAt.set(leader, now);
+      }
+      leader = elected?.node ?? leader;
+      wasKnown ||= isKnown(status);
+      expire(stoppedAt, now - HANDOVER_MS);
+      expire(replacedAt, now - HANDOVER_MS);
+      expire(restartedAt, now - WINDOW_MS);
+      for (const node of replacedAt.keys()) if (stoppedAt.has(node)) restartedAt.set(node, now);
+      return drafts.map((draft) =>
+        draft === found ? { ...draft, title: { ...draft.title, code: 'leader.found' } } : draft,
+      );
+    },
+    total: (): number => total,
+    /** How many members lately stopped as leaders. Each counts once, so that a crash loop isn't excused. */
+    restarted: (): number => restartedAt.size,
+  };
+};
+
+export type LeaderChanges = ReturnType<typeof createLeaderChanges>;

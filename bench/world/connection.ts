@@ -14,12 +14,18 @@ const ended = (outcome: Exclude<ProbeAnswer['outcome'], 'ok'>): Ended => ({
   status: null,
 });
 
+/** What a connection needs of a process. */
+export type Reachable = Pick<
+  Process,
+  'seat' | 'life' | 'incarnation' | 'onEnd' | 'arrive' | 'answer' | 'wall'
+>;
+
 export interface ConnectionOptions {
   readonly agenda: Agenda;
   readonly network: Network;
   /** Name of the probing monitor on the network. */
   readonly from: string;
-  readonly processAt: (url: string) => Process | undefined;
+  readonly processAt: (url: string) => Reachable | undefined;
   readonly isHostUp: (host: string) => boolean;
   /** Runs a callback that reads one of the monitor's sockets. */
   readonly read: (work: () => void) => void;

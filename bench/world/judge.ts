@@ -153,7 +153,7 @@ export class Judge {
       }
   }
 
-  #judgeGroup({ id, quorum, leader, level, diagnosis }: ClusterStatus): void {
+  #judgeGroup({ id, quorum, leader, level, diagnosis, size }: ClusterStatus): void {
     const facts = this.facts.groups.get(id);
     if (facts === undefined) return;
     this.#judgeCauses(diagnosis?.news ?? []);
@@ -186,6 +186,10 @@ export class Judge {
                 leader.state !== 'contested' &&
                 (truth === leader.node || (leader.node === null && isHandover)),
       });
+    // A monitor that didn't see a member work until its removal misses it. `operations` judges the level then.
+    const isRemoved = (node: string): boolean =>
+      this.#world.processes.get(node)?.voters.includes(node) === false;
+    if (size?.missing.some(isRemoved) === true && (level === 'degraded' || level === 'at-risk')) return;
     const severity = SEVERITIES.findIndex((each) => each === level);
     this.#check({
       ...common,

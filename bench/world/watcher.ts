@@ -1,12 +1,17 @@
 import type { Config } from '#lib/config/config.ts';
+import { requestTo } from '#lib/consensus/adapter.ts';
 import type { MemberIndexes } from '#lib/consensus/member-numbers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
+import { createSeeds } from '#lib/detection/service/seeds.ts';
+import { createStartup } from '#lib/detection/service/startup.ts';
 import type { Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self-monitoring.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
+import type { NewEvent } from '#lib/events/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -23,6 +28,7 @@ export interface WatcherOptions {
   readonly random: () => number;
   /** @param read runs a callback that reads one of the monitor's sockets, at once or when its process resumes */
   readonly connect: (read: (work: () => void) => void) => typeof createProber;
+  readonly onEvent?: (event: NewEvent) => void;
 }
 
 export interface Gap {
@@ -42,8 +48,9 @@ export interface Watcher {
   /** Stops the process as SIGSTOP does. Messages that arrive meanwhile are read after the thaw. */
   freeze(): void;
   thaw(): void;
-  /** Restarts the process with its stored state. */
-  restart(): void;
+  /** Restarts the process with its stored state, which may arrive late. */
+  restart(lateMs?: Ms): void;
+  acceptSize(cluster: string): void;
   /** Moves its wall clock by `ms`. */
   jump(ms: Ms): void;
   /** Converts a time on its wall clock to simulation time. Null if the clock was ever changed. */
@@ -67,7 +74,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
   const gaps: Gap[] = [];
   const clock: Clock = { wall: () => epoch + agenda.now + jumpedMs, mono: () => agenda.now };
 
-  const start = (past: Past | null) => {
+  const start = (past: Past | null, lateMs: Ms = 0) => {
     const boot = (boots += 1);
     /** Work of a frozen process waits. Work of an ended process is dropped. */
     const run = (work: () => void): void => {
@@ -79,6 +86,8 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       const effects = monitor.step(input, { wall: clock.wall(), mono: clock.mono() });
       for (const { cause } of effects.failures) throw cause;
       series.push(...effects.series);
+      for (const event of effects.events) options.onEvent?.(event);
+      for (const { cluster, members, missing } of effects.listed) seeds.follow(cluster, members, missing);
       if (effects.probes !== null) probes.sync(effects.probes);
       for (const { key, afterMs, fresh } of effects.requests)
         if (afterMs === 0) probes.now(key, fresh);
@@ -94,20 +103,57 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       onAnswer: (key, answer) => step({ kind: 'answer', key, answer }),
       onReset: ({ key }) => step({ kind: 'reset', key }),
     });
+    const connector = createConnector();
+    const seeds = createSeeds({
+      clock,
+      connector,
+      onFound: (cluster, found) => step({ kind: 'found', cluster, found }),
+      onForeignMember: () => undefined,
+      requestTo: (address) => (endpoint, known) => {
+        const sent = requestTo({ scheme: 'http', address, access: OPEN_ACCESS }, endpoint, known);
+        if (sent === null) return null;
+        const prober = connect(run)(sent.target, { clock, connector, onReset: () => undefined });
+        return new Promise((resolve) => {
+          prober.probe(true, (answer) => {
+            prober.close();
+            resolve(answer);
+          });
+        });
+      },
+      after: (ms, work) => {
+        agenda.after(ms, () => run(work));
+        return () => undefined; // only a restart cancels it, and `run` drops it then
+      },
+    });
+    const startup = createStartup({
+      clock,
+      restore: (stored) => {
+        step({ kind: 'restored', past: stored });
+        seeds.restore(stored?.pools ?? {});
+      },
+      recall: ({ pools, projection }) => {
+        seeds.restore(pools);
+        step({ kind: 'recalled', clusters: projection.clusters });
+      },
+      areSeedsReady: seeds.isReady,
+      plan: () => step({ kind: 'configured', config, discovered: new Map() }),
+    });
     const diagnoser = createDiagnoser(monitor.state);
     let pulse = 0;
     const tick = (): void => {
       probes.turn();
       pulse += LOOP_COUNTS_PER_TICK;
       step({ kind: 'tick', loopCounters: { main: pulse, data: pulse, store: pulse } });
+      startup.planWhenReady();
       for (const event of diagnoser.evaluate({ wall: clock.wall(), mono: clock.mono() }))
         step({ kind: 'event', event, actor: null });
       agenda.after(TICK_MS, () => run(tick));
     };
-    step({ kind: 'restored', past });
-    step({ kind: 'configured', config, discovered: new Map() });
+    seeds.sync(config);
+    startup.begin(lateMs === 0 ? past : null);
+    if (lateMs > 0) agenda.after(lateMs, () => run(() => startup.begin(past)));
     agenda.after(TICK_MS, () => run(tick));
-    return { state: monitor.state, probes };
+    return { state: monitor.state, probes, seeds, step };
   };
   let process = start(null);
   return {
@@ -132,16 +178,20 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       held = [];
       for (const work of waiting) work();
     },
-    restart: () => {
+    restart: (lateMs) => {
       gaps.push({ from: agenda.now - FORGOTTEN_MS, to: agenda.now });
       process.probes.close();
       const { projection, learned } = process.state;
-      process = start({
-        projection: projectionToJson(projection()),
-        pools: learned(),
-        lastAliveAt: clock.wall(),
-      });
+      process = start(
+        {
+          projection: projectionToJson(projection()),
+          pools: { ...learned(), ...process.seeds.save() },
+          lastAliveAt: clock.wall(),
+        },
+        lateMs,
+      );
     },
+    acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),
     jump: (ms) => {
       jumpedMs += ms;
     },

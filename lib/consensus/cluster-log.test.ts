@@ -187,7 +187,7 @@ logs(
       kv lost quorum.
       kv is unavailable.
     2.0  a:a/7 b:a/7 c:a/7 b=up c=up
-      a was the leader of kv when first seen (term 7).
+      a became leader of kv (term 7).
       kv regained quorum.
       kv is healthy.
 `,

@@ -9,13 +9,16 @@ import { wholeSeconds } from '#lib/view/format/time.ts';
 import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
 
+/** Whether the verdict matters more than who leads. */
+const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
+  verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0;
+
 /** Who leads, how many members agree and who disagrees. Without a leader, the cluster's own verdict. */
 const useSentence = () => {
   const t = useTranslations();
   const between = useBetween();
   return ({ leader, members, quorum, summary, verdict, missingMembers }: ClusterDto): string => {
-    if (verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0)
-      return verdict.sentence.text;
+    if (isUrgent({ verdict, missingMembers })) return verdict.sentence.text;
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
     const backers = members.filter((member) => member.agrees === true && voters.has(member.node)).length;
@@ -54,7 +57,7 @@ const useLede = () => {
     const { leader } = cluster;
     if (cluster.splitLeaders.length > 0) return cluster.verdict.why?.text ?? '';
     const sentences: string[] = [];
-    if (leader?.since != null) {
+    if (leader?.since != null && !isUrgent(cluster)) {
       const isFound = history?.successions.at(-1)?.elected?.isFound === true;
       const forMs = wholeSeconds(now - Date.parse(leader.since));
       sentences.push(
@@ -84,7 +87,7 @@ const useLede = () => {
     if (
       why !== null &&
       why.code !== 'why.missing' &&
-      (leader?.state !== 'one' || why.code === 'why.unstarted')
+      (leader?.state !== 'one' || isUrgent(cluster) || why.code === 'why.unstarted')
     )
       sentences.push(why.text);
     return sentences.join(between);

@@ -6,16 +6,21 @@ import type { ClusterDto } from '#lib/api/schema.ts';
 import { sharedTerm } from '#lib/consensus/role-history.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
+import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
 
 /** Verdicts and reasons that the lanes and tables of the page don't show. */
-const OF_SETTINGS = /^(verdict\.(refuses|no-spare|known-voters)|why\.(assumes|unmonitored))$/;
+const OF_SETTINGS = /^(verdict\.(refuses|no-spare|known-voters)|why\.(assumes|unmonitored|unstarted))$/;
+/** Whether the verdict matters more than who leads. */
+const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
+  verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0;
 
 /** Who leads, how many members agree and who disagrees. Without a leader, the cluster's own verdict. */
 const useSentence = () => {
   const t = useTranslations();
   const between = useBetween();
-  return ({ leader, members, quorum, summary, verdict }: ClusterDto): string => {
+  return ({ leader, members, quorum, summary, verdict, missingMembers }: ClusterDto): string => {
+    if (isUrgent({ verdict, missingMembers })) return verdict.sentence.text;
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
     if (voters.size === 0 || OF_SETTINGS.test(verdict.sentence.code)) return verdict.sentence.text;
@@ -53,10 +58,14 @@ const useLede = () => {
   const { now, clock } = useTimes();
   return (cluster: ClusterDto, history: RoleHistory | undefined): string => {
     const { leader } = cluster;
+    if (cluster.splitLeaders.length > 0) return cluster.verdict.why?.text ?? '';
     const sentences: string[] = [];
-    if (leader?.since != null) {
+    if (leader?.since != null && !isUrgent(cluster)) {
+      const isFound = history?.successions.at(-1)?.elected?.isFound === true;
       const forMs = wholeSeconds(now - Date.parse(leader.since));
-      sentences.push(t('consensus.since', { time: clock(leader.since), forMs }));
+      sentences.push(
+        t(isFound ? 'consensus.since-found' : 'consensus.since', { time: clock(leader.since), forMs }),
+      );
     }
     const last = history?.successions.findLast((each) => each.lost !== null);
     if (last?.lost != null)
@@ -77,11 +86,13 @@ const useLede = () => {
         );
       else if (last !== undefined) sentences.push(t('consensus.none-shared'));
     }
+    const { why } = cluster.verdict;
     if (
-      cluster.verdict.why !== null &&
-      (leader?.state !== 'one' || OF_SETTINGS.test(cluster.verdict.why.code))
+      why !== null &&
+      why.code !== 'why.missing' &&
+      (leader?.state !== 'one' || isUrgent(cluster) || OF_SETTINGS.test(why.code))
     )
-      sentences.push(cluster.verdict.why.text);
+      sentences.push(why.text);
     return sentences.join(between);
   };
 };
@@ -98,6 +109,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       <p className="lede col-start-2 mt-1" data-testid="lede">
         {lede(cluster, history)}
       </p>
+      {cluster.missingMembers.length > 0 && <MissingMembers cluster={cluster} />}
     </Lead>
   );
 };

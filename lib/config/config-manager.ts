@@ -10,8 +10,9 @@ import type { MainEvent } from '#lib/events/main-event.ts';
 import type { Config } from './config.ts';
 import { problemText } from './config.ts';
 
-import type { TargetGroup } from '#lib/detection/config.ts';
+import type { MemberConfig, TargetGroup } from '#lib/detection/config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
+import { withDiscoveredMembers } from '#lib/discovery/discovered-members.ts';
 import { createDiscoveries } from '#lib/discovery/discoveries.ts';
 import type { DiscoveredGroup, DiscoveryConfig } from '#lib/discovery/discovery.ts';
 import { relabelledGroups } from '#lib/discovery/relabelled-groups.ts';
@@ -72,6 +73,11 @@ export interface ConfigManagerOptions {
   readonly signal: AbortSignal;
 }
 
+const discoveredClusters = (clusters: Config['clusters']) =>
+  clusters.flatMap(({ name, discovery }) =>
+    discovery === undefined ? [] : { name, unrelabelled: [], ...discovery },
+  );
+
 const OVERLAP_MS: Ms = 1000;
 
 export const createConfigManager = async ({
@@ -93,14 +99,28 @@ export const createConfigManager = async ({
   /** What `following` watches. */
   let watched = '';
   const discoveries = createDiscoveries({ connector, onChange: () => onChange(), signal });
-  const discover = ({ scrapes, heartbeats, alerting }: Config): Promise<void> =>
+  const discover = ({ scrapes, heartbeats, alerting, clusters }: Config): Promise<void> =>
     discoveries.configure(
-      [...scrapes, ...heartbeats, ...alerting.alertmanagers].flatMap((job) => job.discoveries),
+      [...scrapes, ...heartbeats, ...alerting.alertmanagers, ...discoveredClusters(clusters)].flatMap(
+        (job) => job.discoveries,
+      ),
     );
   const groupsOf = (entries: readonly DiscoveryConfig[]) => entries.flatMap(discoveries.groupsOf);
-  /** The configuration with the Alertmanagers that were discovered. */
+  /** The members that each entry of the loaded file has had so far. */
+  const seen = new WeakMap<object, readonly MemberConfig[]>();
+  const withMembers = (cluster: Config['clusters'][number]): Config['clusters'][number] => {
+    if (cluster.discovery === undefined) return cluster;
+    const { groups } = relabelledGroups(groupsOf(cluster.discovery.discoveries), cluster.discovery.relabel);
+    const members = withDiscoveredMembers(seen.get(cluster) ?? [], groups);
+    seen.set(cluster, members);
+    return { ...cluster, members };
+  };
+  /** The configuration with the members and Alertmanagers that were discovered. */
   const current = (): Config => {
-    const { config } = loaded;
+    const { clusters } = loaded.config;
+    const config = clusters.some(({ discovery }) => discovery !== undefined)
+      ? { ...loaded.config, clusters: clusters.map(withMembers) }
+      : loaded.config;
     const { alertmanagers } = config.alerting;
     if (alertmanagers.every((entry) => entry.discoveries.length === 0)) return config;
     const found = alertmanagers.map((entry) => ({
@@ -152,15 +172,18 @@ export const createConfigManager = async ({
   const discovered = (): Discovered => {
     const { scrapes, heartbeats, alerting } = loaded.config;
     const servers = alerting.alertmanagers.map((entry) => ({ ...entry, name: 'alertmanagers' }));
-    const relabelled = heartbeats.map(({ name, unrelabelled, discoveries: entries, relabel }) => ({
-      name,
-      ...relabelledGroups([...unrelabelled, ...groupsOf(entries)], relabel),
-    }));
+    const clusters = discoveredClusters(loaded.config.clusters);
+    const relabelled = [...heartbeats, ...clusters].map(
+      ({ name, unrelabelled, discoveries: entries, relabel }) => ({
+        name,
+        ...relabelledGroups([...unrelabelled, ...groupsOf(entries)], relabel),
+      }),
+    );
     return {
-      heartbeats: relabelled.map(({ name, groups }) => [name, groups]),
+      heartbeats: relabelled.slice(0, heartbeats.length).map(({ name, groups }) => [name, groups]),
       scrapes: scrapes.map(({ name, discoveries: entries }) => [name, groupsOf(entries)]),
       errors: [
-        ...[...scrapes, ...heartbeats, ...servers].flatMap(({ name, discoveries: entries }) =>
+        ...[...scrapes, ...heartbeats, ...servers, ...clusters].flatMap(({ name, discoveries: entries }) =>
           entries.flatMap(discoveries.errorsOf).map((error) => `${name}: ${error}`),
         ),
         ...relabelled.flatMap(({ name, errors }) => errors.map((error) => `${name}: ${error}`)),

@@ -17,6 +17,10 @@ import type { AuthConfig } from './auth-keys.ts';
 
 /** The parsed configuration, with defaults and durations in milliseconds. Plain data, so it can cross threads. */
 export interface Config extends MonitorConfig {
+  readonly clusters: readonly (MonitorConfig['clusters'][number] & {
+    /** Where its members come from. Absent: they are configured, or listed by seeds. */
+    readonly discovery?: TargetSources;
+  })[];
   /** Null if no file was given, as on the first start. */
   readonly file: string | null;
   readonly externalLabels: Labels;

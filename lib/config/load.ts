@@ -6,7 +6,7 @@ import type { z } from 'zod';
 
 import { listsMembers } from '#lib/consensus/adapter.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
-import type { ClusterConfig, HeartbeatJob } from '#lib/detection/config.ts';
+import type { HeartbeatJob } from '#lib/detection/config.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
 import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
@@ -15,6 +15,7 @@ import { alertingConfig } from './alerting-keys.ts';
 import { hostsOf } from './addresses.ts';
 import { authConfig } from './auth-keys.ts';
 import type { Config, ConfigProblem } from './config.ts';
+import { discoveriesOf } from './discovery-keys.ts';
 import { externalLabels } from './external-labels.ts';
 import { notifyConfig } from './notify.ts';
 import { otlpKeys, otlpSettings } from './otlp-keys.ts';
@@ -84,12 +85,21 @@ const LISTING = SYSTEMS.filter(listsMembers).map(({ id }) => id);
 const seedProblems = (
   cluster: NonNullable<Root['clusters']>[number],
   index: number,
+  isDiscovered: boolean,
   { problems, places }: Reading,
 ): void => {
   const { name, seeds, members, system } = cluster;
   const report = (key: string, message: string): void =>
     void problems.push(places(['clusters', index, key], message));
-  if ((seeds === undefined) === (members === undefined))
+  if (!isDiscovered && cluster.relabel_configs.length > 0)
+    report(
+      'relabel_configs',
+      `cluster ${name}: relabel_configs only apply to discovered members; remove them`,
+    );
+  if (isDiscovered) {
+    if (seeds !== undefined || members !== undefined)
+      report('name', `cluster ${name}: give one of seeds, members and service discovery, not several`);
+  } else if ((seeds === undefined) === (members === undefined))
     report(
       seeds === undefined ? 'name' : 'seeds',
       `cluster ${name}: give seeds, whose answers list the members, or members, not ${seeds === undefined ? 'neither' : 'both'}`,
@@ -98,10 +108,12 @@ const seedProblems = (
     report('seeds', `members of ${system} list nobody; give members, or a system of ${LISTING.join(', ')}`);
 };
 
-const clusterConfigs = (root: Root, reading: Reading): ClusterConfig[] =>
+const clusterConfigs = (root: Root, reading: Reading): Config['clusters'] =>
   (root.clusters ?? []).map((cluster, index) => {
     const { problems, places, access } = reading;
-    seedProblems(cluster, index, reading);
+    const relabel = cluster.relabel_configs;
+    const discoveries = discoveriesOf(cluster, ['clusters', index], relabel.length === 0, reading);
+    seedProblems(cluster, index, discoveries.length > 0, reading);
     const seen = new Set<string>();
     const members = (cluster.members ?? []).map((member, at) => {
       const node = toNodeId(member.node ?? member.address);
@@ -123,6 +135,7 @@ const clusterConfigs = (root: Root, reading: Reading): ClusterConfig[] =>
       seeds: cluster.seeds ?? [],
       members,
       electionTimeoutMs: cluster.election_timeout ?? null,
+      ...(discoveries.length === 0 ? {} : { discovery: { discoveries, relabel } }),
     };
   });
 

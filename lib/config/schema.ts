@@ -124,6 +124,8 @@ const clusterKeys = z.strictObject({
   scheme: scheme.default('http'),
   election_timeout: positive.optional(),
   seeds: z.array(hostPort).min(1, 'name at least one seed').optional(),
+  ...discoveryKeys,
+  relabel_configs: relabelList,
   ...accessKeys,
   members: z
     .array(

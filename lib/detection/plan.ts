@@ -1,6 +1,7 @@
 import { requestTo, statementEndpoint } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
@@ -66,6 +67,8 @@ export interface Circumstances {
   /** Result of contacting the seeds of a cluster; null: none yet. */
   readonly found: (cluster: string) => Found | null;
   readonly leader: (cluster: string) => NodeId | null;
+  /** Whether an etcd cluster is read by its metrics. Absent: none is. */
+  readonly isByMetrics?: (cluster: string) => boolean;
   /** Members that left their cluster. Absent: none. */
   readonly departed?: (cluster: string) => ReadonlySet<NodeId>;
   /** What a member has reported. Absent: nothing. */
@@ -203,7 +206,7 @@ const planCluster = (
 ): { plan: ClusterPlan; nodes: NodePlan[]; probes: ProbeSpec[] } => {
   const found = circumstances.found(cluster.name);
   const system = cluster.system === 'auto' ? (found?.system ?? 'auto') : cluster.system;
-  const adapter = systemOf(system);
+  const adapter = circumstances.isByMetrics?.(cluster.name) === true ? etcdByMetrics : systemOf(system);
   const nodes: NodePlan[] = [];
   const probes: ProbeSpec[] = [];
   const all = membersOf(cluster, found, known);

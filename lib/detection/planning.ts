@@ -3,6 +3,7 @@ import type { ClusterId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 
 import type { MonitorConfig, TargetGroup } from './config.ts';
+import { createFallbacks } from './fallbacks.ts';
 import { planOf } from './plan.ts';
 import type { Found, Plan } from './plan.ts';
 import type { Pushes } from './pushes.ts';
@@ -17,6 +18,7 @@ export const createPlanning = (pushes: Pushes) => {
   const found = new Map<ClusterId, Found>();
   /** Keys of probes whose endpoint doesn't exist on the member. */
   const without = new Set<string>();
+  const fallbacks = createFallbacks();
   let isStale = false;
   return {
     /** Null: not configured yet. */
@@ -25,6 +27,7 @@ export const createPlanning = (pushes: Pushes) => {
       config = next;
       discovered = nextDiscovered;
       without.clear();
+      fallbacks.configure(next.clusters);
       isStale = true;
     },
     /** Result of contacting the seeds of a cluster. */
@@ -34,7 +37,14 @@ export const createPlanning = (pushes: Pushes) => {
       isStale = true;
     },
     /** Detects from a response that a member doesn't have an endpoint. */
-    read: ({ key, endpoint }: ProbeSpec, { status }: ProbeAnswer): void => {
+    read: (spec: ProbeSpec, answer: ProbeAnswer): void => {
+      const { key, endpoint, job } = spec;
+      const { status, outcome } = answer;
+      if (fallbacks.read(spec, answer)) {
+        for (const each of without) if (each.startsWith(`${job}/`)) without.delete(each);
+        isStale = true;
+      }
+      if (outcome === 'ok' && fallbacks.isByMetrics(job)) return;
       if (endpoint === 'liveness' || status === null || !ABSENT.includes(status) || without.has(key)) return;
       without.add(key);
       isStale = true;
@@ -51,6 +61,7 @@ export const createPlanning = (pushes: Pushes) => {
         discovered,
         pushed: pushes.nodes(),
         without,
+        isByMetrics: fallbacks.isByMetrics,
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => groups.get(cluster)?.status()?.leader?.node ?? null,
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),

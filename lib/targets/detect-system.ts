@@ -4,6 +4,7 @@ import { clientAddress } from '#lib/consensus/addresses.ts';
 import { querySeed, requestByProbe } from '#lib/detection/service/query-seed.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { System } from '#lib/systems/system.ts';
 
@@ -78,6 +79,12 @@ export const detectSystem = async (
   const tryAll = async (systems: readonly System[]): Promise<DetectedSystem[]> =>
     (await Promise.all(systems.map((system) => detect(system)))).flat();
   const found = await tryAll(candidates.filter((system) => !needsLibrary(system)));
+  // A gateway that only wants a login tells more than the metrics do.
+  const { gateway } = etcdByMetrics.endpoints;
+  if (found.length === 0 && isHttp && gateway !== undefined) {
+    const byMetrics = await detect(etcdByMetrics);
+    if (byMetrics.length > 0 && (await request(gateway, {}))?.status === 404) return byMetrics;
+  }
   // Last, because libraries take a while to load.
   return found.length > 0 ? found : tryAll(candidates.filter(needsLibrary));
 };

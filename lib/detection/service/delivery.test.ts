@@ -19,7 +19,11 @@ test('events that could not be stored are delivered again, with all that came si
   mock.timers.enable({ apis: ['setTimeout'] });
   after(() => mock.timers.reset());
   const outbox = createOutbox('b');
-  const way = createDeliveryWay(outbox, { restore: () => undefined, measured: () => undefined });
+  const way = createDeliveryWay(outbox, {
+    restore: () => undefined,
+    measured: () => undefined,
+    series: () => undefined,
+  });
   outbox.add([eventOf('b-1')], []);
   await way.deliver(); // nobody is there yet
   const { port1, port2 } = new MessageChannel();
@@ -53,7 +57,11 @@ test('events that could not be stored are delivered again, with all that came si
 
 test('a restarted receiver can use its first delivery', async () => {
   const outbox = createOutbox('b');
-  const way = createDeliveryWay(outbox, { restore: () => undefined, measured: () => undefined });
+  const way = createDeliveryWay(outbox, {
+    restore: () => undefined,
+    measured: () => undefined,
+    series: () => undefined,
+  });
   const values = [{ labels: { __name__: 'a' }, value: 1 }];
   const taken: number[] = [];
   for (const at of [1, 2]) {

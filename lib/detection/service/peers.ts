@@ -1,3 +1,4 @@
+import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
 import type { Past } from '#lib/detection/machine.ts';
 import type { MachineReading } from '#lib/model/machine-reading.ts';
 
@@ -17,4 +18,6 @@ export interface WatchPeer {
   restore(past: Past): void;
   /** Machine readings from exporters, all of them each time. */
   measured(machines: readonly MachineReading[]): void;
+  /** What stored series say about clusters, all of them each time. */
+  series(readings: readonly SeriesReading[]): void;
 }

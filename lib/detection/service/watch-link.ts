@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 
+import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
 import type { NewEvent } from '#lib/events/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
@@ -15,6 +16,7 @@ import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { DataPeer, WatchPeer } from './peers.ts';
 
 const MACHINES_MS = 10_000;
+const CLUSTERS_MS = 2000;
 const FIRST_SERIES_MS = 10_000;
 
 export interface WatchLinkOptions {
@@ -26,6 +28,7 @@ export interface WatchLinkOptions {
   /** Called when new events have taken effect, before the series that came with them are added. */
   readonly onEvents: () => Promise<void>;
   readonly readMachines: () => Promise<MachineReading[]>;
+  readonly readClusters: () => Promise<SeriesReading[]>;
   /** What was read at the start; null until everything is ready. */
   readonly recovered: () => {
     readonly reader: Pick<StateReader, 'pools'>;
@@ -76,6 +79,11 @@ export const createWatchLink = (options: WatchLinkOptions) => {
       .readMachines()
       .then((machines) => watch.remote().measured(machines))
       .catch(() => undefined); // the next round sends new ones
+  const sendClusterReadings = (): Promise<void> =>
+    options
+      .readClusters()
+      .then((readings) => watch.remote().series(readings))
+      .catch(() => undefined); // without readings, the clusters become unknown
 
   return {
     restore,
@@ -86,6 +94,11 @@ export const createWatchLink = (options: WatchLinkOptions) => {
       watch.connect(port);
       void restore();
     },
-    run: (signal: AbortSignal): Promise<void> => repeat(MACHINES_MS, signal, sendMachineReadings),
+    run: async (signal: AbortSignal): Promise<void> => {
+      await Promise.all([
+        repeat(MACHINES_MS, signal, sendMachineReadings),
+        repeat(CLUSTERS_MS, signal, sendClusterReadings),
+      ]);
+    },
   };
 };

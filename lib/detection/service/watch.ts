@@ -47,7 +47,8 @@ const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
 
 /** A monitor without a network needs its canaries, even without nodes. */
 const isEmpty = ({ clusters, heartbeats }: Config, state: MonitorState): boolean =>
-  clusters.length + heartbeats.length === 0 && state.projection().monitor.isolatedSince === null;
+  clusters.length + heartbeats.length + state.groups.size === 0 &&
+  state.projection().monitor.isolatedSince === null;
 
 const unreadableMember = (cluster: string, node: string, error: string): Input => {
   const title = message('member.unreadable', { node, error });
@@ -98,6 +99,7 @@ export const createWatch = (
   const delivery = createDeliveryWay(outbox, {
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
+    series: (readings) => void step({ kind: 'series', readings }),
   });
   const now = (): Instant => ({ wall: clock.wall(), mono: clock.mono() });
 

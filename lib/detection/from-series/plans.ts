@@ -1,0 +1,53 @@
+import type { ClusterPlan } from '#lib/consensus/group.ts';
+import { toNodeId } from '#lib/model/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+
+import type { Plan } from '../plan.ts';
+
+/** Remote write sends in batches, and the store is only read every few seconds. */
+const DELAY_MS = 10_000;
+
+/** A cluster takes the place of the plain group of its scrape targets. Otherwise it gets a free name. */
+const idOf = (key: string, members: readonly string[], { clusters, nodes }: Plan): string => {
+  const plain = clusters.get(
+    members.map((node) => nodes.get(node)).find((node) => node?.isSecondary)?.pool ?? '',
+  );
+  if (plain?.adapter === null && plain.members.every(({ node }) => members.includes(node))) return plain.id;
+  const name =
+    key
+      .toLowerCase()
+      .replaceAll(/[^a-z0-9._-]+/g, '-')
+      .replace(/^[._-]+/, '')
+      .slice(0, 56) || 'etcd';
+  let id = name;
+  for (let count = 2; clusters.has(id); count += 1) id = `${name}-${count}`;
+  return id;
+};
+
+/** The plan of a cluster that is known by its series, beside all that is in `plan`. */
+export const seriesPlan = (
+  key: string,
+  instances: readonly string[],
+  intervalMs: Ms,
+  plan: Plan,
+): ClusterPlan => {
+  const members = instances.map(toNodeId).sort();
+  const timeoutMs = Math.max(intervalMs, DELAY_MS);
+  return {
+    id: idOf(key, members, plan),
+    system: etcdByMetrics.id,
+    adapter: {
+      ...etcdByMetrics,
+      endpoints: { metrics: { path: '/metrics', parse: 'metrics', intervalMs, timeoutMs, okStatus: [200] } },
+      fields: { metrics: etcdByMetrics.fields.metrics ?? {} },
+    },
+    // Two of these pass before a cluster counts as leaderless, and by then every member was read again.
+    electionTimeoutMs: (intervalMs + DELAY_MS) / 2,
+    seriesMs: intervalMs + timeoutMs,
+    members: members.map((node) => {
+      const labels = plan.nodes.get(node)?.labels ?? {};
+      return { node, labels, zone: labels.zone ?? null, address: null, names: [], readError: null };
+    }),
+  };
+};

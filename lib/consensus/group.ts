@@ -54,6 +54,8 @@ export interface ClusterPlan {
   readonly electionTimeoutMs: Ms;
   /** Whether `members` are only the seeds, for lack of a member list. Absent: false. */
   readonly areSeeds?: boolean;
+  /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
+  readonly seriesMs?: Ms;
   readonly members: readonly (ViewMember & {
     /** Labels such as zone, rack and host. */
     readonly labels: Labels;

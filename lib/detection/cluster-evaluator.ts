@@ -3,6 +3,7 @@ import { message } from '#lib/messages/message.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
 
+import { seriesLiveness } from './from-series/liveness.ts';
 import { heardCounts } from './series.ts';
 import { silentSince } from './monitored-node.ts';
 import type { EvaluatorOptions } from './node-evaluator.ts';
@@ -50,6 +51,8 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     const members = group.status()?.members;
     const drafts = group.evaluate(at, (node) => {
       const entry = registry.nodes.get(node);
+      if (group.plan.seriesMs !== undefined)
+        return seriesLiveness(group, node, entry?.decision.state, at.mono);
       if (entry === undefined) return { state: 'unknown', withheld: false };
       const { state, flags, failure } = entry.decision;
       const withheld = flags.includes('withheld');

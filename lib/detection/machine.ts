@@ -9,6 +9,7 @@ import type { Symptom } from '#lib/model/symptom.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { MonitorConfig, TargetGroup } from './config.ts';
+import type { SeriesReading } from './from-series/readings.ts';
 import type { Found } from './plan.ts';
 import type { ArrivedHeartbeat, Rejected } from './pushes.ts';
 import type { MonitorState } from './state.ts';
@@ -44,6 +45,8 @@ export type Input =
     }
   /** Machine readings from exporters. They replace all previous ones. */
   | { readonly kind: 'measured'; readonly machines: readonly MachineReading[] }
+  /** What stored series say about clusters. */
+  | { readonly kind: 'series'; readonly readings: readonly SeriesReading[] }
   /** What logs and traces say about nodes. */
   | { readonly kind: 'symptoms'; readonly symptoms: readonly Symptom[] }
   /** State from before this start; null: there is none. Sent once, before the first `configured`. */

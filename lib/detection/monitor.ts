@@ -7,6 +7,7 @@ import type { MonitorConfig } from './config.ts';
 import { createDerivedMetrics } from './derived-metrics.ts';
 import { createFailures } from './failures.ts';
 import { createClusterEvaluator } from './cluster-evaluator.ts';
+import { createSeriesClusters } from './from-series/clusters.ts';
 import { createIsolation } from './isolation.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import { createMachineReadings } from './machine-readings.ts';
@@ -63,6 +64,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const memberReports = createMemberReports(output, registry);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
+  const fromSeries = createSeriesClusters(groups);
   const symptoms = createSymptoms();
   let probes: ReadonlyMap<string, ProbeSpec> = new Map();
 
@@ -72,7 +74,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     const config = planning.config();
     const plan = planning.next(groups);
     if (config === null || plan === null) return;
-    registry.sync(plan, config.detection, at);
+    registry.sync(fromSeries.addTo(plan), config.detection, at);
     probes = new Map(plan.probes.map((probe) => [probe.key, probe]));
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
@@ -107,6 +109,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     emitStart(output, past, boot);
     const isolatedSince = past?.projection.monitor.isolatedSince ?? null;
     if (isolatedSince !== null) isolation.restore(isolatedSince, at);
+    fromSeries.restore(past?.pools ?? {});
     pools.restore(past?.pools ?? {});
     pushes.restore(past?.pools ?? {}, at.mono);
   };
@@ -144,6 +147,10 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return hear(input, at);
       case 'measured':
         return machines.take(input.machines, at.mono);
+      case 'series':
+        if (fromSeries.take(input.readings, at)) planning.outdate();
+        follow(at);
+        return fromSeries.read(input.readings, at);
       case 'symptoms':
         return symptoms.take(input.symptoms, at);
       case 'restored':
@@ -196,7 +203,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       snapshotInstant: output.snapshotInstant,
       stallSeconds: health.stallSeconds,
       evaluations: nodeEvaluator.count,
-      learned: () => ({ ...pools.save(), ...pushes.save() }),
+      learned: () => ({ ...pools.save(), ...pushes.save(), ...fromSeries.save() }),
     },
   };
 };

@@ -22,6 +22,7 @@ import { createIncidents } from '#lib/diagnosis/service/incidents.ts';
 import { createInfrastructure } from '#lib/infrastructure/service/infrastructure.ts';
 import { machineReadings } from '#lib/query/machine-readings.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
+import { seriesReadings } from '#lib/detection/from-series/readings.ts';
 import { createWatchLink } from '#lib/detection/service/watch-link.ts';
 import { createQueries } from '#lib/query/service/queries.ts';
 import { createRemotes } from '#lib/query/service/remotes.ts';
@@ -242,6 +243,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
     onEvents: incidents.evaluate,
     readMachines: () => scheduler.run('query', machineReadings(samples.selection, clock.wall())),
+    readClusters: () => scheduler.run('query', seriesReadings(samples.selection, clock.wall())),
     recovered: () => (ready ? recovered : null),
   });
 

@@ -53,7 +53,12 @@ void test('parses a complete file, with durations in milliseconds and defaults f
     kind: 'http',
     scheme: 'http',
     path: '/healthz',
-    status: [200],
+    status: [],
+    access: {
+      authorization: null,
+      tls: null,
+      http: { followRedirects: true, headers: {}, proxy: null, oauth2: null },
+    },
   });
   assert.equal(config.heartbeats[1]?.push?.intervalMs, 30_000);
 });

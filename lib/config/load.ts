@@ -18,6 +18,7 @@ import type { Config, ConfigProblem } from './config.ts';
 import { externalLabels } from './external-labels.ts';
 import { notifyConfig } from './notify.ts';
 import { otlpKeys, otlpSettings } from './otlp-keys.ts';
+import { pullConfig, pullKeys } from './pull-keys.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Places, Reading } from './reading.ts';
 import { forwardKeys, forwards, readFrom, readFromKeys, remoteReads, remoteWrites } from './remote-keys.ts';
@@ -167,12 +168,7 @@ const heartbeatJobs = (root: Root, reading: Reading): Config['heartbeats'] =>
           ? null
           : job.tcp !== undefined
             ? { kind: 'tcp' as const }
-            : {
-                kind: 'http' as const,
-                scheme: job.pull?.scheme ?? 'http',
-                path: job.pull?.path ?? '/',
-                status: job.pull?.status ?? [200],
-              },
+            : pullConfig(job.pull ?? pullKeys.parse({}), ['heartbeats', index, 'pull'], reading.access),
       push: pushConfig(job.push, index, reading),
       // Relabeling also applies to configured targets, which then join the discovered ones.
       groups: relabel.length === 0 ? addresses : [],

@@ -18,6 +18,7 @@ import { discoveryKeys } from './discovery-keys.ts';
 import { httpKeys } from './http-keys.ts';
 import { objectiveKeys } from './objective-keys.ts';
 import { otlpKeys } from './otlp-keys.ts';
+import { pullKeys } from './pull-keys.ts';
 import { relabelList } from './relabel-keys.ts';
 import { forwardKeys, readFromKeys, remoteReadKeys, remoteWriteKeys } from './remote-keys.ts';
 import { watchdogKeys } from './watchdogs.ts';
@@ -49,7 +50,6 @@ const sources = {
   ...discoveryKeys,
 };
 const count = numeric(z.int().min(0));
-const httpPath = z.string().startsWith('/', 'a path begins with /');
 const scheme = z.enum(['http', 'https']);
 const clusterId = z
   .string()
@@ -142,16 +142,7 @@ const heartbeatKeys = z.strictObject({
   name: clusterId,
   interval: positive.default(1000),
   timeout: positive.optional(),
-  pull: z
-    .strictObject({
-      scheme: scheme.default('http'),
-      path: httpPath.default('/'),
-      status: z
-        .array(numeric(z.int().min(100).max(599)))
-        .min(1)
-        .default([200]),
-    })
-    .optional(),
+  pull: pullKeys.optional(),
   tcp: z.strictObject({}).nullable().optional(),
   push: z
     .strictObject({
@@ -349,6 +340,7 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   'remote_write.*.queue_config': ['capacity'],
   'remote_read.*': ['chunked_read_limit', ...HTTP_INERT],
   'alerting.alertmanagers.*': [...FOREIGN_SD, 'sigv4', ...HTTP_INERT],
+  'heartbeats.*.pull': HTTP_INERT,
   'forward.traces.*': HTTP_INERT,
   'forward.logs.*': HTTP_INERT,
   'read_from.traces.*': HTTP_INERT,

@@ -223,11 +223,16 @@ heartbeats:
     static_configs: [{ targets: [a] }]
   - { name: pushed, push: { interval: 1m, closed: true } }
 `).heartbeats;
+  const access = {
+    authorization: null,
+    tls: null,
+    http: { followRedirects: true, headers: {}, proxy: null, oauth2: null },
+  };
   assert.deepEqual(
     jobs.map(({ name, timeoutMs, pull, push }) => [name, timeoutMs, pull, push]),
     [
-      ['hasty', 1000, { kind: 'http', scheme: 'http', path: '/', status: [200] }, null],
-      ['calm', 5000, { kind: 'http', scheme: 'http', path: '/up', status: [200, 429] }, null],
+      ['hasty', 1000, { kind: 'http', scheme: 'http', path: '/', status: [], access }, null],
+      ['calm', 5000, { kind: 'http', scheme: 'http', path: '/up', status: [200, 429], access }, null],
       ['port', 3000, { kind: 'tcp' }, null],
       ['pushed', 1000, null, { intervalMs: 60_000, closed: true, tokenHash: null }],
     ],

@@ -17,14 +17,19 @@ const quoted = (text: string): string =>
     )
     .join('')}"`;
 
-/** The text that logs in with the configured credentials: a user and a password, or a token as the password. */
-export const loginText = (login: Login | undefined, { authorization }: Access): string => {
-  if (login === undefined || authorization === null) return '';
+/** The user and the password in an `Authorization` header. A token is a password without a user. */
+export const credentialsOf = (authorization: string): { username: string; password: string } => {
   const [type = '', credentials = ''] = authorization.split(' ');
   const isBasic = type.toLowerCase() === 'basic';
   const text = isBasic ? Buffer.from(credentials, 'base64').toString() : `:${credentials}`;
   const colon = text.indexOf(':');
-  const [username, password] = [text.slice(0, colon), text.slice(colon + 1)];
+  return { username: text.slice(0, colon), password: text.slice(colon + 1) };
+};
+
+/** The text that logs in with the configured credentials: a user and a password, or a token as the password. */
+export const loginText = (login: Login | undefined, { authorization }: Access): string => {
+  if (login === undefined || authorization === null) return '';
+  const { username, password } = credentialsOf(authorization);
   return (username === '' ? login.password : login.user)
     .replace('{username}', () => quoted(username))
     .replace('{password}', () => quoted(password));

@@ -1,4 +1,6 @@
 import type { Access } from './access.ts';
+import type { Expiries } from './certificate.ts';
+import type { HttpCheck } from './http-check.ts';
 import type { HostPort } from './host-port.ts';
 import type { NodeId, ProbeOutcome } from './node.ts';
 import type { Ms } from './time.ts';
@@ -22,13 +24,19 @@ export interface ProbeAnswer {
   readonly date?: Ms | undefined;
   /** After a timeout: whether a plain connection was accepted in the meantime. Absent if not tried. */
   readonly accepted?: boolean | undefined;
+  /** From the last TLS handshake that succeeded. */
+  readonly expiries?: Expiries | undefined;
 }
 
 export type ProbeTarget =
   | {
       readonly kind: 'http';
       readonly url: string;
+      /** Empty: any from 200 to 299. */
       readonly status: readonly number[];
+      readonly check?: HttpCheck;
+      /** The path where etcd exchanges a user and a password for a token. */
+      readonly tokenPath?: string;
       /** JSON body of a POST request; null: GET. */
       readonly body: string | null;
       readonly headers?: Readonly<Record<string, string>>;

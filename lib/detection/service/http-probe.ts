@@ -22,12 +22,12 @@ const CLOSED_BY_US = 'UND_ERR_INFO';
 /** Every socket reads into it, one at a time, so that thousands of heartbeats a second need no new memory. */
 const SHARED = Buffer.allocUnsafeSlow(65_536);
 
-const headersOf = ({ headers, body, access }: HttpTarget): Readonly<Record<string, string>> => ({
+const headersOf = ({ headers, body, access, check }: HttpTarget): Readonly<Record<string, string>> => ({
   'user-agent': USER_AGENT,
   ...UNTRACED,
   accept: '*/*',
   ...headers,
-  ...(body === null ? {} : { 'content-type': 'application/json' }),
+  ...((check?.body ?? body) === null ? {} : { 'content-type': check?.contentType ?? 'application/json' }),
   ...(access.authorization === null ? {} : { authorization: access.authorization }),
 });
 
@@ -56,12 +56,24 @@ const responseOf = (reader: ResponseReader): Response => ({
   body: reader.body,
 });
 
-const landResponse = ({ url, status: expected }: HttpTarget, landing: Landing, response: Response): void => {
+const isExpected = (expected: readonly number[], status: number): boolean =>
+  expected.length === 0 ? status >= 200 && status < 300 : expected.includes(status);
+
+/** Errors don't quote bodies, except for etcd's own short reasons. */
+const ETCD_REASON =
+  /etcdserver: [a-zA-Z ,]{1,80}|CommonName of client sending a request against gateway[a-z ]{1,60}/;
+
+const landResponse = (
+  { url, status: expected, tokenPath }: HttpTarget,
+  landing: Landing,
+  response: Response,
+): void => {
   const { status, date, body } = response;
-  if (expected.includes(status)) landing.land('ok', null, response);
+  if (isExpected(expected, status)) landing.land('ok', null, response);
   else {
-    const text = `${maskQuery(url)} ${describeResponse(status, body)}, expected ${expected.join(' or ')}`;
-    landing.land('http-status', text, { status, date });
+    const text = `${maskQuery(url)} ${describeResponse(status, body)}, expected ${expected.join(' or ') || '2xx'}`;
+    const reason = tokenPath === undefined ? null : ETCD_REASON.exec(body.toString('latin1', 0, 512));
+    landing.land('http-status', reason === null ? text : `${text}: ${reason[0]}`, { status, date });
   }
 };
 
@@ -125,6 +137,8 @@ const remember = (count: number, response: Response): void => {
 class Exchange extends Landing implements Flight {
   /** Null: nothing has arrived yet. */
   reader: ResponseReader | null = null;
+  /** The request that replaced this one, to follow a redirect. */
+  redirected: Flight | null = null;
   readonly #prober: PlainProber;
 
   constructor(prober: PlainProber, clock: Clock, done: (answer: ProbeAnswer) => void) {
@@ -133,7 +147,8 @@ class Exchange extends Landing implements Flight {
   }
 
   expire(): void {
-    if (!this.hasLanded) this.#prober.expire(this);
+    if (this.redirected !== null) this.redirected.expire();
+    else if (!this.hasLanded) this.#prober.expire(this);
   }
 }
 
@@ -146,6 +161,8 @@ class PlainProber extends RequestWriter implements Prober {
   /** Null: the last probe didn't time out. */
   #confirmation: ReturnType<typeof createConfirmation> | null = null;
   #isClosed = false;
+  /** Takes over once the endpoint has redirected us. */
+  #following: Prober | null = null;
   readonly #clock: Clock;
   readonly #expected: readonly number[];
   readonly #target: HttpTarget;
@@ -165,6 +182,7 @@ class PlainProber extends RequestWriter implements Prober {
   }
 
   probe(fresh: boolean, done: (answer: ProbeAnswer) => void): Flight {
+    if (this.#following !== null) return this.#following.probe(fresh, done);
     if (fresh) this.#drop();
     const exchange = new Exchange(this, this.#clock, done);
     this.#current = exchange;
@@ -175,6 +193,7 @@ class PlainProber extends RequestWriter implements Prober {
 
   close(): void {
     this.#isClosed = true;
+    this.#following?.close();
     this.#endConfirmation();
     this.#drop();
   }
@@ -229,8 +248,14 @@ class PlainProber extends RequestWriter implements Prober {
   #finish(exchange: Exchange, response: Response): void {
     this.#current = null;
     this.#endConfirmation();
-    if (this.#expected.includes(response.status)) exchange.land('ok', null, response);
-    else landResponse(this.#target, exchange, response);
+    if (isExpected(this.#expected, response.status)) exchange.land('ok', null, response);
+    else if (Math.floor(response.status / 100) === 3 && this.#target.access.http?.followRedirects === true) {
+      this.#drop();
+      this.#following = createUndiciProber(this.#target, this.#options);
+      exchange.redirected = this.#following.probe(false, (answer) =>
+        exchange.land(answer.outcome, answer.error, answer),
+      );
+    } else landResponse(this.#target, exchange, response);
   }
 
   #fail(exchange: Exchange, cause: unknown): void {
@@ -269,10 +294,11 @@ class PlainProber extends RequestWriter implements Prober {
   }
 }
 
-/** Probes an endpoint with TLS or through a proxy. */
+/** Probes an endpoint with TLS, through a proxy, or with other settings that few have. */
 const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober => {
   const url = new URL(target.url);
   const headers = headersOf(target);
+  const body = target.check?.body ?? target.body;
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const where = `${url.hostname}:${port}`;
   const confirmation = createConfirmation(() => options.connector.tcp(url.hostname, port));
@@ -315,35 +341,41 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
       let date: Ms | undefined;
       let bytes = 0;
       const parts: Uint8Array[] = [];
-      used.dispatch(
-        {
-          method: target.body === null ? 'GET' : 'POST',
-          path: `${url.pathname}${url.search}`,
-          headers,
-          body: target.body,
-        },
-        {
-          onRequestStart: () => undefined,
-          onResponseStart: (_controller, code, answered) => {
-            status = code;
-            date = dateOf(String(answered.date ?? ''), answered.age === undefined ? null : '');
+      const send = (own: Readonly<Record<string, string>>): void =>
+        void used.dispatch(
+          {
+            origin: url.origin,
+            method: target.check?.method ?? (body === null ? 'GET' : 'POST'),
+            path: `${url.pathname}${url.search}`,
+            headers: { ...headers, ...own },
+            body,
           },
-          onResponseData: (_controller, chunk) => {
-            bytes += chunk.length;
-            if (bytes <= MAX_BODY_BYTES) parts.push(chunk);
-            else if (!landing.hasLanded) {
-              if (client === used) client = null; // we close the connection ourselves: not a reset
-              landLarge(target, landing, status, date);
-              used.destroy().catch(() => undefined);
-            }
+          {
+            onRequestStart: () => undefined,
+            onResponseStart: (_controller, code, answered) => {
+              status = code;
+              date = dateOf(String(answered.date ?? ''), answered.age === undefined ? null : '');
+            },
+            onResponseData: (_controller, chunk) => {
+              bytes += chunk.length;
+              if (bytes <= MAX_BODY_BYTES) parts.push(chunk);
+              else if (!landing.hasLanded) {
+                if (client === used) client = null; // we close the connection ourselves: not a reset
+                landLarge(target, landing, status, date);
+                used.destroy().catch(() => undefined);
+              }
+            },
+            onResponseEnd: () => landResponse(target, landing, { status, date, body: Buffer.concat(parts) }),
+            onResponseError: (_controller, error) => {
+              if (!landing.hasLanded && client === used) drop();
+              landing.land(classify(error), withPlace(where, messageOf(error)));
+            },
           },
-          onResponseEnd: () => landResponse(target, landing, { status, date, body: Buffer.concat(parts) }),
-          onResponseError: (_controller, error) => {
-            if (!landing.hasLanded && client === used) drop();
-            landing.land(classify(error), withPlace(where, messageOf(error)));
-          },
-        },
-      );
+        );
+      const own = options.connector.headers(target.access);
+      if (own instanceof Promise)
+        own.then(send).catch((cause: unknown) => landing.land('unreachable', messageOf(cause)));
+      else send(own);
       return {
         expire: () => {
           if (landing.hasLanded) return;
@@ -362,7 +394,11 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
   };
 };
 
+const isPlain = ({ url, check, access: { http } }: HttpTarget): boolean =>
+  url.startsWith('http:') &&
+  check === undefined &&
+  (http === undefined ||
+    (http.proxy === null && http.oauth2 === null && Object.keys(http.headers).length === 0));
+
 export const createHttpProber = (target: HttpTarget, options: ProberOptions): Prober =>
-  target.url.startsWith('http:') && target.access.http?.proxy == null
-    ? new PlainProber(target, options)
-    : createUndiciProber(target, options);
+  isPlain(target) ? new PlainProber(target, options) : createUndiciProber(target, options);

@@ -9,10 +9,13 @@ import { createHttpProber } from './http-probe.ts';
 import { createKafkaProber } from './kafka-probe.ts';
 import { createMongoProber } from './mongo-probe.ts';
 import { createMysqlProber } from './mysql-probe.ts';
+import { withBackOff, withConditions, withHandshakes } from './probe-layers.ts';
+import type { TlsPlace } from './probe-layers.ts';
 import { classify, Landing, messageOf } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 import { createSerfProber } from './serf-probe.ts';
+import { createTokenProber } from './token-probe.ts';
 
 export type { Flight, Prober, ProberOptions } from './probe-result.ts';
 
@@ -60,9 +63,14 @@ const createTcpProber = (target: Extract<ProbeTarget, { kind: 'tcp' }>, options:
   };
 };
 
-/** Creates the prober of an endpoint. The caller handles timeouts: one timer wheel serves all probes. */
-export const createProber = (target: ProbeTarget, options: ProberOptions): Prober => {
-  if (target.kind === 'http') return createHttpProber(target, options);
+const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prober => {
+  if (target.kind === 'http') {
+    const { tokenPath, access, check, url } = target;
+    if (tokenPath !== undefined && access.authorization?.startsWith('Basic ') === true)
+      return createTokenProber(target, tokenPath, options);
+    const prober = createHttpProber(target, options);
+    return check === undefined ? prober : withConditions(prober, url, check);
+  }
   if (target.kind === 'kafka') return createKafkaProber(target, options);
   if (target.kind === 'mysql') return createMysqlProber(target, options);
   if (target.kind === 'mongodb') return createMongoProber(target, options);
@@ -75,4 +83,26 @@ export const createProber = (target: ProbeTarget, options: ProberOptions): Probe
   return first === undefined
     ? prober
     : createSuccession(createExchangeProber(target, { send: first }, options), prober);
+};
+
+const tlsPlaceOf = (target: ProbeTarget): TlsPlace | null => {
+  if (target.kind === 'tcp') return target.tls === undefined ? null : { ...target, access: target.tls };
+  // Kafka's other sessions remember how far they have read.
+  if (target.kind === 'kafka' && target.request !== 'member') return null;
+  if (target.kind !== 'http') return 'isTls' in target && target.isTls ? target : null;
+  if (!target.url.startsWith('https:')) return null;
+  const { hostname: host, port } = new URL(target.url);
+  return { host, port: Number(port || 443), access: target.access };
+};
+
+const mayLogIn = (target: ProbeTarget): boolean =>
+  'access' in target ? target.access.authorization !== null : 'send' in target;
+
+/** Creates the prober of an endpoint. The caller handles timeouts: one timer wheel serves all probes. */
+export const createProber = (target: ProbeTarget, options: ProberOptions): Prober => {
+  const prober = mayLogIn(target)
+    ? withBackOff((own) => createProtocolProber(target, own), options)
+    : createProtocolProber(target, options);
+  const place = tlsPlaceOf(target);
+  return place === null ? prober : withHandshakes(prober, place, options);
 };

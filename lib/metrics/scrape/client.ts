@@ -1,6 +1,8 @@
 import type { Dispatcher } from 'undici';
 
 import type { Access } from '#lib/model/access.ts';
+import { needsHandshake } from '#lib/model/certificate.ts';
+import type { Expiries } from '#lib/model/certificate.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -15,6 +17,8 @@ export type HttpResult =
       readonly status: number;
       readonly contentType: string | null;
       readonly body: Uint8Array;
+      /** Absent without TLS. */
+      readonly expiries?: Expiries;
     }
   | { readonly ok: false; readonly error: string; readonly isTooLarge?: boolean };
 
@@ -116,6 +120,10 @@ export const createUndiciClient = (
   now: () => Ms,
 ): HttpClient => {
   let client: Dispatcher | null = null;
+  let openedAt = now();
+  const { protocol, hostname, port } = new URL(origin);
+  const expiriesOf = (): Expiries | undefined =>
+    protocol === 'https:' ? connector.certificates.of(hostname, Number(port || 443), access) : undefined;
   const open = (): Dispatcher =>
     connector.client(origin, access, { keepAliveTimeout: 120_000, keepAliveMaxTimeout: 600_000 });
   const drop = (): void => {
@@ -137,7 +145,8 @@ export const createUndiciClient = (
       const settle = (result: HttpResult): void => {
         if (settled) return;
         settled = true;
-        done(result);
+        const expiries = expiriesOf();
+        done(result.ok && expiries !== undefined ? { ...result, expiries } : result);
       };
       const finish = async (): Promise<void> => {
         const whole = parts.length === 1 && parts[0] !== undefined ? parts[0] : Buffer.concat(parts);
@@ -152,6 +161,8 @@ export const createUndiciClient = (
           ),
         );
       };
+      if (protocol === 'https:' && needsHandshake(startedAt - openedAt, expiriesOf(), Date.now())) drop();
+      if (client === null) openedAt = startedAt;
       client ??= open();
       const used = client;
       const handler: Dispatcher.DispatchHandler = {

@@ -4,6 +4,8 @@ import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
 import { acceptHeader, chooseFormat } from '#lib/metrics/exposition/negotiate.ts';
 import { createExpositionCache, metadataIn } from '#lib/metrics/exposition/cache.ts';
 import type { AcceptedScrape, ExpositionFormat, RejectedScrape } from '#lib/metrics/exposition/cache.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
+import type { Expiries } from '#lib/model/certificate.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -145,6 +147,13 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
   const reportRefs = [...REPORT, ...(exposition.reportsLimits ? LIMITS : [])].map((name) =>
     appender.series({ ...target.labels, __name__: name }, true),
   );
+  const certificates = (['server', 'client'] as const).filter(
+    (each) => target.url.startsWith('https:') && (each === 'server' || target.access.tls?.cert != null),
+  );
+  for (const certificate of certificates)
+    reportRefs.push(appender.series({ ...target.labels, __name__: CERTIFICATE_METRIC, certificate }, true));
+  /** Kept while scrapes fail, as they do after the expiry. */
+  let expiries: Expiries | undefined;
 
   function* read(
     body: Uint8Array,
@@ -194,6 +203,8 @@ export const createTargetIngest = (target: ScrapeTarget, appender: ScrapeAppende
     const limits = exposition.reportsLimits
       ? [target.timeoutMs / 1000, target.limits.samples, bodyBytes]
       : [];
+    if (result.ok) ({ expiries } = result);
+    for (const each of certificates) limits.push((expiries?.[each] ?? Number.NaN) / 1000);
     appender.report(reportRefs, [error === null ? 1 : 0, durationSeconds, scraped, kept, added, ...limits]);
     return { error, samples: error === null ? scraped : 0 };
   };

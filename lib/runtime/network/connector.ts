@@ -7,7 +7,7 @@ import { connect as connectTls } from 'node:tls';
 
 import { Agent, buildConnector } from 'undici';
 
-import { tlsOptions } from '#lib/model/access.ts';
+import { OPEN_ACCESS, tlsOptions } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -16,6 +16,7 @@ import { outgoingConnections } from '../file-reserve.ts';
 
 import { createAccessTokens } from './access-tokens.ts';
 import { blockedText, unblockedSubnets } from './blocked-addresses.ts';
+import { createCertificates } from './certificates.ts';
 import { createHttpClients } from './http-clients.ts';
 
 type Headers = Readonly<Record<string, string>>;
@@ -71,6 +72,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
   let allowed = unblockedSubnets(unblocked);
   /** Open connections to blocked addresses that the configuration allows, with the address of each. */
   const exceptions = new Map<Socket, string>();
+  const certificates = createCertificates();
 
   const errorOf = (host: string, ip: string): Error | null => {
     const text = blockedText(host, ip, allowed);
@@ -95,7 +97,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
     exceptions.set(socket, address);
     socket.once('close', () => exceptions.delete(socket));
   };
-  const http = (options: buildConnector.BuildOptions): buildConnector.connector => {
+  const http = (options: buildConnector.BuildOptions, access = OPEN_ACCESS): buildConnector.connector => {
     const open = buildConnector({ ...options, ...EVERY_ADDRESS, lookup });
     return (to, done) => {
       const host = canonical(to.hostname);
@@ -107,6 +109,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       open({ ...to, hostname: host }, (...result) => {
         const [failure, socket] = result;
         if (socket instanceof Socket) watch(socket, host);
+        if (failure === null) certificates.note(to.hostname, Number(to.port || 443), access, socket);
         if (failure === null) socket.once('close', uncount);
         else uncount();
         if (failure === null) done(...result);
@@ -130,6 +133,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       tls === undefined
         ? connect({ ...to, ...(onread === undefined ? {} : { onread }) })
         : connectTls({ ...to, ...(isIP(host) === 0 ? { servername: host } : {}), ...tlsOptions(tls) });
+    if (tls !== undefined) socket.once('secureConnect', () => certificates.note(name, port, tls, socket));
     outgoingConnections.add(1);
     return socket
       .once('close', uncount)
@@ -170,6 +174,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       }
     },
     client,
+    certificates,
     /**
      * The headers that a server expects of us. Only a new access token needs waiting for.
      * @throws if there is none
@@ -183,8 +188,11 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
         : tokens(options.oauth2).then((token) => ({ ...headers, authorization: `Bearer ${token}` }));
     },
     /** HTTP requests to any address. */
-    agent: (options?: Pick<Agent.Options, 'keepAliveTimeout' | 'maxResponseSize'>): Agent =>
-      new Agent({ ...options, connect: http({ timeout: CONNECT_MS }) }),
+    agent: (
+      options?: Pick<Agent.Options, 'keepAliveTimeout' | 'maxResponseSize'>,
+      access = OPEN_ACCESS,
+    ): Agent =>
+      new Agent({ ...options, connect: http({ timeout: CONNECT_MS, ...tlsOptions(access) }, access) }),
     tcp,
     /**
      * The address of a host that accepts connections, for a library that connects by itself. Its socket must be passed

@@ -19,7 +19,7 @@ const REDIRECTED_MS: Ms = 60_000;
 
 /** What keeps connections away from blocked addresses; see `connector.ts`. */
 interface Ways {
-  readonly connect: (options: buildConnector.BuildOptions) => buildConnector.connector;
+  readonly connect: (options: buildConnector.BuildOptions, access: Access) => buildConnector.connector;
   readonly lookup: NonNullable<Extract<buildConnector.BuildOptions, { lookup?: unknown }>['lookup']>;
   /** Why the host of a URL may not be reached. */
   readonly errorOf: (url: URL) => Error | null;
@@ -39,11 +39,14 @@ export const createHttpClients = ({ connect, lookup, errorOf }: Ways) => {
     if (proxy === null)
       return new Client(origin, {
         ...options,
-        connect: connect({
-          timeout: keepAlive.connectTimeout ?? 0,
-          ...(socketPath === undefined ? {} : { socketPath }),
-          ...tlsOptions(access),
-        }),
+        connect: connect(
+          {
+            timeout: keepAlive.connectTimeout ?? 0,
+            ...(socketPath === undefined ? {} : { socketPath }),
+            ...tlsOptions(access),
+          },
+          access,
+        ),
       });
     const error = errorOf(new URL(proxy));
     if (error !== null) return new Client(origin, { connect: (_to, done) => done(error, null) });

@@ -97,6 +97,7 @@ export const connectKafka = async (
     signal.addEventListener('abort', abort);
     connector.watch(connection.socket, address);
     await connecting;
+    connector.certificates.note(place.host, place.port, place.access, connection.socket);
     return { library, connection };
   };
   const [preferred = 'PLAIN'] = PASSWORD_MECHANISMS;

@@ -81,6 +81,7 @@ export const etcd: System = {
   endpoints: {
     status: {
       path: '/v3/maintenance/status',
+      tokenPath: '/v3/auth/authenticate',
       body: '{}',
       parse: 'json',
       intervalMs: 500,
@@ -89,6 +90,7 @@ export const etcd: System = {
     },
     members: {
       path: '/v3/cluster/member/list',
+      tokenPath: '/v3/auth/authenticate',
       body: '{"linearizable":false}',
       parse: 'json',
       intervalMs: 5000,

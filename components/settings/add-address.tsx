@@ -14,6 +14,8 @@ import { useTranslations } from '#components/translations.tsx';
 import type { AddressReportDto } from '#lib/api/schema-settings.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { CredentialFields } from './credential-fields.tsx';
+import type { Credentials } from './credential-fields.tsx';
 import { TargetKind } from './target-kind.tsx';
 
 const TYPING_MS = 400;
@@ -22,14 +24,15 @@ const SHOWN = 5;
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 /** Probes an address after the user stops typing. Entering the same address again repeats the probe. */
-const useAddressReport = (address: string) => {
-  const debounced = useDebounced(address.trim(), TYPING_MS);
+const useAddressReport = (address: string, credentials: Credentials) => {
+  const body = { url: address.trim(), credentials };
+  const typed = JSON.stringify(body);
+  const current = useDebounced(typed, TYPING_MS) === typed;
   const { data, error, isLoading } = useSWR<AddressReportDto, Error>(
-    debounced === '' ? null : ['/api/targets/probe', debounced],
-    () => request('post /api/targets/probe', { body: { url: debounced } }),
+    body.url === '' || !current ? null : ['/api/targets/probe', typed],
+    () => request('post /api/targets/probe', { body }),
     { revalidateOnFocus: false, shouldRetryOnError: false },
   );
-  const current = debounced === address.trim();
   return {
     report: current ? data : undefined,
     error: current ? error : undefined,
@@ -111,8 +114,10 @@ const Scraped = ({ members }: { members: AddressReportDto['found'][number]['memb
 const WatchForm = ({
   id,
   report,
+  credentials,
   onAdded,
 }: {
+  credentials: Credentials;
   id: string;
   report: AddressReportDto;
   onAdded: () => void;
@@ -127,7 +132,9 @@ const WatchForm = ({
     if (finding === undefined) return;
     const { address, scheme } = report;
     const { kind, path } = finding;
-    await request('post /api/targets', { body: { kind, path, address, scheme, name } });
+    await request('post /api/targets', {
+      body: { kind, path, address, scheme, name, ...(kind === 'tcp' ? {} : { credentials }) },
+    });
     toast(t('ui.watch.added', { address, name }));
     onAdded();
   });
@@ -154,6 +161,55 @@ const WatchForm = ({
   );
 };
 
+const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressReport>; isEmpty: boolean }) => {
+  const t = useTranslations();
+  const { missing, monitoredAs } = seen.report ?? {};
+  return (
+    <div role="status" className="grid gap-1">
+      {seen.isProbing && <span className="note">{t('ui.watch.looking')}</span>}
+      {seen.error !== undefined && <span className="text-down-ink">{seen.error.message}</span>}
+      {seen.report?.error === null && isEmpty && (
+        <Marked
+          glyph="suspect"
+          ink="text-suspect-ink"
+          word={t('ui.start.no-prometheus', { address: seen.report.address })}
+        />
+      )}
+      {seen.report?.status != null &&
+        seen.report.status >= 400 &&
+        missing === undefined &&
+        seen.report.found[0]?.system == null && (
+          <Marked
+            glyph="suspect"
+            ink="text-suspect-ink"
+            word={t('ui.watch.status', { address: seen.report.address, status: seen.report.status })}
+          />
+        )}
+      {seen.report?.error != null && missing === undefined && (
+        <>
+          <Marked
+            glyph="down"
+            ink="text-down-ink"
+            word={t(seen.report.found.length === 0 ? 'ui.watch.nothing' : 'ui.watch.only-open', {
+              address: seen.report.address,
+            })}
+          />
+          <span className="font-mono text-12 break-words text-ink-2">{seen.report.error}</span>
+        </>
+      )}
+      {missing !== undefined && (
+        <>
+          <span className="text-suspect-ink">{t(`ui.watch.missing.${missing.what}`)}</span>
+          <span className="font-mono text-12 break-words text-ink-2">{missing.reason}</span>
+        </>
+      )}
+      {monitoredAs !== undefined && (
+        <span className="text-suspect-ink">{t('ui.watch.twice', { name: monitoredAs })}</span>
+      )}
+    </div>
+  );
+};
+
 /** Probes an address that the user enters, shows what it found, and adds it to the monitored targets. */
 export const WatchAddress = ({
   onAdded,
@@ -168,7 +224,14 @@ export const WatchAddress = ({
 }) => {
   const t = useTranslations();
   const [address, setAddress] = useState('');
-  const seen = useAddressReport(address);
+  const [entered, setEntered] = useState<Credentials | null>(null);
+  const credentials = entered ?? {};
+  // Secrets were meant for the address that they were entered with.
+  const changeAddress = (next: string): void => {
+    setAddress(next);
+    setEntered(null);
+  };
+  const seen = useAddressReport(address, credentials);
   const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
   const form = useId();
   const field = useRef<HTMLInputElement>(null);
@@ -187,47 +250,33 @@ export const WatchAddress = ({
           form={form} // Enter submits the form below
           spellCheck={false}
           autoComplete="off"
-          onChange={(event) => setAddress(event.target.value)}
+          onChange={(event) => changeAddress(event.target.value)}
         />
       </Field>
-      <div role="status" className="grid gap-1">
-        {seen.isProbing && <span className="note">{t('ui.watch.looking')}</span>}
-        {seen.error !== undefined && <span className="text-down-ink">{seen.error.message}</span>}
-        {seen.report?.error === null && found.length === 0 && (
-          <Marked
-            glyph="suspect"
-            ink="text-suspect-ink"
-            word={t('ui.start.no-prometheus', { address: seen.report.address })}
-          />
-        )}
-        {seen.report?.status != null && seen.report.status !== 200 && (
-          <Marked
-            glyph="suspect"
-            ink="text-suspect-ink"
-            word={t('ui.watch.status', { address: seen.report.address, status: seen.report.status })}
-          />
-        )}
-        {seen.report?.error != null && (
-          <>
-            <Marked
-              glyph="down"
-              ink="text-down-ink"
-              word={t('ui.watch.nothing', { address: seen.report.address })}
-            />
-            <span className="font-mono text-12 break-words text-ink-2">{seen.report.error}</span>
-          </>
-        )}
-      </div>
+      <ProbeStatus seen={seen} isEmpty={found.length === 0} />
+      {only === null && (entered !== null || seen.report?.missing !== undefined) && (
+        <CredentialFields
+          value={credentials}
+          isTls={/^\s*(?:https|tls|rediss):/i.test(address)}
+          onChange={setEntered}
+        />
+      )}
       {seen.report !== undefined && found.length > 0 && (
         <WatchForm
           key={seen.report.address}
           id={form}
+          credentials={credentials}
           report={{ ...seen.report, found }}
           onAdded={() => {
-            setAddress('');
+            changeAddress('');
             onAdded();
           }}
         />
+      )}
+      {only === null && entered === null && found.length > 0 && seen.report?.missing === undefined && (
+        <Button className="ghost justify-self-start" onClick={() => setEntered({})}>
+          {t('ui.watch.enter-credentials')}
+        </Button>
       )}
     </div>
   );

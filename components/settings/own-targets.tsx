@@ -4,6 +4,7 @@ import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
+import { DialogButton } from '#components/shell/dialog.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
@@ -12,7 +13,10 @@ import { address } from '#lib/api/client.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { WatchAddress } from './add-address.tsx';
+import { EditTarget } from './edit-target.tsx';
 import { TargetKind } from './target-kind.tsx';
+
+const UNDO_MS = 10_000;
 
 /** Targets that were added here and not in a configuration file. Read-only if the page shows a past time. */
 export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
@@ -24,9 +28,20 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
     refresh();
     onChange();
   };
+  const pause = (target: string, isPaused: boolean): void => {
+    request('put /api/targets/{target}', { target, body: { isPaused } }).then(changed, showFailure);
+  };
   const remove = (id: string, address: string): void => {
+    const undo = (): void => {
+      request('post /api/targets/{target}/restore', { target: id }).then(changed, showFailure);
+    };
     request('delete /api/targets/{target}', { target: id })
-      .then(() => toast(t('ui.watch.removed', { address })))
+      .then(() =>
+        toast(t('ui.watch.removed', { address }), {
+          duration: UNDO_MS,
+          action: { label: t('ui.undo'), onClick: undo },
+        }),
+      )
       .then(changed)
       .catch(showFailure);
   };
@@ -49,10 +64,26 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
               action={isReadOnly ? undefined : 'ui.watch.remove'}
             />
             <tbody>
-              {targets.map(
-                ({ id, name, address, scheme, path, kind, system, addedAt, targetCount, error }) => (
+              {targets.map((target) => {
+                const {
+                  id,
+                  name,
+                  address,
+                  scheme,
+                  path,
+                  kind,
+                  system,
+                  addedAt,
+                  targetCount,
+                  error,
+                  isPaused,
+                } = target;
+                return (
                   <tr key={id} data-own-target={address}>
-                    <td>{name}</td>
+                    <td>
+                      {name}
+                      {isPaused && <span className="note ml-2">{t('ui.watch.paused')}</span>}
+                    </td>
                     <td className="font-mono text-12">
                       {scheme}://{address}
                       {path === '/' ? '' : path}
@@ -69,17 +100,33 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                     <td className="num text-ink-2">{since(addedAt)}</td>
                     {!isReadOnly && (
                       <td className="num">
-                        <Button
-                          aria-label={t('ui.watch.remove-name', { address, name })}
-                          onClick={() => remove(id, address)}
-                        >
-                          {t('ui.watch.remove')}
-                        </Button>
+                        <span className="inline-flex gap-2">
+                          <DialogButton label={t('ui.watch.edit')} title={name} shape="drawer">
+                            {(close) => (
+                              <EditTarget
+                                target={target}
+                                onSaved={() => {
+                                  close();
+                                  changed();
+                                }}
+                              />
+                            )}
+                          </DialogButton>
+                          <Button onClick={() => pause(id, !isPaused)}>
+                            {t(isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}
+                          </Button>
+                          <Button
+                            aria-label={t('ui.watch.remove-name', { address, name })}
+                            onClick={() => remove(id, address)}
+                          >
+                            {t('ui.watch.remove')}
+                          </Button>
+                        </span>
                       </td>
                     )}
                   </tr>
-                ),
-              )}
+                );
+              })}
             </tbody>
           </table>
         </div>

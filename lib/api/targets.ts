@@ -4,10 +4,13 @@ import { NO_FILE } from '#lib/config/reading.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { TargetEdit } from '#lib/targets/added-targets.ts';
+import type { Credentials } from '#lib/targets/credentials.ts';
 
 import { iso } from './dto.ts';
 import { live } from './live.ts';
 import { Problem } from './problem.ts';
+import { promptOr } from './prompt.ts';
 import type {
   AddressReportDto,
   AddedTargetsDto,
@@ -24,17 +27,30 @@ const systemName = (kind: string): string | null => systemOf(kind)?.name ?? null
 
 type AddedTargetDto = AddedTargetsDto['targets'][number];
 
+/** The cluster that has a member at one of these addresses. */
+const clusterAt = async (addresses: readonly string[]): Promise<string | undefined> => {
+  const probed = await promptOr(live().detection.heartbeatTargets(), []);
+  const clusters = new Set(probed.filter(({ kind }) => kind === 'status').map(({ job }) => job));
+  return probed.find(({ job, url }) => clusters.has(job) && addresses.includes(url?.split('/')[2] ?? ''))
+    ?.job;
+};
+
 /** Detects what is running at an address before monitoring it. */
-export const probeAddress = async (text: string): Promise<AddressReportDto> => {
-  const seen = await live().targets.probeAddress(text);
+export const probeAddress = async (text: string, credentials?: Credentials): Promise<AddressReportDto> => {
+  const seen = await live().targets.probeAddress(text, credentials);
   if (seen === null)
     throw new Problem(
       'bad-request',
-      `url: "${text}" isn’t a valid address. Use host:port or http://host:port/path.`,
+      text.includes('@')
+        ? 'url: a user and a password belong in the credentials, not in the address.'
+        : `url: "${text}" isn’t a valid address. Use host:port or http://host:port/path.`,
       'url',
     );
+  const members = seen.found.find(({ kind }) => systemOf(kind) !== null)?.members;
   return {
     ...seen,
+    monitoredAs:
+      members === undefined ? undefined : await clusterAt([seen, ...members].map(({ address }) => address)),
     found: seen.found.map((finding) => ({
       ...finding,
       system: systemName(finding.kind),
@@ -48,9 +64,13 @@ const addedTargetDto = ({
   targets,
   leftOut: _inError,
   error = null,
+  credentials = {},
+  isPaused = false,
   ...target
 }: ShownAddedTarget): AddedTargetDto => ({
   ...target,
+  isPaused,
+  hasCredentials: Object.keys(credentials).length > 0,
   system: systemName(target.kind),
   path: maskQuery(target.path),
   error,
@@ -71,6 +91,19 @@ export const addTarget = async (request: WatchRequestDto): Promise<AddedTargetDt
 export const removeTarget = async (id: string): Promise<undefined> => {
   if (!live().targets.unwatch(id, null))
     throw new Problem('not-found', `no target added here has the id "${id}"`);
+};
+
+export const editTarget = async (id: string, edit: TargetEdit): Promise<AddedTargetDto> => {
+  const target = live().targets.edit(id, edit);
+  if (target === null) throw new Problem('not-found', `no target added here has the id "${id}"`);
+  return addedTargetDto(target);
+};
+
+export const restoreTarget = async (id: string): Promise<AddedTargetDto> => {
+  const target = live().targets.restore(id);
+  if (target === null)
+    throw new Problem('not-found', `no target with the id "${id}" was removed lately; add it again`);
+  return addedTargetDto(target);
 };
 
 const MAX_CHANGES = 500;

@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 
 import { parseHostPort } from '#lib/model/host-port.ts';
+import { maskQuery, SECRET } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Config } from '#lib/config/config.ts';
 import { loadSettings } from '#lib/config/load.ts';
@@ -11,6 +13,7 @@ import { listsMembers } from '#lib/consensus/adapter.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { settingsOf, storedCredentials } from './credentials.ts';
 import { TARGET_KINDS } from './kinds.ts';
 import { prometheusTarget, scrapeConfigs } from './prometheus.ts';
 import type { PrometheusTarget } from './prometheus.ts';
@@ -27,12 +30,23 @@ export const addedTarget = z.object({
   name: z.string(),
   addedAt: z.number(),
   actor: z.string().nullable(),
+  credentials: storedCredentials.optional(),
+  /** For an HTTP check: a text that the response must contain. */
+  bodyContains: z.string().optional(),
+  isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
   /** For a Prometheus server: the scrape targets that we can't scrape, each with the reason. */
   leftOut: z.array(z.string()).optional(),
 });
 export type AddedTarget = Frozen<z.infer<typeof addedTarget>>;
+
+/** Absent fields stay as they are. */
+export type TargetEdit = {
+  readonly [K in 'name' | 'address' | 'scheme' | 'path' | 'credentials' | 'bodyContains' | 'isPaused']?:
+    | AddedTarget[K]
+    | undefined;
+};
 
 export interface ListedTarget extends AddedTarget {
   /** Why it isn't monitored, or only in part; null if it is. */
@@ -61,6 +75,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
       return {
         name,
         system: first.kind,
+        ...settingsOf(first.credentials),
         scheme: first.scheme,
         ...(system !== null && listsMembers(system)
           ? { seeds: addresses }
@@ -71,6 +86,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
       ...named(({ kind }) => kind === 'exporter').map(({ name, first, addresses }) => ({
         job_name: name,
         scheme: first.scheme,
+        ...settingsOf(first.credentials),
         metrics_path: first.path,
         scrape_interval: '15s',
         static_configs: [{ targets: addresses }],
@@ -81,7 +97,16 @@ const asFile = (targets: readonly AddedTarget[]): object => {
       ({ name, first, addresses }) => ({
         name,
         interval: '1s',
-        ...(first.kind === 'tcp' ? { tcp: {} } : { pull: { scheme: first.scheme, path: first.path } }),
+        ...(first.kind === 'tcp'
+          ? { tcp: {} }
+          : {
+              pull: {
+                scheme: first.scheme,
+                path: first.path,
+                body_contains: first.bodyContains || undefined,
+                ...settingsOf(first.credentials),
+              },
+            }),
         static_configs: [{ targets: addresses }],
       }),
     ),
@@ -97,7 +122,8 @@ interface OwnConfig {
 
 /** Converts the targets to a configuration. An invalid target doesn't affect the others. */
 const configOf = (targets: readonly AddedTarget[]): OwnConfig => {
-  const load = (some: readonly AddedTarget[]) => loadSettings(asFile(some), FILE);
+  const load = (some: readonly AddedTarget[]) =>
+    loadSettings(asFile(some.filter(({ isPaused }) => isPaused !== true)), FILE);
   const whole = load(targets);
   if (whole.ok) return { config: whole.config, errors: new Map() };
   const errors = new Map<string, string>();
@@ -122,8 +148,44 @@ const configOf = (targets: readonly AddedTarget[]): OwnConfig => {
 const errorOf = ({ id, leftOut = [] }: AddedTarget, { errors }: OwnConfig): string | null =>
   errors.get(id) ?? (leftOut.length === 0 ? null : `left out of its targets: ${leftOut.join('; ')}`);
 
+/** Targets of one name share their settings, so a new address must not get the secrets of another. */
 const sameKindAndPlace = (a: Omit<AddedTarget, 'id' | 'addedAt'>, b: AddedTarget): boolean =>
-  a.kind === b.kind && a.scheme === b.scheme && a.path === b.path;
+  a.kind === b.kind &&
+  a.scheme === b.scheme &&
+  a.path === b.path &&
+  (a.bodyContains ?? '') === (b.bodyContains ?? '') &&
+  isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
+
+const hasCredentials = ({ credentials = {} }: Pick<AddedTarget, 'credentials'>): boolean =>
+  Object.keys(credentials).length > 0;
+
+/** @throws TargetRejected if a stored secret would go to another address */
+const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
+  const {
+    name = known.name,
+    address = known.address,
+    scheme = known.scheme,
+    path: given = maskQuery(known.path),
+  } = edit;
+  const {
+    credentials = known.credentials,
+    bodyContains = known.bodyContains,
+    isPaused = known.isPaused,
+  } = edit;
+  const isMoved = address !== known.address || scheme !== known.scheme || given !== maskQuery(known.path);
+  if (isMoved && (given.includes(SECRET) || (hasCredentials(known) && edit.credentials === undefined)))
+    throw new TargetRejected('secrets aren’t sent to a changed address; enter them again');
+  return {
+    ...known,
+    name,
+    address,
+    scheme,
+    path: isMoved ? given : known.path,
+    credentials,
+    bodyContains,
+    isPaused,
+  };
+};
 
 /** The targets added in the UI, stored in one small file that is available before any thread starts. */
 export const openAddedTargets = (folder: string, now: () => Ms) => {
@@ -136,13 +198,19 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
     const config = configOf(next);
     const error = id === null ? undefined : config.errors.get(id);
     if (error !== undefined) throw new TargetRejected(error);
-    writeJsonFile(file, next);
+    writeJsonFile(file, next, 0o600);
     targets = next;
     own = config;
   };
-  const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): void => {
+  const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config, among = targets): void => {
+    if (hasCredentials(target) && (target.kind === 'prometheus' || target.kind === 'tcp'))
+      throw new TargetRejected(`a target of the kind ${target.kind} takes no credentials`);
+    if (target.scheme === 'http' && (target.credentials?.ca ?? target.credentials?.cert) !== undefined)
+      throw new TargetRejected('certificates need TLS; begin the address with https://');
+    if (target.bodyContains && target.kind !== 'heartbeat')
+      throw new TargetRejected('only an HTTP check takes bodyContains');
     const names = [...to.clusters, ...to.heartbeats, ...to.scrapes].map((each) => each.name);
-    const others = targets.filter((each) => each.name === target.name);
+    const others = among.filter((each) => each.name === target.name);
     if (names.includes(target.name))
       throw new TargetRejected(`the configuration file already has a "${target.name}"; give another name`);
     if (others.some((each) => each.address === target.address && each.kind === target.kind))
@@ -160,6 +228,36 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
       const next = [...targets, added];
       save(next, added.id);
       return added;
+    },
+    /**
+     * Changes a target. Its credentials and its condition also apply to the others of its name.
+     * @returns null if there is no such target
+     * @throws TargetRejected
+     */
+    edit: (id: string, edit: TargetEdit, to: Config): { before: AddedTarget; after: AddedTarget } | null => {
+      const before = targets.find((target) => target.id === id);
+      if (before === undefined) return null;
+      const after = edited(before, edit);
+      const { name, credentials, bodyContains } = after;
+      const next = targets.map((each) =>
+        each === before
+          ? after
+          : each.name === name && name === before.name
+            ? { ...each, credentials, bodyContains }
+            : each,
+      );
+      refuse(
+        after,
+        to,
+        next.filter((each) => each !== after),
+      );
+      save(next, id);
+      return { before, after };
+    },
+    /** Brings back a removed target. @throws TargetRejected */
+    restore: (target: AddedTarget, to: Config): void => {
+      refuse(target, to);
+      save([...targets, target], target.id);
     },
     /**
      * Replaces the scrape targets of a Prometheus server.

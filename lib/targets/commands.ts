@@ -1,3 +1,5 @@
+import { LRUCache } from 'lru-cache';
+
 import { maskQuery } from '#lib/model/secret.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -6,13 +8,15 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Config } from '#lib/config/config.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { accessOf } from './credentials.ts';
+import type { Credentials } from './credentials.ts';
 import { readGrafanaRules } from './grafana-rules.ts';
 import { probeAddress, parseAddress } from './probe-address.ts';
 import type { AddressReport } from './probe-address.ts';
 import { readPrometheus } from './prometheus.ts';
 import { readPrometheusRules } from './prometheus-rules.ts';
 import { TargetRejected } from './added-targets.ts';
-import type { ListedTarget, AddedTarget, AddedTargets } from './added-targets.ts';
+import type { ListedTarget, AddedTarget, AddedTargets, TargetEdit } from './added-targets.ts';
 
 export interface TargetOptions {
   readonly added: AddedTargets;
@@ -26,10 +30,15 @@ export interface TargetOptions {
   readonly now: () => Ms;
 }
 
+const UNDO_MS: Ms = 600_000;
+
 /** API operations on targets that aren't in a configuration file. */
 export const createTargetCommands = (options: TargetOptions) => {
   const { added, connector, now } = options;
+  /** Only in memory, so that the secrets of a removed target leave the disk at once. */
+  const undoable = new LRUCache<string, AddedTarget>({ max: 100, ttl: UNDO_MS });
   const emit = (code: 'target.added' | 'target.removed', target: AddedTarget, actor: string | null): void => {
+    if (target.isPaused === true) return;
     const { id, kind, address, scheme, path, name, addedAt } = target;
     options.record({
       kind: 'target.changed',
@@ -50,9 +59,9 @@ export const createTargetCommands = (options: TargetOptions) => {
   return {
     list: (): readonly ListedTarget[] => added.list(),
     /** @returns null if the text isn't an address */
-    probeAddress: async (text: string): Promise<AddressReport | null> => {
+    probeAddress: async (text: string, credentials?: Credentials): Promise<AddressReport | null> => {
       const url = parseAddress(text);
-      return url === null ? null : probeAddress(url, connector, now);
+      return url === null ? null : probeAddress(url, connector, now, accessOf(credentials));
     },
     /** The rules of a running Prometheus server as a rule file; null: there is none at this address. */
     readRules: async (text: string): Promise<string | null> => {
@@ -74,10 +83,35 @@ export const createTargetCommands = (options: TargetOptions) => {
       emit('target.added', one, target.actor);
       return one;
     },
+    /** @returns null if there is no such target @throws TargetRejected */
+    edit: (id: string, edit: TargetEdit): AddedTarget | null => {
+      const change = added.edit(id, edit, options.given());
+      if (change === null) return null;
+      const { before, after } = change;
+      options.configure();
+      if (
+        (['name', 'address', 'scheme', 'path', 'isPaused'] as const).some((key) => before[key] !== after[key])
+      ) {
+        emit('target.removed', before, null);
+        emit('target.added', after, null);
+      }
+      return after;
+    },
+    /** @returns null if no such target was removed lately @throws TargetRejected */
+    restore: (id: string): AddedTarget | null => {
+      const target = undoable.get(id);
+      if (target === undefined) return null;
+      added.restore(target, options.given());
+      undoable.delete(id);
+      options.configure();
+      emit('target.added', target, null);
+      return target;
+    },
     /** @returns false if there is no such target */
     unwatch: (id: string, actor: string | null): boolean => {
       const removed = added.remove(id);
       if (removed === null) return false;
+      undoable.set(id, removed);
       options.configure();
       emit('target.removed', removed, actor);
       return true;

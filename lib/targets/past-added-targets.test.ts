@@ -4,7 +4,10 @@ import { test } from 'node:test';
 import { removedTargetAt } from './past-added-targets.ts';
 import type { AddedTarget } from './added-targets.ts';
 
-const target = (id: string, addedAt: number): Omit<AddedTarget, 'targets' | 'leftOut'> => ({
+const target = (
+  id: string,
+  addedAt: number,
+): Omit<AddedTarget, 'targets' | 'leftOut' | 'credentials' | 'bodyContains' | 'isPaused'> => ({
   id,
   kind: 'exporter',
   address: `10.0.0.1:${addedAt}`,

@@ -6,19 +6,20 @@ import type { AddedTarget } from './added-targets.ts';
 /**
  * The targets added in the UI that existed at a given time: the current ones, with all later changes undone. The
  * scrape targets that a Prometheus server had at that time aren't stored.
- * @param since every `target.changed` event after that time
+ * @param since every `target.changed` event after that time, oldest first
  */
 export const removedTargetAt = (
   now: readonly AddedTarget[],
   since: readonly Pick<Event, 'title' | 'detail'>[],
 ): AddedTarget[] => {
-  const changed = (code: string) =>
-    since.filter(({ title }) => title.code === code).map(({ detail }) => detail);
-  const added = new Set(changed('target.added').map(({ id }) => id));
-  // Events of earlier versions don't contain enough to restore a target, but enough to identify it.
-  const removed = changed('target.removed').flatMap((detail) => addedTarget.safeParse(detail).data ?? []);
-  return [...now, ...removed]
-    .filter(({ id }) => !added.has(id))
-    .map(({ targets: _ofNow, leftOut: _now, ...target }) => target)
+  const then = new Map<unknown, AddedTarget>(now.map((target) => [target.id, target]));
+  for (const { title, detail } of since.toReversed()) {
+    if (title.code === 'target.added') then.delete(detail.id);
+    // Events of earlier versions don't contain enough to restore a target, but enough to identify it.
+    const removed = title.code === 'target.removed' ? addedTarget.safeParse(detail).data : undefined;
+    if (removed !== undefined) then.set(removed.id, removed);
+  }
+  return [...then.values()]
+    .map(({ targets: _ofNow, leftOut: _now, credentials: _secret, ...target }) => target)
     .toSorted((a, b) => a.addedAt - b.addedAt);
 };

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
 import { parseHostPort, toHostPort } from '#lib/model/host-port.ts';
 import { runSync } from '#lib/model/task.ts';
@@ -7,6 +9,8 @@ import { requestOnce } from '#lib/runtime/network/request-once.ts';
 import type { Answer } from '#lib/runtime/network/request-once.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
+import { missingAccess } from './missing-access.ts';
+import type { MissingAccess } from './missing-access.ts';
 import { detectPrometheus } from './prometheus.ts';
 import type { SeenPrometheus } from './prometheus.ts';
 import type { DetectedSystem } from './detect-system.ts';
@@ -31,6 +35,7 @@ export interface AddressReport {
   /** The HTTP status of the address itself; null if it didn't respond. */
   readonly status: number | null;
   readonly error: string | null;
+  readonly missing?: MissingAccess | undefined;
   readonly elapsedMs: Ms;
 }
 
@@ -42,7 +47,10 @@ const LIVENESS_PATHS = ['/', '/heartbeat', '/healthz', '/health', '/livez', '/-/
 
 /** Parses an address such as `10.0.0.1:2379`, `http://host:9100/metrics` or `[::1]:8080`; null if it is invalid. */
 export const parseAddress = (text: string): URL | null => {
-  const trimmed = text.trim();
+  const trimmed = text
+    .trim()
+    .replace(/^(?:tcp|redis):\/\//i, 'http://')
+    .replace(/^(?:tls|rediss):\/\//i, 'https://');
   const url = URL.parse(/^https?:\/\//i.test(trimmed) ? trimmed : `http://${trimmed}`);
   return url === null || !parseHostPort(url.host).ok || url.username !== '' || url.password !== ''
     ? null
@@ -67,13 +75,29 @@ const countSamples = (answer: Extract<Answer, { ok: true }>): { samples: number;
   return parsed.ok && count > 0 ? { samples: count, metrics: names.size } : null;
 };
 
+const isOpen = (url: URL, connector: Connector): Promise<boolean> => {
+  const socket = connector.tcp(url.hostname, Number(url.port || (url.protocol === 'https:' ? 443 : 80)));
+  return once(socket, 'connect', { signal: AbortSignal.timeout(1000) })
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+};
+
 /**
  * Detects how an address can be monitored: as a consensus system, a Prometheus server, an exporter, an HTTP
  * heartbeat, or at least an open port. Sends a handful of small requests, each once.
  */
-export const probeAddress = async (url: URL, connector: Connector, now: () => Ms): Promise<AddressReport> => {
+export const probeAddress = async (
+  url: URL,
+  connector: Connector,
+  now: () => Ms,
+  access = OPEN_ACCESS,
+): Promise<AddressReport> => {
   const began = now();
-  const agent = connector.agent();
+  const agent = connector.agent({}, access);
+  const headers = await connector.headers(access);
   const scheme = url.protocol === 'https:' ? 'https' : 'http';
   const address = toHostPort(
     `${url.hostname}:${url.port === '' ? (scheme === 'https' ? '443' : '80') : url.port}`,
@@ -81,7 +105,14 @@ export const probeAddress = async (url: URL, connector: Connector, now: () => Ms
   const base = `${scheme}://${address}`;
   const get = (path: string): Promise<Answer> =>
     requestOnce(
-      { method: 'GET', body: null, url: `${base}${path}`, timeoutMs: TIMEOUT_MS, maxBytes: MAX_BYTES },
+      {
+        method: 'GET',
+        body: null,
+        headers,
+        url: `${base}${path}`,
+        timeoutMs: TIMEOUT_MS,
+        maxBytes: MAX_BYTES,
+      },
       agent,
       now,
     );
@@ -90,13 +121,17 @@ export const probeAddress = async (url: URL, connector: Connector, now: () => Ms
   const livenessPaths = given === '/' ? LIVENESS_PATHS : [given];
   try {
     const first = await get(given);
-    const detecting = detectSystem({ scheme, address, access: OPEN_ACCESS }, first.ok, connector, now);
+    const member = { scheme, address, access } as const;
+    const detecting = detectSystem(member, first.ok, connector, now);
     const port: Finding = { kind: 'tcp', path: '/', what: address, members: [] };
     if (!first.ok) {
       const found = (await detecting).map(systemFinding);
       const error = found.length === 0 ? first.error : null;
-      if (error === null) found.push(port);
-      return { address, scheme, found, status: null, error, elapsedMs: now() - began };
+      const isListening = error === null || (await isOpen(url, connector));
+      if (isListening) found.push(port);
+      const missing =
+        error !== null && isListening ? await missingAccess(member, [first], connector, now) : undefined;
+      return { address, scheme, found, status: null, error, missing, elapsedMs: now() - began };
     }
     const [systems, prometheus, metrics, ...alive] = await Promise.all([
       detecting,
@@ -106,12 +141,14 @@ export const probeAddress = async (url: URL, connector: Connector, now: () => Ms
     ]);
     const found = [
       ...systems.map(systemFinding),
-      ...prometheusFinding(prometheus),
+      ...prometheusFinding(access === OPEN_ACCESS ? prometheus : null),
       ...exporterFinding(metrics, metricsPath),
       ...livenessFindings(alive, livenessPaths),
       port,
     ];
-    return { address, scheme, found, status: first.status, error: null, elapsedMs: now() - began };
+    const missing =
+      systems.length > 0 ? undefined : await missingAccess(member, [first, metrics], connector, now);
+    return { address, scheme, found, status: first.status, error: null, missing, elapsedMs: now() - began };
   } finally {
     void agent.destroy();
   }
@@ -154,16 +191,16 @@ const exporterFinding = (answer: Answer, path: string): Finding[] => {
       ];
 };
 
-/** Every path that returns 200; if all of them do, only the first, since the server ignores the path. */
+/** Every path that returns 2xx, or redirects if it is the only one; if all of them do, only the first, since the server ignores the path. */
 const livenessFindings = (responses: readonly Answer[], paths: readonly string[]): Finding[] => {
   const found = responses.flatMap((answer, i): Finding[] => {
     const path = paths[i] ?? '/';
-    return answer.ok && answer.status === 200
+    return answer.ok && answer.status < (paths.length === 1 ? 400 : 300)
       ? [
           {
             kind: 'heartbeat',
             path,
-            what: `${path} 200, ${Math.max(1, Math.round(answer.rttMs))} ms`,
+            what: `${path} ${answer.status}, ${Math.max(1, Math.round(answer.rttMs))} ms`,
             members: [],
           },
         ]

@@ -319,3 +319,51 @@ test('pushed heartbeats can’t keep a probed node up', async () => {
   const { counts } = await read(NodesSchema, 'GET /api/nodes?cluster=web');
   assert.equal(counts.down, 1);
 });
+
+test('a secured target is added, paused, renamed and restored, and its secret goes nowhere else', async (t) => {
+  const site = await serve(
+    ({ headers }, response) =>
+      void response.writeHead(headers.authorization === 'Bearer sesame' ? 204 : 401).end(),
+  );
+  t.after(site.stop);
+  const { address } = site;
+  const credentials = { token: 'sesame' };
+  const probe = (body: object) => read(AddressReportSchema, 'POST /api/targets/probe', { body });
+  assert.equal((await probe({ url: `tcp://${address}` })).missing?.what, 'login');
+  assert.equal((await probe({ url: address, credentials })).found[0]?.kind, 'heartbeat');
+  const body = { kind: 'heartbeat', name: 'safe', address, credentials };
+  const { id } = await read(AddedTargetsSchema.shape.targets.element, 'POST /api/targets', { body });
+  const isUpIn = (cluster: string) =>
+    eventually(`it is up in ${cluster}`, async () => {
+      const { state, clusters } = await readNode(address);
+      return state === 'up' && clusters[0]?.id === cluster;
+    });
+  await isUpIn('safe');
+  const at = new Date().toISOString();
+  const put = `PUT /api/targets/${id}`;
+  await assertRejected([
+    [put, 409, 'conflict', 'enter them again', { body: { address: '127.0.0.1:1' } }],
+    [put, 400, 'bad-request', 'password_file', { body: { credentials: { password_file: 'edge.token' } } }],
+    [put, 400, 'bad-request', 'isn’t a certificate', { body: { credentials: { ca: 'ca.pem' } } }],
+    [
+      'POST /api/targets',
+      409,
+      'conflict',
+      'another name',
+      { body: { ...body, address: '127.0.0.1:1', credentials: {} } },
+    ],
+  ]);
+  await answer(put, { body: { isPaused: true } });
+  await eventually('it is paused', async () =>
+    (await read(NodesSchema, 'GET /api/nodes')).nodes.every((node) => node.id !== address),
+  );
+  await answer(`DELETE /api/targets/${id}`);
+  assert.equal((await answer(`POST /api/targets/${id}/restore`)).status, 200);
+  await answer(put, { body: { isPaused: false, name: 'safer' } });
+  await isUpIn('safer');
+  for (const route of ['targets', `targets?at=${at}`, 'events?kind=target.changed', 'audit']) {
+    const shown = JSON.stringify(await answer(`GET /api/${route}`));
+    assert.match(shown, /"safer?"/, route);
+    assert.doesNotMatch(shown, /sesame/, route);
+  }
+});

@@ -29,9 +29,18 @@ import {
   ProbeAddressSchema,
   PushesSchema,
   RemoteWritesSchema,
+  TargetEditSchema,
   WatchRequestSchema,
 } from '../schema-settings.ts';
-import { addTarget, checkConfig, probeAddress, readAddedTargets, removeTarget } from '../targets.ts';
+import {
+  addTarget,
+  checkConfig,
+  editTarget,
+  probeAddress,
+  readAddedTargets,
+  removeTarget,
+  restoreTarget,
+} from '../targets.ts';
 
 const JOB = { job: text('the push job, where the token does not say which one') };
 
@@ -73,7 +82,18 @@ export const targetRoutes = [
     isDryRun: true,
     body: ProbeAddressSchema,
     answer: AddressReportSchema,
-    handle: ({ body }) => probeAddress(body.url),
+    handle: ({ body }) => probeAddress(body.url, body.credentials),
+  }),
+  route('put /api/targets/{target}', {
+    summary: 'Change, rename, pause or resume a target that was added without a file',
+    body: TargetEditSchema,
+    answer: AddedTargetsSchema.shape.targets.element,
+    handle: ({ params, body }) => editTarget(params.target, body),
+  }),
+  route('post /api/targets/{target}/restore', {
+    summary: 'Undo the removal of a target, within ten minutes and before a restart',
+    answer: AddedTargetsSchema.shape.targets.element,
+    handle: ({ params }) => restoreTarget(params.target),
   }),
   route('delete /api/targets/{target}', {
     summary: 'Stop monitoring a target that was added without a file',

@@ -1,0 +1,48 @@
+import { Field } from '#components/marks/field.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import type { WatchRequestDto } from '#lib/api/schema-settings.ts';
+
+export type Credentials = NonNullable<WatchRequestDto['credentials']>;
+
+/** The login for a target, and its certificates if it has TLS. Empty fields are left out of the value. */
+export const CredentialFields = ({
+  value,
+  isTls,
+  onChange,
+}: {
+  value: Credentials;
+  isTls: boolean;
+  onChange: (value: Credentials) => void;
+}) => {
+  const t = useTranslations();
+  const propsOf = (name: keyof Credentials) => ({
+    value: value[name] ?? '',
+    spellCheck: false,
+    onChange: (event: { target: { value: string } }) =>
+      onChange({ ...value, [name]: event.target.value || undefined }),
+  });
+  return (
+    <div className="grid gap-3">
+      {isTls &&
+        (['ca', 'cert', 'key'] as const).map((name) => (
+          <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
+            <textarea
+              className="field min-h-14 font-mono text-12"
+              rows={2}
+              placeholder="-----BEGIN …"
+              autoComplete="off"
+              {...propsOf(name)}
+            />
+          </Field>
+        ))}
+      <Field label={t('ui.watch.credentials.username')}>
+        <input className="field" autoComplete="off" {...propsOf('username')} />
+      </Field>
+      {(['password', 'token'] as const).map((name) => (
+        <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
+          <input className="field" type="password" autoComplete="new-password" {...propsOf(name)} />
+        </Field>
+      ))}
+    </div>
+  );
+};

@@ -1,0 +1,70 @@
+import { useState } from 'react';
+
+import { Button } from '#components/marks/button.tsx';
+import { Field } from '#components/marks/field.tsx';
+import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
+import { request } from '#lib/view/client/http.ts';
+
+import { CredentialFields } from './credential-fields.tsx';
+import type { Credentials } from './credential-fields.tsx';
+
+export const EditTarget = ({
+  target,
+  onSaved,
+}: {
+  target: AddedTargetsDto['targets'][number];
+  onSaved: () => void;
+}) => {
+  const t = useTranslations();
+  const [name, setName] = useState(target.name);
+  const [url, setUrl] = useState(`${target.scheme}://${target.address}${target.path}`);
+  const [bodyContains, setBodyContains] = useState(target.bodyContains ?? '');
+  // Undefined: the stored ones stay.
+  const [credentials, setCredentials] = useState<Credentials | undefined>(
+    target.hasCredentials ? undefined : {},
+  );
+  const [, written = target.scheme, address = '', path = '/'] =
+    /^(?:(\w+):\/\/)?([^/]*)(\/.*)?$/.exec(url.trim()) ?? [];
+  const scheme = /^(?:https|tls|rediss)$/i.test(written) ? 'https' : 'http';
+  const { error, isBusy, submit } = useSubmit(async () => {
+    await request('put /api/targets/{target}', {
+      target: target.id,
+      body: { name, scheme, address, path, bodyContains, credentials },
+    });
+    onSaved();
+  });
+  return (
+    <form className="grid gap-3" onSubmit={submit}>
+      <Field label={t('ui.watch.name')}>
+        <input className="field font-mono" value={name} onChange={(event) => setName(event.target.value)} />
+      </Field>
+      <Field label={t('ui.watch.address')}>
+        <input className="field font-mono" value={url} onChange={(event) => setUrl(event.target.value)} />
+      </Field>
+      {target.kind === 'heartbeat' && (
+        <Field label={t('ui.watch.contains')}>
+          <input
+            className="field font-mono"
+            value={bodyContains}
+            onChange={(event) => setBodyContains(event.target.value)}
+          />
+        </Field>
+      )}
+      {credentials === undefined ? (
+        <Button type="button" className="justify-self-start" onClick={() => setCredentials({})}>
+          {t('ui.watch.replace-credentials')}
+        </Button>
+      ) : (
+        !['tcp', 'prometheus'].includes(target.kind) && (
+          <CredentialFields value={credentials} isTls={scheme === 'https'} onChange={setCredentials} />
+        )
+      )}
+      <Button type="submit" className="primary justify-self-start" disabled={isBusy}>
+        {t('ui.watch.save')}
+      </Button>
+      <Failure message={error} />
+    </form>
+  );
+};

@@ -1,0 +1,58 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { z } from 'zod';
+
+import { accessKeys, createAccessReader } from '#lib/config/access.ts';
+import type { Access } from '#lib/model/access.ts';
+
+const line = z
+  .string()
+  .min(1)
+  .max(8000)
+  .regex(/^\P{Cc}*$/u, 'must be one line')
+  .optional();
+const pem = z.string().min(1).max(50_000).optional();
+
+/** What a user enters to reach a secured target. Only the values: a file name would let users read our files. */
+export const storedCredentials = z.strictObject({
+  username: line,
+  password: line,
+  token: line,
+  ca: pem,
+  cert: pem,
+  key: pem,
+});
+export type Credentials = z.infer<typeof storedCredentials>;
+
+const holds = (check: () => unknown): boolean => {
+  try {
+    return check() !== false;
+  } catch {
+    return false;
+  }
+};
+
+export const enteredCredentials = storedCredentials.superRefine((given, context) => {
+  const report = (field: string, message: string): void =>
+    context.addIssue({ code: 'custom', path: [field], message });
+  const { cert, key } = given;
+  if (given.token !== undefined && (given.username ?? given.password) !== undefined)
+    report('token', 'give a token or a password, not both');
+  for (const field of ['ca', 'cert'] as const)
+    if (given[field] !== undefined && !holds(() => new X509Certificate(given[field] ?? '')))
+      report(field, 'isn’t a certificate. Paste the text that begins with -----BEGIN CERTIFICATE-----');
+  if (
+    (cert ?? key) !== undefined &&
+    !holds(() => new X509Certificate(cert ?? '').checkPrivateKey(createPrivateKey(key ?? '')))
+  )
+    report('key', 'paste both the client certificate and its own key, as PEM without a passphrase');
+});
+
+/** The credentials with the keys of `quorate.yml`. */
+export const settingsOf = ({ username, password, token, ca, cert, key }: Credentials = {}): object => ({
+  ...((username ?? password) === undefined ? {} : { basic_auth: { username, password } }),
+  ...(token === undefined ? {} : { bearer_token: token.replace(/^Bearer /i, '') }),
+  ...((ca ?? cert) === undefined ? {} : { tls_config: { ca, cert, key } }),
+});
+
+export const accessOf = (credentials?: Credentials): Access =>
+  createAccessReader(null, () => undefined).read(z.object(accessKeys).parse(settingsOf(credentials)), []);

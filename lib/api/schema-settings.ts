@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { PUSH_FORMATS, PUSH_LOSSES } from '#lib/model/push-loss.ts';
 
 import { parseHostPort } from '#lib/model/host-port.ts';
+import { enteredCredentials } from '#lib/targets/credentials.ts';
 import { TARGET_KINDS } from '#lib/targets/kinds.ts';
 
 /** Schemas of `/api/targets…`: targets added without a configuration file. */
@@ -12,7 +13,10 @@ const instant = z.string().meta({ format: 'date-time' });
 const systemName = z.string().nullable();
 
 /** `POST /api/targets/probe { url }`: detects what is running at an address before monitoring it. */
-export const ProbeAddressSchema = z.object({ url: z.string().min(1).max(2000) });
+export const ProbeAddressSchema = z.object({
+  url: z.string().min(1).max(2000),
+  credentials: enteredCredentials.optional(),
+});
 export const AddressReportSchema = z.object({
   /** The address to monitor, as `host:port`. */
   address: z.string(),
@@ -35,6 +39,10 @@ export const AddressReportSchema = z.object({
   status: z.number().nullable(),
   /** Why nothing was detected, verbatim. */
   error: z.string().nullable(),
+  /** What the address wants before it can be read. */
+  missing: z.object({ what: z.enum(['ca', 'certificate', 'login']), reason: z.string() }).optional(),
+  /** The cluster that already has a member at this address. */
+  monitoredAs: z.string().optional(),
   elapsedMs: z.number(),
 });
 export type AddressReportDto = z.infer<typeof AddressReportSchema>;
@@ -53,12 +61,27 @@ export const WatchRequestSchema = z.object({
   path: z.string().startsWith('/').max(2000).default('/'),
   /** ID of the cluster or job that it belongs to. */
   name: z.string().regex(/^[a-z0-9][a-z0-9._-]{0,62}$/),
+  /** Never returned. Certificates and the key are PEM texts. */
+  credentials: enteredCredentials.optional(),
+  /** For an HTTP check: a text that the response must contain. */
+  bodyContains: z.string().max(1000).optional(),
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 
+/** Absent fields stay as they are. Credentials are replaced as a whole. */
+export const TargetEditSchema = WatchRequestSchema.omit({ kind: true })
+  .extend({
+    scheme: WatchRequestSchema.shape.scheme.unwrap(),
+    path: WatchRequestSchema.shape.path.unwrap(),
+    isPaused: z.boolean(),
+  })
+  .partial();
+
 export const AddedTargetsSchema = z.object({
   targets: z.array(
-    WatchRequestSchema.extend({
+    WatchRequestSchema.omit({ credentials: true }).extend({
+      hasCredentials: z.boolean(),
+      isPaused: z.boolean(),
       address: z.string(),
       id: z.string(),
       system: systemName,

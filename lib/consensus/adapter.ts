@@ -54,6 +54,8 @@ export interface HttpRequest {
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly okStatus: readonly number[];
+  /** Where a user and a password are exchanged for the token that this request needs. */
+  readonly tokenPath?: string;
 }
 
 /** A text sent over TCP, with TLS if the scheme is `https`. The reply ends when the member closes the connection. */
@@ -224,8 +226,15 @@ export const requestTo = (
       target: { kind: 'serf', host, port, request: endpoint.serf, access },
     };
   const url = `${scheme}://${place}${endpoint.path}`;
-  const { okStatus: status, body = null, headers } = endpoint;
-  const target: ProbeTarget = { kind: 'http', url, status, body, access };
+  const { okStatus: status, body = null, headers, tokenPath } = endpoint;
+  const target: ProbeTarget = {
+    kind: 'http',
+    url,
+    status,
+    body,
+    access,
+    ...(tokenPath === undefined ? {} : { tokenPath }),
+  };
   return { url, target: headers === undefined ? target : { ...target, headers } };
 };
 

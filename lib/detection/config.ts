@@ -1,5 +1,6 @@
 import type { Access } from '#lib/model/access.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
+import type { HttpCheck } from '#lib/model/http-check.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -55,7 +56,10 @@ export type PullConfig =
       readonly kind: 'http';
       readonly scheme: 'http' | 'https';
       readonly path: string;
+      /** Empty: any from 200 to 299. */
       readonly status: readonly number[];
+      readonly access?: Access;
+      readonly check?: HttpCheck;
     }
   | { readonly kind: 'tcp' };
 

@@ -83,6 +83,7 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
         timeToDownMs: entry.runtime.timeToDownMs(at),
         lastOutcome: last?.outcome ?? null,
         lastRttMs: last?.rttMs ?? null,
+        expiries: entry.expiries,
         isSecondary: entry.runtime.plan.isSecondary === true,
       };
       put(entry.series.written, nodeSeries(readout, entry.series.labelSets));

@@ -128,6 +128,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     planning.read(spec, answer);
     if (entry === undefined) return;
     if (isAnswered(answer)) isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
+    if (answer.expiries !== entry.expiries && spec.endpoint === 'liveness') entry.expiries = answer.expiries;
     if (memberReports.take(entry, spec, answer)) planning.outdate();
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
   };

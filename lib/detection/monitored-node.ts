@@ -1,3 +1,4 @@
+import type { Expiries } from '#lib/model/certificate.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeStatus, Projection } from '#lib/events/projection.ts';
@@ -34,6 +35,8 @@ export class MonitoredNode {
   shownHeard: Ms | null = null;
   /** The largest φ since the last written series. */
   peakPhi: number | null = null;
+  /** Of the certificates of its liveness probe. */
+  expiries?: Expiries | undefined;
   /** The largest φ since the last point of the history. */
   peakHistory: number | null = null;
   /** What identifies its series, as long as the node has the labels `of`; null: none were written yet. */

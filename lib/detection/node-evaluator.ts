@@ -124,7 +124,8 @@ const defer = (
   { registry, health, isolation }: EvaluatorOptions,
   { key, index = -1, answer }: Extract<Input, { kind: 'answer' }>,
 ): boolean => {
-  if (answer.outcome !== 'ok' || incarnationOf(answer) !== null) return false;
+  if (answer.outcome !== 'ok' || answer.expiries !== undefined || incarnationOf(answer) !== null)
+    return false;
   const node = registry.deferral().defer(index, answer);
   if (node === null) return false;
   isolation.heard(node, answer.monoAt);

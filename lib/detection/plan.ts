@@ -284,7 +284,14 @@ const planTarget = (
     job.pull.kind === 'http' ? `${job.pull.scheme}://${address}${job.pull.path}` : `tcp://${address}`;
   const target: ProbeSpec['target'] =
     job.pull.kind === 'http'
-      ? { kind: 'http', url, status: job.pull.status, body: null, access: OPEN_ACCESS }
+      ? {
+          kind: 'http',
+          url,
+          status: job.pull.status,
+          body: null,
+          access: job.pull.access ?? OPEN_ACCESS,
+          ...(job.pull.check === undefined ? {} : { check: job.pull.check }),
+        }
       : {
           kind: 'tcp',
           host: hostOf(address),

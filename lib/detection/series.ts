@@ -1,6 +1,8 @@
 import type { ConsumerGroup } from '#lib/consensus/consumer-groups.ts';
 import type { MemberMetrics } from '#lib/consensus/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
+import type { Expiries } from '#lib/model/certificate.ts';
 import { NODE_STATES, ROLES } from '#lib/model/node.ts';
 import type { ProbeOutcome } from '#lib/model/node.ts';
 import type { Labels } from '#lib/model/labels.ts';
@@ -30,6 +32,7 @@ export interface NodeReadout {
   readonly timeToDownMs: number | null;
   readonly lastOutcome: ProbeOutcome | null;
   readonly lastRttMs: number | null;
+  readonly expiries?: Expiries | undefined;
   /** Its state is left to the rules of users about `up`. Absent: false. */
   readonly isSecondary?: boolean;
 }
@@ -88,6 +91,12 @@ export const nodeSeries = (
     const value = NODE_SERIES[i]?.value(readout) ?? null;
     if (value !== null) samples.push({ labels, value });
   });
+  // Few nodes have certificates, so these label sets aren't kept.
+  for (const certificate of readout.expiries === undefined ? [] : (['server', 'client'] as const)) {
+    const value = seconds(readout.expiries?.[certificate] ?? null);
+    if (value !== null)
+      samples.push({ labels: { ...labelSets[0], __name__: CERTIFICATE_METRIC, certificate }, value });
+  }
   return samples;
 };
 

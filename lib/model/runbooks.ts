@@ -22,6 +22,7 @@ export const RUNBOOKS = [
   'MonitorLimitReached',
   'ReceiverFailing',
   'HeartbeatFailing',
+  'CertificateExpiring',
   'WatchdogMissed',
   'WatchdogFailed',
   'WatchdogUnconfirmed',

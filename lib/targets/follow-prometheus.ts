@@ -31,7 +31,9 @@ export const followPrometheus = async (options: FollowOptions): Promise<void> =>
   };
   while (!signal.aborted) {
     await sleep(everyMs, undefined, { signal, ref: false }).catch(() => undefined); // aborted
-    const followed = signal.aborted ? [] : added.list().filter(({ kind }) => kind === 'prometheus');
+    const followed = signal.aborted
+      ? []
+      : added.list().filter(({ kind, isPaused }) => kind === 'prometheus' && isPaused !== true);
     const changes = await Promise.all(
       followed.map((target) => follow(target).catch(() => false)), // rejected, or disk full: retried next time
     );

@@ -4,6 +4,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { TESTS, testFileOf } from './builtin-tests.ts';
+import { CERTIFICATE_RULES } from './certificate-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 
@@ -205,7 +206,11 @@ const groupOf = (
 /** The rules for all clusters, which use only metrics that this monitor generates. */
 export const builtinRules = groupOf(
   'quorate',
-  [...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })), ...OWN_RULES],
+  [
+    ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
+    ...OWN_RULES,
+    ...CERTIFICATE_RULES,
+  ],
   5000,
 );
 

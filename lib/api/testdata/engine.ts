@@ -397,6 +397,8 @@ export const engine: Engine = {
       elapsedMs: 1,
     }),
     watch: async () => target,
+    edit: () => target,
+    restore: () => target,
     unwatch: () => true,
     readRules: async () => 'groups: []\n',
     readGrafanaRules: async () => 'apiVersion: 1\n',

@@ -188,3 +188,11 @@ groups:
         annotations:
           summary: Quorate can’t notify {{ $labels.subject }}.
           description: "Its messages don’t arrive. Test it under Settings ▸ Notifications. Details: {{ $labels.reason }}"
+      - alert: CertificateExpiring
+        expr: min by (certificate, target) (label_replace(label_replace(quorate_certificate_expiry_timestamp_seconds, "target", "$1", "node", "(.+)"), "target", "$1", "instance", "(.+)")) - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} has less than 14 days left.
+          description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.

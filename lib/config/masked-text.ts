@@ -4,7 +4,7 @@ import { isPublicParameter, maskUrl, SECRET } from '#lib/model/secret.ts';
 import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
 /** Keys with a secret as value. The names of files with secrets aren't secret. */
-const SECRET_KEY = /^(?:password|credentials|secrets|key|.*(?:secret|token)|.*_key)$/;
+const SECRET_KEY = /^(?:password|credentials|secrets|key|body|.*(?:secret|token)|.*_key)$/;
 /** Mappings of names that users choose, whose values may be tokens. */
 const FREE_KEYS = /^(?:headers|endpoint_params|proxy_connect_header)$/;
 /** What a receiver may show: all its other settings could be secret in one of the many services. */

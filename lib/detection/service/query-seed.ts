@@ -49,6 +49,9 @@ export interface SeedQuery {
   readonly cluster?: string;
 }
 
+/** A busy member takes a while to check a password. */
+const LOGIN_MS = 2000;
+
 /** Sends each request as a separate probe, with the configured credentials. */
 export const requestByProbe =
   (member: MemberAccess, connector: Connector, clock: Clock): RequestEndpoint =>
@@ -63,7 +66,8 @@ export const requestByProbe =
         prober.close();
         resolve(answer);
       });
-      timer = setTimeout(() => flight.expire(), endpoint.timeoutMs);
+      const mayLogIn = 'tokenPath' in endpoint && member.access.authorization !== null;
+      timer = setTimeout(() => flight.expire(), endpoint.timeoutMs + (mayLogIn ? LOGIN_MS : 0));
     });
   };
 

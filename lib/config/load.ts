@@ -19,6 +19,7 @@ import { discoveriesOf } from './discovery-keys.ts';
 import { externalLabels } from './external-labels.ts';
 import { notifyConfig } from './notify.ts';
 import { otlpKeys, otlpSettings } from './otlp-keys.ts';
+import { pullConfig, pullKeys } from './pull-keys.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Places, Reading } from './reading.ts';
 import { forwardKeys, forwards, readFrom, readFromKeys, remoteReads, remoteWrites } from './remote-keys.ts';
@@ -180,12 +181,7 @@ const heartbeatJobs = (root: Root, reading: Reading): Config['heartbeats'] =>
           ? null
           : job.tcp !== undefined
             ? { kind: 'tcp' as const }
-            : {
-                kind: 'http' as const,
-                scheme: job.pull?.scheme ?? 'http',
-                path: job.pull?.path ?? '/',
-                status: job.pull?.status ?? [200],
-              },
+            : pullConfig(job.pull ?? pullKeys.parse({}), ['heartbeats', index, 'pull'], reading.access),
       push: pushConfig(job.push, index, reading),
       // Relabeling also applies to configured targets, which then join the discovered ones.
       groups: relabel.length === 0 ? addresses : [],

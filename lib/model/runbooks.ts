@@ -24,6 +24,7 @@ export const RUNBOOKS = [
   'MonitorLimitReached',
   'ReceiverFailing',
   'HeartbeatFailing',
+  'CertificateExpiring',
   'WatchdogMissed',
   'WatchdogFailed',
   'WatchdogUnconfirmed',

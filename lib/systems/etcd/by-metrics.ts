@@ -34,6 +34,7 @@ export const etcdByMetrics: System = {
     // Only shows when the gateway is back.
     gateway: {
       path: '/v3/maintenance/status',
+      tokenPath: '/v3/auth/authenticate',
       body: '{}',
       parse: 'none',
       intervalMs: 30_000,

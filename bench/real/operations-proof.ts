@@ -48,6 +48,7 @@ export const proveOperations = async (
         judge(verdict, operator.writes, operator.changes),
       );
       for (const { sentence } of wrong) problems.add(`"${sentence}"`);
+      if (problems.size > 0) await operator.acceptSize();
       isRight &&= problems.size === 0;
       const counts = [right, open, wrong].map(({ length }) => String(length));
       onRow([`${system.id} ${versionOf(system)}`, name, ...counts, [...problems].join('; ')]);

@@ -85,7 +85,7 @@ export const OPERATIONS: readonly Operation[] = [
       const password = randomUUID();
       await operator.change(async () => operator.system.setPassword?.(password, operator.members));
       await interrupt(operator);
-      await operator.tellPassword(password);
+      await operator.storePassword(password);
     },
   },
   {

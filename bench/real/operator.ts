@@ -58,7 +58,7 @@ export class Operator {
     await this.change(async () => this.system.join?.(this.members));
     const password = randomUUID();
     await this.change(async () => this.system.setPassword?.(password, this.members));
-    await this.tellPassword(password);
+    await this.storePassword(password);
     await this.restartQuorate();
     void this.#keepWriting();
     void this.#keepLooking();
@@ -126,7 +126,7 @@ export class Operator {
   }
 
   /** Puts the password where Quorate reads it. */
-  async tellPassword(password: string): Promise<void> {
+  async storePassword(password: string): Promise<void> {
     writeFileSync(this.#secrets.passwordFile, password);
     await this.#product?.change('POST /-/reload');
   }
@@ -167,6 +167,11 @@ export class Operator {
     await eventually('it is shown as healthy', isHealthy, 90_000).catch(() => {
       throw new Error(`it stays at "${this.verdicts.at(-1)?.sentence}"`);
     });
+  }
+
+  /** Keeps a member that Quorate takes for missing from spoiling the next operations. */
+  async acceptSize(): Promise<void> {
+    await this.#product?.change(`POST /api/clusters/${this.system.id}/accept-size`).catch(() => undefined);
   }
 
   async end(): Promise<void> {

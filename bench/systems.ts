@@ -7,6 +7,7 @@ import { systemOf } from '#lib/systems/registry.ts';
 import { enterNamespace } from './abuse/namespace.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';
 import { OPERATIONS_HEAD, proveOperations } from './real/operations-proof.ts';
+import { OPERATIONS } from './real/operations.ts';
 import { prove } from './real/proof.ts';
 import type { Outcome } from './real/proof.ts';
 import { startQuorate } from './real/quorate.ts';
@@ -19,12 +20,13 @@ import type { RealSystem } from './real/system.ts';
  * of them briefly, with Quorate from source.
  *
  * Then it operates the secured clusters in `bench/operations`, where the writes of their own clients are the judge.
- * `--only faults` and `--only operations` run one half.
+ * `--only faults` and `--only operations` run one half, and `--operation grow` only the operations named.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     only: { type: 'string' },
+    operation: { type: 'string', multiple: true },
     faults: { type: 'string' },
     built: { type: 'boolean', default: false },
   },
@@ -112,6 +114,9 @@ for (const { system } of systems) {
 if (systems.length > 0) console.log([...rows, '', ...notes].join('\n').trim());
 
 if (operated.length > 0) console.log(`\n${row(OPERATIONS_HEAD)}\n${row(OPERATIONS_HEAD.map(() => '---'))}`);
+const operations = OPERATIONS.filter(({ name }) => values.operation?.includes(name) ?? true);
 for (const { secured } of operated)
-  areRight = (await proveOperations(secured, values.built, (cells) => console.log(row(cells)))) && areRight;
+  areRight =
+    (await proveOperations(secured, operations, values.built, (cells) => console.log(row(cells)))) &&
+    areRight;
 process.exitCode = areRight ? 0 : 1;

@@ -4,7 +4,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 
 import { missingFor, versionOf } from './cluster.ts';
 import { createHosts } from './hosts.ts';
-import { OPERATIONS } from './operations.ts';
+import type { Operation } from './operations.ts';
 import { Operator } from './operator.ts';
 import { createSecrets } from './secrets.ts';
 import type { Secured } from './secured-system.ts';
@@ -19,6 +19,7 @@ export const OPERATIONS_HEAD = ['system', 'operation', 'right', 'no claim', 'wro
  */
 export const proveOperations = async (
   secured: Secured,
+  operations: readonly Operation[],
   isBuilt: boolean,
   onRow: (cells: string[]) => void,
 ): Promise<boolean> => {
@@ -34,7 +35,7 @@ export const proveOperations = async (
   try {
     await operator.begin();
     await operator.awaitHealthy();
-    for (const { name, needs, run } of OPERATIONS) {
+    for (const { name, needs, run } of operations) {
       if (needs !== undefined && system[needs] === undefined) continue;
       const before = operator.verdicts.length;
       const problems = new Set<string>();

@@ -98,6 +98,15 @@ isFound(
   ['partition kv-1,kv-2 kv-3,kv-4,kv-5'],
 );
 isFound(
+  'a member leads a cluster of its own',
+  {
+    hears: but('kv-3'),
+    adds: (node) =>
+      node === 'kv-3' ? { state: 'leader', leader: node, term: 2, voters: [node], peers: [] } : {},
+  },
+  ['split-brain kv'],
+);
+isFound(
   'a member cannot write its log, and is silent to the others',
   {
     hears: (node, peer) => node !== 'kv-3' && peer !== 'kv-3',

@@ -85,6 +85,8 @@ const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms
 const missedIn = (snapshot: Observation['snapshot']): Set<string> =>
   new Set(snapshot?.peers.flatMap(({ from, to, up }) => (up === false ? [`${from} ${to}`] : [])));
 
+const isSplit = (snapshot: Observation['snapshot']): boolean => snapshot?.status.splitLeaders !== undefined;
+
 const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Memory => {
   const leader = snapshot?.status.leader ?? null;
   const term = leader?.term ?? before.newestTerm;
@@ -94,7 +96,7 @@ const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Mem
     newestTerm: term,
     newTerms: [...before.newTerms, ...(isNew ? [at] : [])].filter((each) => at - each < TERMS_MS),
     leaderlessSince: leader?.state === 'none' ? (before.leaderlessSince ?? at) : null,
-    rivalsSince: (leader?.claims.length ?? 0) > 1 ? (before.rivalsSince ?? at) : null,
+    rivalsSince: isSplit(snapshot) || (leader?.claims.length ?? 0) > 1 ? (before.rivalsSince ?? at) : null,
     missed: missedIn(snapshot),
   };
 };
@@ -114,7 +116,8 @@ export const observe = (
     snapshot?.status.members.flatMap(({ node, nativeRole }) => (nativeRole === JOINING ? node : [])),
   );
   const members = new Map(snapshot?.members.map((member) => [member.node, member]));
-  const statements = Map.groupBy(snapshot?.peers ?? [], ({ from }) => from);
+  // The parts of a split cluster reject each other, however well the network works.
+  const statements = Map.groupBy(isSplit(snapshot) ? [] : (snapshot?.peers ?? []), ({ from }) => from);
   const sinceMs = (since: Ms | null): Ms => (since === null ? 0 : at - since);
   const snapshotOf = ({ incarnation, measures, ...node }: ObservedNode): NodeSnapshot => {
     const known = memory.nodes.get(node.id);

@@ -5,6 +5,7 @@ import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { MEMBER_RECONNECT_MS } from '#lib/model/certificate.ts';
 import { hostOf, portOf } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { Labels } from '#lib/model/labels.ts';
@@ -173,6 +174,10 @@ const probesOf = (
         endpoint: endpoint === adapter.liveness ? 'liveness' : endpoint,
         reads: adapter.fields[endpoint] === undefined ? null : endpoint,
         ...sent,
+        target:
+          endpoint === adapter.liveness && sent.target.kind === 'http' && cluster.scheme === 'https'
+            ? { ...sent.target, reconnectMs: MEMBER_RECONNECT_MS }
+            : sent.target,
         job: cluster.name,
         intervalMs: request.intervalMs,
         timeoutMs: request.timeoutMs,

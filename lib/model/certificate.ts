@@ -11,9 +11,16 @@ export interface Expiries {
 }
 
 const RECONNECT_MS: Ms = 60_000;
+/** A member may load a bad certificate while it runs. Then no client can write, so the verdict can't wait a minute. */
+export const MEMBER_RECONNECT_MS: Ms = 5000;
 
 /** Whether to replace a TLS connection. It outlives its certificates, while no other client can connect anymore. */
-export const needsHandshake = (ageMs: Ms, expiries: Expiries | undefined, wall: Ms): boolean => {
+export const needsHandshake = (
+  ageMs: Ms,
+  expiries: Expiries | undefined,
+  wall: Ms,
+  maxAgeMs: Ms = RECONNECT_MS,
+): boolean => {
   const expiry = Math.min(expiries?.server ?? Infinity, expiries?.client ?? Infinity) + 1000; // its last second is valid
-  return ageMs >= RECONNECT_MS || (wall >= expiry && wall - ageMs < expiry);
+  return ageMs >= maxAgeMs || (wall >= expiry && wall - ageMs < expiry);
 };

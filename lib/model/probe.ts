@@ -37,6 +37,8 @@ export type ProbeTarget =
       readonly check?: HttpCheck;
       /** The path where etcd exchanges a user and a password for a token. */
       readonly tokenPath?: string;
+      /** How long a TLS connection is used. Absent: a minute. */
+      readonly reconnectMs?: Ms;
       /** JSON body of a POST request; null: GET. */
       readonly body: string | null;
       readonly headers?: Readonly<Record<string, string>>;

@@ -83,6 +83,7 @@ test('endpoints share a token, and renew it without a failed probe', async () =>
 test('a TLS connection is replaced after a minute, and once when a certificate expires', () => {
   const expiries = { server: 900_000, client: 100_000 };
   assert.equal(needsHandshake(5000, expiries, 90_000), false);
+  assert.equal(needsHandshake(5000, expiries, 90_000, 5000), true);
   assert.equal(needsHandshake(60_000, expiries, 90_000), true);
   assert.equal(needsHandshake(5000, expiries, 102_000), true);
   assert.equal(needsHandshake(5000, expiries, 110_000), false);

@@ -12,19 +12,20 @@ export interface TlsPlace {
   readonly host: string;
   readonly port: number;
   readonly access: Access;
+  readonly reconnectMs?: Ms | undefined;
 }
 
 /** Connects again regularly, and adds the expiry dates of the certificates to each answer. */
 export const withHandshakes = (
   prober: Prober,
-  { host, port, access }: TlsPlace,
+  { host, port, access, reconnectMs }: TlsPlace,
   { clock, connector }: ProberOptions,
 ): Prober => {
   let connectedAt = clock.mono();
   let expiries: ProbeAnswer['expiries'];
   return {
     probe: (fresh, done) => {
-      const isNew = fresh || needsHandshake(clock.mono() - connectedAt, expiries, clock.wall());
+      const isNew = fresh || needsHandshake(clock.mono() - connectedAt, expiries, clock.wall(), reconnectMs);
       if (isNew) connectedAt = clock.mono();
       return prober.probe(isNew, (answer) => {
         expiries = connector.certificates.of(host, port, access) ?? expiries;

@@ -92,7 +92,7 @@ const tlsPlaceOf = (target: ProbeTarget): TlsPlace | null => {
   if (target.kind !== 'http') return 'isTls' in target && target.isTls ? target : null;
   if (!target.url.startsWith('https:')) return null;
   const { hostname: host, port } = new URL(target.url);
-  return { host, port: Number(port || 443), access: target.access };
+  return { host, port: Number(port || 443), access: target.access, reconnectMs: target.reconnectMs };
 };
 
 const mayLogIn = (target: ProbeTarget): boolean =>

@@ -1,9 +1,21 @@
-import { ADMIN_PASSWORD, cli, command, configure, REDIS, seededAt } from '../real/redis.ts';
+import assert from 'node:assert/strict';
+
+import {
+  ADMIN_PASSWORD,
+  cli,
+  command,
+  configure,
+  REDIS,
+  restoring,
+  seededAt,
+  userLines,
+} from '../real/redis.ts';
 import type { Secured } from '../real/secured-system.ts';
 
 const PORT = 6379;
 /** One in each third of the slots. */
 const KEYS = ['b', 'c', 'a'];
+const RIGHTS = '+info +cluster|info +cluster|nodes';
 const CREATE_MS = 60_000;
 
 export const secured: Secured = (secrets) => ({
@@ -16,6 +28,7 @@ export const secured: Secured = (secrets) => ({
       `masterauth ${ADMIN_PASSWORD}`,
       'cluster-enabled yes',
       'tls-cluster yes',
+      ...userLines(secrets, RIGHTS),
       'cluster-node-timeout 3000',
       `cluster-announce-ip ${member.address}`,
     ];
@@ -29,8 +42,27 @@ export const secured: Secured = (secrets) => ({
   write: async ([any]) => {
     for (const key of KEYS) await command(secrets, `${any?.address}`, PORT, `SET ${key} ${Date.now()}`);
   },
+  membership: {
+    add: async () => undefined,
+    admit: ({ address }, [any]) =>
+      cli(
+        secrets,
+        `--cluster add-node ${address}:${PORT} ${any?.address}:${PORT} --cluster-slave`,
+        CREATE_MS,
+      ),
+    remove: async (member, others) => {
+      for (const { address } of others) {
+        const nodes = (await cli(secrets, `-h ${address} CLUSTER NODES`)).split('\n');
+        const line = nodes.find((each) => each.includes(` ${member.address}:`));
+        if (line === undefined) continue;
+        assert.match(line, /connected\s*$/, 'it still serves slots');
+        await command(secrets, address, PORT, `CLUSTER FORGET ${line.split(' ')[0]}`);
+      }
+    },
+  },
+  restore: restoring(secrets, PORT),
   setPassword: async (password, all) => {
-    const user = `ACL SETUSER quorate reset on >${password} -@all +info +cluster|info +cluster|nodes`;
+    const user = `ACL SETUSER quorate reset on >${password} -@all ${RIGHTS}`;
     for (const { address } of all)
       for (const line of [user, 'CONFIG REWRITE']) await command(secrets, address, PORT, line);
   },

@@ -1,29 +1,56 @@
-import { ADMIN_PASSWORD, cli, command, configure, REDIS, seededAt } from '../real/redis.ts';
+import assert from 'node:assert/strict';
+
+import {
+  ADMIN_PASSWORD,
+  cli,
+  command,
+  configure,
+  REDIS,
+  restoring,
+  seededAt,
+  userLines,
+} from '../real/redis.ts';
+import type { Secrets } from '../real/secrets.ts';
 import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
 
 const [SERVER, SENTINEL] = [6379, 26_379];
 const SENTINEL_RIGHTS = ['myid', 'get-master-addr-by-name', 'master', 'replicas', 'sentinels']
   .map((name) => `+sentinel|${name}`)
   .join(' ');
 
+/** The master's address, as the first Sentinel gives it. */
+const masterOf = async (secrets: Secrets, [any]: readonly Member[]): Promise<string> => {
+  const reply = await cli(
+    secrets,
+    `-h ${any?.address} -p ${SENTINEL} SENTINEL GET-MASTER-ADDR-BY-NAME cache`,
+  );
+  const [host = ''] = reply.split('\n');
+  assert.match(host, /^[\d.]+$/);
+  return host;
+};
+
 export const secured: Secured = (secrets) => ({
   id: 'redis',
   needs: { [REDIS]: 'redis-server' },
   version: [REDIS, '--version'],
   size: 3,
-  programs: (member, [first = member]) => {
+  programs: async (member, all) => {
+    const master = await masterOf(secrets, all).catch(() => all[0]?.address);
     const server = [
       `masterauth ${ADMIN_PASSWORD}`,
       'min-replicas-to-write 1',
+      ...userLines(secrets, '+info'),
       `replica-announce-ip ${member.address}`,
-      ...(member === first ? [] : [`replicaof ${first.address} ${SERVER}`]),
+      ...(member.address === master ? [] : [`replicaof ${master} ${SERVER}`]),
     ];
     const sentinel = [
       `sentinel announce-ip ${member.address}`,
-      `sentinel monitor cache ${first.address} ${SERVER} 2`,
+      `sentinel monitor cache ${master} ${SERVER} 2`,
       `sentinel auth-pass cache ${ADMIN_PASSWORD}`,
       'sentinel down-after-milliseconds cache 2000',
       'sentinel failover-timeout cache 5000',
+      ...userLines(secrets, `+info ${SENTINEL_RIGHTS}`),
     ];
     return [
       [REDIS, configure(secrets, member, SERVER, server)],
@@ -31,15 +58,19 @@ export const secured: Secured = (secrets) => ({
     ];
   },
   cluster: ([seed]) => seededAt(secrets, `${seed?.address}:${SENTINEL}`),
-  write: async ([any]) => {
-    const master = await cli(
-      secrets,
-      `-h ${any?.address} -p ${SENTINEL} SENTINEL GET-MASTER-ADDR-BY-NAME cache`,
-    );
-    const [host = ''] = master.split('\n');
-    if (!/^[\d.]+$/.test(host)) throw new Error(master);
-    await command(secrets, host, SERVER, `SET now ${Date.now()}`);
+  write: async (running) =>
+    command(secrets, await masterOf(secrets, running), SERVER, `SET now ${Date.now()}`),
+  membership: {
+    add: async () => undefined, // it follows the master that a Sentinel names
+    remove: async (member, others) => {
+      for (const port of [SENTINEL, SERVER])
+        await cli(secrets, `-h ${member.address} -p ${port} SHUTDOWN`).catch(() => undefined); // it may be down
+      assert.notEqual(await masterOf(secrets, others), member.address);
+      for (const { address } of others)
+        await cli(secrets, `-h ${address} -p ${SENTINEL} SENTINEL RESET cache`);
+    },
   },
+  restore: restoring(secrets, SERVER),
   setPassword: async (password, all) => {
     const user = `ACL SETUSER quorate reset on >${password} -@all +info`;
     for (const { address } of all) {

@@ -29,6 +29,9 @@ const add = async (operator: Operator, member: Member): Promise<void> => {
   operator.members = [...operator.members, member];
   rmSync(member.folder, { recursive: true, force: true });
   await operator.start(member);
+  await operator.change(async () =>
+    operator.system.membership?.admit?.(member, operator.members.slice(0, -1)),
+  );
 };
 
 const remove = async (operator: Operator, member: Member): Promise<void> => {
@@ -116,6 +119,8 @@ export const OPERATIONS: readonly Operation[] = [
       for (const spare of operator.all.slice(-1)) await step(operator, spare);
       await operator.restartQuorate();
       await operator.settle();
+      // Quorate may not have seen that the member still worked when it left.
+      if (step === remove) await operator.acceptSize();
     },
   })),
   {

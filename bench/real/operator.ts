@@ -169,7 +169,7 @@ export class Operator {
     });
   }
 
-  /** Keeps a member that Quorate takes for missing from spoiling the next operations. */
+  /** Accepts the smaller cluster, if a member is missing. */
   async acceptSize(): Promise<void> {
     await this.#product?.change(`POST /api/clusters/${this.system.id}/accept-size`).catch(() => undefined);
   }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { existsSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 
 import type { Secrets } from './secrets.ts';
 import { run, WRITE_MS } from './secured-system.ts';
+import type { SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
 
 /** What the secured Redis with Sentinel and Redis Cluster share. `REDIS` may name a `valkey-server`. */
@@ -42,6 +43,23 @@ export const configure = (
   if (!existsSync(file)) writeFileSync(file, [...own, ...tls, ...more, ''].join('\n'));
   return file;
 };
+
+/** Quorate's user in the configuration of a member that joins later: Redis doesn't replicate users. */
+export const userLines = ({ passwordFile }: Secrets, rights: string): string[] =>
+  existsSync(passwordFile) ? [`user quorate on >${readFileSync(passwordFile, 'utf8')} -@all ${rights}`] : [];
+
+/** Sets each server back to its own snapshot. */
+export const restoring =
+  (secrets: Secrets, port: number): NonNullable<SecuredSystem['restore']> =>
+  async (all, whileStopped) => {
+    for (const { address, folder } of all) {
+      await command(secrets, address, port, 'SAVE');
+      copyFileSync(`${folder}/dump.rdb`, `${folder}/backup.rdb`);
+    }
+    await whileStopped(async () => {
+      for (const { folder } of all) copyFileSync(`${folder}/backup.rdb`, `${folder}/dump.rdb`);
+    });
+  };
 
 /** The cluster in Quorate's configuration. */
 export const seededAt = ({ ca, passwordFile }: Secrets, seed: string): object => ({

@@ -20,6 +20,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly membership?: {
     /** Called before the member starts. */
     readonly add: (member: Member, others: readonly Member[]) => Promise<unknown>;
+    /** Called after it has started. */
+    readonly admit?: (member: Member, others: readonly Member[]) => Promise<unknown>;
     readonly remove: (member: Member, others: readonly Member[]) => Promise<unknown>;
   };
   /** Restores a backup that it takes now. @param whileStopped runs work between a stop and a start of all members */

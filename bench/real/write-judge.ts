@@ -22,7 +22,9 @@ export interface Verdict {
 /** Whether a verdict says that writes are accepted; null: it leaves that open. */
 const claimOf = ({ level, sentence }: Verdict): boolean | null => {
   if (/can’t accept writes|refuses writes/.test(sentence)) return false;
-  return level === 'healthy' || /\bworking\b|still works|can’t tolerate another/.test(sentence) ? true : null;
+  return level === 'healthy' || /\bworking\b|still works|voters left|can’t tolerate another/.test(sentence)
+    ? true
+    : null;
 };
 
 /**

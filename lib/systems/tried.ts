@@ -22,7 +22,7 @@ export const TRIED: Readonly<Record<string, string | null>> = {
   patroni: 'Patroni 3.0, 4.1',
   rabbitmq: 'RabbitMQ 3.10, 4.2',
   redis: 'Redis 7.0, Valkey 9.1',
-  'redis-cluster': 'Redis 7.0',
+  'redis-cluster': 'Redis 7.0, Valkey 9.1',
   redpanda: null,
   scylladb: null,
   serf: 'Serf 0.8',

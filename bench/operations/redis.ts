@@ -65,7 +65,11 @@ export const secured: Secured = (secrets) => ({
     remove: async (member, others) => {
       for (const port of [SENTINEL, SERVER])
         await cli(secrets, `-h ${member.address} -p ${port} SHUTDOWN`).catch(() => undefined); // it may be down
-      assert.notEqual(await masterOf(secrets, others), member.address);
+      // A Sentinel that is reset during its failover keeps the old master for good.
+      for (const { address } of others) {
+        const master = await cli(secrets, `-h ${address} -p ${SENTINEL} SENTINEL MASTER cache`);
+        assert.ok(!master.split('\n').includes(member.address), 'it is still the master');
+      }
       for (const { address } of others)
         await cli(secrets, `-h ${address} -p ${SENTINEL} SENTINEL RESET cache`);
     },

@@ -22,7 +22,7 @@ const CASES: readonly (readonly [
   en: string,
   zh: string,
 ])[] = [
-  [as('unknown'), as('up'), ...(['node.up info', 'kv-1 is up.', 'kv-1 已恢复正常。'] as const)],
+  [as('unknown'), as('up'), ...(['node.up info', 'kv-1 is up.', 'kv-1 运行正常。'] as const)],
   [
     as('up'),
     as('suspect'),
@@ -60,7 +60,7 @@ const CASES: readonly (readonly [
     as('recovering'),
     ...(['node.recovering info', 'kv-1 is responding again.', 'kv-1 恢复响应。'] as const),
   ],
-  [as('recovering'), as('up'), ...(['node.up info', 'kv-1 is up.', 'kv-1 已恢复正常。'] as const)],
+  [as('recovering'), as('up'), ...(['node.up info', 'kv-1 is up.', 'kv-1 运行正常。'] as const)],
   [
     as('suspect'),
     as('up'),

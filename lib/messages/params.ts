@@ -357,6 +357,7 @@ export interface MessageParams {
   'consensus.log-never': NoParams;
   'consensus.log-unknown': NoParams;
   'consensus.no-log': NoParams;
+  'consensus.none-read': NoParams;
   'consensus.says': NoParams;
   'consensus.says-note': { time: string | null };
   'consensus.member': NoParams;
@@ -1295,6 +1296,7 @@ export interface MessageParams {
   'incidents.state.open': NoParams;
   'incidents.state.ending': NoParams;
   'incidents.state.closed': NoParams;
+  'incidents.state.unmonitored': NoParams;
   'incidents.open-for': { spanMs: number | null };
   'incidents.lasted-for': { spanMs: number | null };
   'incidents.keys': NoParams;
@@ -1303,6 +1305,8 @@ export interface MessageParams {
   'incidents.close': NoParams;
   'incidents.recovered': { endedAt: string | null };
   'incidents.ended': { endedAt: string | null };
+  'incidents.unmonitored': { text: string | null };
+  'incidents.unmonitored-since': { endedAt: string | null };
   'incidents.part-of': { id: string | null };
   'incidents.unknown': { id: string | null };
   'incidents.take': NoParams;
@@ -1629,6 +1633,9 @@ export interface MessageParams {
   'ui.watch.nothing': { address: string | null };
   'ui.watch.only-open': { address: string | null };
   'ui.watch.twice': { name: string | null };
+  'ui.watch.open-cluster': NoParams;
+  'ui.watch.other-ways': NoParams;
+  'ui.watch.maybe-secured': NoParams;
   'ui.watch.missing.ca': NoParams;
   'ui.watch.missing.certificate': NoParams;
   'ui.watch.missing.login': NoParams;
@@ -1640,7 +1647,14 @@ export interface MessageParams {
   'ui.watch.credentials.username': NoParams;
   'ui.watch.credentials.password': NoParams;
   'ui.watch.credentials.token': NoParams;
+  'ui.watch.credentials.headers': NoParams;
+  'ui.watch.credentials.headers-note': NoParams;
+  'ui.watch.conditions': NoParams;
+  'ui.watch.method': NoParams;
   'ui.watch.contains': NoParams;
+  'ui.watch.matches': NoParams;
+  'ui.watch.json': NoParams;
+  'ui.watch.within': NoParams;
   'ui.watch.edit': NoParams;
   'ui.watch.save': NoParams;
   'ui.watch.pause': NoParams;
@@ -1831,6 +1845,7 @@ export interface MessageParams {
   'ui.last-known-state': NoParams;
   'ui.connecting': NoParams;
   'ui.scrapers': { count: number };
+  'ui.scraped-count': { count: number };
   'ui.theme': NoParams;
   'ui.language': NoParams;
   'ui.help': NoParams;

@@ -69,7 +69,11 @@ export const createGroupQuorum = (
       return failoverQuorum({
         sentinels: voters.map(livenessOf),
         votesNeeded: rules.votesNeeded,
-        servers: roster.learners.map(serverOf),
+        // Until a server is known, any member that wasn't read may be one.
+        servers: (roster.learners.length > 0
+          ? roster.learners
+          : voters.filter((node) => !statedBy.has(node))
+        ).map(serverOf),
         leader,
         broken,
       });

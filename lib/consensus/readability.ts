@@ -54,7 +54,9 @@ const quoted = ({ why, members }: ClusterStatus, liveness: LivenessOf): Text | n
   const { failure } = liveness(node);
   if (failure !== undefined) return message('why.failing', { list, nodes, ...failure });
   const error = list === 'unreadable' ? members.find((member) => member.node === node)?.readError : null;
-  return error == null ? why : message('why.failing', { list, nodes, kind: 'answer', error });
+  return error == null
+    ? why
+    : message('why.failing', { list, nodes, kind: 'answer', error: error.replace(/\.$/, '') });
 };
 
 /**
@@ -75,7 +77,10 @@ export const withReasons = (
       ? {
           ...status,
           level: 'unknown',
-          sentence: message('verdict.unreadable', { name: status.name, error: first.error }),
+          sentence: message('verdict.unreadable', {
+            name: status.name,
+            error: first.error.replace(/\.$/, ''),
+          }),
           why: message('why.unreadable', { nodes: unreadable.map(({ node }) => node).join(', ') }),
         }
       : { ...status, why: quoted(status, liveness) };

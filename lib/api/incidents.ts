@@ -48,6 +48,7 @@ const incidentDto = (incident: Shown, { clusters }: State, lang: Lang): Incident
     severity: incident.severity,
     since: iso(incident.since),
     endedAt: isoOrNull(incident.endedAt),
+    isUnmonitored: incident.isUnmonitored,
     clusters: incident.clusters.map((id) => ({ id, name: clusters.get(id)?.status.name ?? id })),
     nodes: [...incident.nodes],
     news: incident.news.map((text) => textDto(text, lang)),

@@ -16,6 +16,8 @@ export const IncidentSchema = z.object({
   severity: z.enum(['critical', 'warning']),
   since: instant,
   endedAt: instant.nullable(),
+  /** It ended after something in it was removed or paused, which may not have recovered. */
+  isUnmonitored: z.boolean().optional(),
   clusters: z.array(z.object({ id: z.string(), name: z.string() })),
   /** All nodes that were down or suspect during the incident. */
   nodes: z.array(z.string()),

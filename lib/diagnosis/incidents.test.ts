@@ -352,3 +352,36 @@ test('an incident about refused writes has the system’s own reason, and advice
     [[sentence], message('next.refusal', { reason: 'quota' })],
   );
 });
+
+test('a node that is removed while it is down hasn’t recovered, unlike one that is removed afterwards', () => {
+  for (const hasRecovered of [false, true]) {
+    const { projection, pass, setLevel, setNode } = createProjection({
+      web: { mustAgree: false, nodes: { a: {}, b: {} } },
+    });
+    setNode('a', 'down');
+    setLevel('web', 'degraded');
+    pass(1);
+    if (hasRecovered) setNode('a', 'up');
+    pass(1);
+    projection.nodes.delete('a');
+    pass(1);
+    assert.equal(projection.incidents.get('1')?.isUnmonitored ?? false, !hasRecovered);
+  }
+});
+
+test('a rack that fails together with another node is named and dated as in the verdict', () => {
+  const nodes = { a: { rack: 'r1' }, b: { rack: 'r1' }, c: { rack: 'r1' }, d: { rack: 'r2' } };
+  const { projection, pass, setLevel, setNode } = createProjection({ fleet: { mustAgree: false, nodes } });
+  for (const node of Object.keys(nodes)) setNode(node, 'down');
+  setLevel('fleet', 'degraded');
+  pass(1);
+  const sentence = message('verdict.place-gone', {
+    place: 'rack r1',
+    down: 3,
+    sinceAt: new Date(START - 30_000).toISOString(),
+  });
+  projection.clusters.set('fleet', { ...(projection.clusters.get('fleet') ?? assert.fail()), sentence });
+  pass(1);
+  const [rack, other] = projection.incidents.get('1')?.news ?? [];
+  assert.deepEqual([rack, other?.params.nodes], [sentence, 'd']);
+});

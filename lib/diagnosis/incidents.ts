@@ -82,6 +82,17 @@ const nodesText = (nodes: readonly NodeStatus[]): Text => {
     : message(areDown ? 'incident.place' : 'incident.place.silent', { ...params, place });
 };
 
+/** Like the verdict of their group, names a rack or zone that is offline, whichever other nodes have failed. */
+const groupNews = ({ sentence }: ClusterStatus, nodes: readonly NodeStatus[]): Text[] => {
+  const { place, down } = sentence.params;
+  const others = nodes.filter(({ labels }) =>
+    Object.entries(labels).every((label) => label.join(' ') !== place),
+  );
+  if (sentence.code !== 'verdict.place-gone' || nodes.length - others.length !== down)
+    return [nodesText(nodes)];
+  return others.length === 0 ? [sentence] : [sentence, nodesText(others)];
+};
+
 interface Summary {
   readonly news: readonly Text[];
   readonly next: Text | null;
@@ -111,7 +122,7 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
       quorum !== null || diagnosis?.nodes.every((id) => nodes.some((node) => node.id === id)) === true;
     if (diagnosis !== undefined && isWhole && isExplained)
       return { news: diagnosis.news, next: diagnosis.next };
-    if (quorum === null) return { news: [nodesText(nodes)], next: null };
+    if (quorum === null) return { news: groupNews(cluster, nodes), next: null };
     // Nodes that failed after the diagnosis: what the cluster has lost comes first, until the next one explains them.
     return {
       news: [level === 'lost' ? sentence : (why ?? sentence), ...(diagnosis?.news ?? [])],
@@ -128,15 +139,29 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
 const weightOf = ({ news }: Summary): number =>
   news.reduce((sum, { code, params }) => {
     if (refusalIn({ code, params })?.writes === 'all') return sum + 10_000;
-    const count = typeof params.count === 'number' ? params.count : 0;
+    const count = Number((code === 'verdict.place-gone' ? params.down : params.count) ?? 0);
     return sum + count + (code.startsWith('cause.') ? 1000 : 0);
   }, 0);
+
+/** Whether part of an incident isn't monitored any more. A cluster with a quorum recovers by replacing a node. */
+const isUnmonitored = (incident: Status, { clusters, nodes }: Projection): boolean =>
+  incident.clusters.some((id) => !clusters.has(id)) ||
+  (incident.clusters.every((id) => clusters.get(id)?.quorum === null) &&
+    incident.nodes.some((id) => !nodes.has(id)));
 
 /**
  * Updates an incident with the current problems. Keeps the most informative summary while the incident winds down.
  */
-const continued = (incident: Status, troubles: readonly Trouble[], at: Ms): Status => {
-  if (troubles.length === 0) return incident.endedAt === null ? { ...incident, endedAt: at } : incident;
+const continued = (
+  incident: Status,
+  troubles: readonly Trouble[],
+  projection: Projection,
+  at: Ms,
+): Status => {
+  if (troubles.length === 0)
+    return incident.endedAt === null
+      ? { ...incident, endedAt: at, isUnmonitored: isUnmonitored(incident, projection) || undefined }
+      : incident;
   const summary = summaryOf(troubles);
   const isFuller = weightOf(summary) >= weightOf(incident);
   const isGrave = troubles.some(({ cluster }) => cluster === null || cluster.level === 'lost');
@@ -145,6 +170,7 @@ const continued = (incident: Status, troubles: readonly Trouble[], at: Ms): Stat
     severity: isGrave ? 'critical' : incident.severity,
     since: Math.min(incident.since, ...troubles.map(({ since }) => since)),
     endedAt: null,
+    isUnmonitored: undefined,
     clusters: union(
       incident.clusters,
       troubles.flatMap(({ cluster }) => cluster?.id ?? []),
@@ -319,7 +345,7 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
     // A cluster whose level is unknown, as after a restart, hasn't recovered.
     if (!parts.has(id) && status.clusters.some((each) => projection.clusters.get(each)?.level === 'unknown'))
       return [];
-    const now = continued(whole(status), parts.get(id) ?? [], at);
+    const now = continued(whole(status), parts.get(id) ?? [], projection, at);
     if (now.endedAt !== null && (id === closing || at - now.endedAt >= QUIET_MS))
       return [draftOf('closed', now, detailOf(projection.incidents.get(id)))];
     return isSame(status, now) ? [] : [draftOf('changed', now)];
@@ -336,7 +362,7 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
         news: [],
         next: null,
       } as const;
-      return draftOf('opened', continued({ id, since, ...nothing }, own, at));
+      return draftOf('opened', continued({ id, since, ...nothing }, own, projection, at));
     });
   return [...known, ...opened];
 };

@@ -196,6 +196,8 @@ export const IncidentStatusSchema = z.object({
   since: z.number(),
   /** When its last problem ended; null while there is one. */
   endedAt: z.number().nullable(),
+  /** It ended after something in it was removed or paused, which may not have recovered. */
+  isUnmonitored: z.boolean().optional(),
   clusters: z.array(z.string()),
   /** Every node that was down or suspect during the incident. */
   nodes: z.array(z.string()),

@@ -78,6 +78,7 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
     grouped(alerts, ({ incident }) => incident).map(([id, members]) => {
       if (id === null) return { id: 'none', title: t('alerts.no-incident'), note: null, alerts: members };
       const incident = incidents?.find((each) => each.id === id);
+      const by = [...new Set(members.flatMap(({ acknowledgement }) => acknowledgement?.by ?? []))].join(', ');
       return {
         id,
         title: (
@@ -92,7 +93,10 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
             )}
           </Link>
         ),
-        note: incident !== undefined && <OwnerName incident={incident} />,
+        note:
+          incident?.owner === null && by !== ''
+            ? t('alerts.acknowledged-by', { by })
+            : incident !== undefined && <OwnerName incident={incident} />,
         alerts: members,
       };
     });

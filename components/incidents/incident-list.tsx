@@ -33,6 +33,8 @@ const glyphOf = ({ state, severity }: IncidentDto): GlyphName => (state === 'ope
 
 const IncidentState = ({ incident }: { incident: IncidentDto }) => {
   const t = useTranslations();
+  if (incident.isUnmonitored)
+    return <Marked glyph="unknown" ink="text-unknown-ink" word={t('incidents.state.unmonitored')} />;
   const ink =
     incident.state !== 'open'
       ? 'text-ok-ink'

@@ -59,7 +59,16 @@ const Meaning = ({ incident }: { incident: IncidentPageDto }) => {
     ...(next === null ? [] : [write(next)]),
     ...(endedAt === null
       ? []
-      : [t(state === 'ending' ? 'incidents.recovered' : 'incidents.ended', { endedAt })]),
+      : [
+          t(
+            incident.isUnmonitored
+              ? 'incidents.unmonitored-since'
+              : state === 'ending'
+                ? 'incidents.recovered'
+                : 'incidents.ended',
+            { endedAt },
+          ),
+        ]),
     ...(correction === null ? [] : [write(correction)]),
   ];
   return (
@@ -162,7 +171,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
     <>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead
-          glyph={state === 'open' ? severity : 'up'}
+          glyph={state === 'open' ? severity : incident.isUnmonitored ? 'unknown' : 'up'}
           headline={<News incident={incident} />}
           className="min-w-[min(100%,420px)] flex-1"
         >

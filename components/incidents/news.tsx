@@ -9,14 +9,22 @@ import type { IncidentDto } from '#lib/api/schema-incidents.ts';
  * isn't over.
  */
 export const News = ({
-  incident: { state, partOf, news },
+  incident: { state, partOf, news, isUnmonitored },
 }: {
-  incident: Pick<IncidentDto, 'state' | 'partOf' | 'news'>;
+  incident: Pick<IncidentDto, 'state' | 'partOf' | 'news' | 'isUnmonitored'>;
 }) => {
   const t = useTranslations();
   const write = useText();
   const text = news.map(write).join(useBetween());
-  return <WholeNames text={state === 'open' || partOf !== null ? text : t('incidents.resolved', { text })} />;
+  return (
+    <WholeNames
+      text={
+        state === 'open' || partOf !== null
+          ? text
+          : t(isUnmonitored ? 'incidents.unmonitored' : 'incidents.resolved', { text })
+      }
+    />
+  );
 };
 
 /** A link to the page of an incident, for use next to its summary. */

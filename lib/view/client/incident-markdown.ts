@@ -39,7 +39,7 @@ export const incidentMarkdown = (
   const until = Date.parse(endedAt ?? incident.at);
   const facts: readonly (readonly [MessageCode, string | null])[] = [
     ['incidents.started', day(since)],
-    ['incidents.recovered-at', endedAt === null ? null : day(endedAt)],
+    ['incidents.recovered-at', endedAt === null || incident.isUnmonitored ? null : day(endedAt)],
     ['incidents.lasted', span(until - began.getTime())],
     ['incidents.owner', owner ?? word('incidents.no-owner')],
     ['incidents.cause', explanation === null ? null : write(explanation.cause)],
@@ -71,7 +71,9 @@ export const incidentMarkdown = (
     });
   return [
     `# ${word('incidents.one', { id })}`,
-    state === 'open' || incident.partOf !== null ? summary : word('incidents.resolved', { text: summary }),
+    state === 'open' || incident.partOf !== null
+      ? summary
+      : word(incident.isUnmonitored ? 'incidents.unmonitored' : 'incidents.resolved', { text: summary }),
     facts.flatMap(([code, value]) => (value === null ? [] : [`- **${word(code)}**: ${value}`])).join('\n'),
     `## ${word('incidents.history')}`,
     lines.join('\n'),

@@ -54,10 +54,13 @@ export const withConditions = (prober: Prober, url: string, check: HttpCheck): P
 const REFUSALS_BEFORE_PAUSE = 5;
 const MAX_PAUSE_MS: Ms = 8000;
 
-/** Redis says it in an ordinary reply. */
+/** Redis and MySQL say it in an ordinary reply. */
 const isRefusal = ({ status, body }: ProbeAnswer): boolean =>
   status === null
-    ? body !== null && /^-NOAUTH /m.test(Buffer.from(body.subarray(0, 256)).toString('latin1'))
+    ? body !== null &&
+      /^-NOAUTH |^\{"denial":"Access denied for user /m.test(
+        Buffer.from(body.subarray(0, 256)).toString('latin1'),
+      )
     : status === 401 || status === 403;
 
 /**

@@ -2,6 +2,7 @@ import type { Access } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
+import { withBackOff } from './back-off.ts';
 import { createUndiciClient } from './client.ts';
 import type { HttpClient } from './client.ts';
 import { createPlainClient } from './plain-client.ts';
@@ -14,5 +15,6 @@ export const createScrapeClient = (
   now: () => Ms,
 ): HttpClient => {
   const isPlain = origin.startsWith('http:') && access.http?.proxy == null;
-  return (isPlain ? createPlainClient : createUndiciClient)(origin, access, connector, now);
+  const client = (isPlain ? createPlainClient : createUndiciClient)(origin, access, connector, now);
+  return access.authorization === null ? client : withBackOff(client, now);
 };

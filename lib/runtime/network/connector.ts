@@ -150,6 +150,7 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
 
   const client = createHttpClients({
     connect: http,
+    certificates,
     lookup,
     errorOf: (url) => {
       const host = canonical(url.hostname);

@@ -1,10 +1,11 @@
-import { Client, interceptors, ProxyAgent } from 'undici';
+import { Client, interceptors, Pool, ProxyAgent } from 'undici';
 import type { buildConnector, Dispatcher } from 'undici';
 
 import { tlsOptions } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { createCertificates } from './certificates.ts';
 import { proxyFor } from './proxy.ts';
 
 type KeepAlive = Pick<
@@ -23,10 +24,21 @@ interface Ways {
   readonly lookup: NonNullable<Extract<buildConnector.BuildOptions, { lookup?: unknown }>['lookup']>;
   /** Why the host of a URL may not be reached. */
   readonly errorOf: (url: URL) => Error | null;
+  readonly certificates: ReturnType<typeof createCertificates>;
 }
 
 /** Makes HTTP clients that use proxies and follow redirects as configured. */
-export const createHttpClients = ({ connect, lookup, errorOf }: Ways) => {
+export const createHttpClients = ({ connect, lookup, errorOf, certificates }: Ways) => {
+  /** Notes the certificate at the far end of a proxy's tunnel. */
+  const noting =
+    (tunnel: buildConnector.connector, access: Access): buildConnector.connector =>
+    (to, done) =>
+      tunnel(to, (...result) => {
+        const [failure, socket] = result;
+        if (failure === null) certificates.note(to.hostname, Number(to.port || 443), access, socket);
+        done(...result);
+      });
+
   /** HTTP requests to one origin through the proxy that its settings name, if any. */
   const connection = (
     origin: string,
@@ -56,6 +68,11 @@ export const createHttpClients = ({ connect, lookup, errorOf }: Ways) => {
       headers: { ...access.http?.proxy?.headers },
       proxyTls: { lookup },
       requestTls: tlsOptions(access),
+      factory: (to, given: Pool.Options) =>
+        new Pool(
+          to,
+          typeof given.connect === 'function' ? { ...given, connect: noting(given.connect, access) } : given,
+        ),
     });
   };
 

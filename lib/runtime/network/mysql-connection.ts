@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { Socket } from 'node:net';
 
 import type { Connection } from 'mysql2';
 
@@ -70,6 +71,9 @@ export const connectMysql = async (
     connection.once('connect', () => resolve());
     connection.once('error', reject);
   });
+  // The library has replaced our socket by one with TLS.
+  if ('stream' in connection && connection.stream instanceof Socket)
+    connector.certificates.note(host, port, access, connection.stream);
   return {
     rows: (sql) => query(connection, sql),
     onClose: (closed) => void stream.once('close', closed),

@@ -62,7 +62,7 @@ export const AgreeLane = ({
       {hasRoom && (
         <text x={scale.right + 12} y={top + 17} fontSize="12" fill="var(--ink-2)">
           {chosen === null || chosen.leader === null
-            ? t('consensus.agree-nobody')
+            ? t(chosen === null ? 'consensus.not-read' : 'consensus.agree-nobody')
             : t('consensus.agree-on', { count: chosen.count, voters, node: chosen.leader })}
         </text>
       )}

@@ -118,7 +118,8 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const { nodes } = useSnapshot();
   const { name, spanMs } = useRange(RANGES);
   const isLarge = cluster.protocol === 'none' && isFleet(cluster.members.length);
-  const isPlain = cluster.quorum === null && cluster.system !== 'auto';
+  // An outage matters more than what kind of group this is.
+  const isPlain = cluster.quorum === null && cluster.system !== 'auto' && cluster.verdict.level !== 'lost';
   return (
     <>
       <Lead

@@ -48,7 +48,7 @@ export const KeyFacts = ({ cluster }: { cluster: ClusterDto }) => {
       {quorum !== null && (
         <Fact label={t('ui.survives')} className={VALUE}>
           <span className="text-18 font-head">
-            <Tolerance quorum={quorum} />
+            {cluster.verdict.level === 'unknown' ? '?' : <Tolerance quorum={quorum} />}
           </span>
           <QuorumPips voters={cluster.summary.voters} quorum={quorum} />
         </Fact>

@@ -190,7 +190,13 @@ export const LogRulers = ({ cluster, successions }: LogProps) => {
     <section>
       <SectionHead title={t('consensus.log')} note={t('consensus.log-note')} />
       {commit === null ? (
-        <p className="text-ink-3">{t('consensus.no-log')}</p>
+        <p className="text-ink-3">
+          {t(
+            cluster.members.every(({ role }) => role === 'unknown')
+              ? 'consensus.none-read'
+              : 'consensus.no-log',
+          )}
+        </p>
       ) : (
         <div ref={box} className="w-full min-w-0">
           {width > 0 && <Rulers {...{ cluster, successions, commit, width }} />}

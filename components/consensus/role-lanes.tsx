@@ -10,6 +10,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/api/schema.ts';
 import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/role-history.ts';
+import type { Agreement } from '#lib/consensus/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { AgreeLane } from './agree-lane.tsx';
@@ -51,6 +52,12 @@ export const RoleLanes = ({
     }),
     [members, votersKey],
   );
+  // Members that can't be read may well agree.
+  const isRead = ({ from, to, count }: Agreement): boolean =>
+    count > 0 ||
+    members.some(({ segments }) =>
+      segments.some((each) => each.role !== 'unknown' && each.from < to && each.to > from),
+    );
   const isNarrow = width < NARROW;
   const names = members.map((member) => member.node.length);
   const left = isNarrow ? 1 : Math.min(180, Math.max(92, 34 + Math.max(0, ...names) * NAME_SIZE * 0.58));
@@ -132,7 +139,7 @@ export const RoleLanes = ({
             />
           ))}
           <AgreeLane
-            agreed={derived.agreed}
+            agreed={derived.agreed.filter(isRead)}
             voters={voters.size}
             quorumSize={cluster.quorum?.quorumSize ?? 1}
             at={at}

@@ -4,6 +4,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/api/schema.ts';
 import { sharedTerm } from '#lib/consensus/role-history.ts';
+import { refusalIn } from '#lib/model/write-refusal.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { MissingMembers } from './missing-members.tsx';
@@ -100,6 +101,8 @@ const useLede = () => {
 export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: RoleHistory | undefined }) => {
   const sentence = useSentence();
   const lede = useLede();
+  const t = useTranslations();
+  const refusal = refusalIn(cluster.verdict.sentence);
   return (
     <Lead
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
@@ -109,6 +112,9 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       <p className="lede col-start-2 mt-1" data-testid="lede">
         {lede(cluster, history)}
       </p>
+      {refusal !== null && (
+        <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>
+      )}
       {cluster.missingMembers.length > 0 && <MissingMembers cluster={cluster} />}
     </Lead>
   );

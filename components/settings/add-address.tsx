@@ -6,6 +6,8 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Glyph, Marked } from '#components/marks/glyphs.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { clusterHref } from '#components/shell/hrefs.ts';
+import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { isTyping } from '#components/shell/typing.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
@@ -14,6 +16,8 @@ import { useTranslations } from '#components/translations.tsx';
 import type { AddressReportDto } from '#lib/api/schema-settings.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { CheckFields } from './check-fields.tsx';
+import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 import { TargetKind } from './target-kind.tsx';
@@ -111,12 +115,21 @@ const Scraped = ({ members }: { members: AddressReportDto['found'][number]['memb
   );
 };
 
+/** What the user has chosen. It outlasts the probes that follow a change of credentials. */
+interface Draft extends Check {
+  readonly name?: string;
+}
+
 const WatchForm = ({
   id,
   report,
   credentials,
+  draft: { name: typed, ...check },
+  onChange,
   onAdded,
 }: {
+  draft: Draft;
+  onChange: (change: Draft) => void;
   credentials: Credentials;
   id: string;
   report: AddressReportDto;
@@ -125,7 +138,7 @@ const WatchForm = ({
   const t = useTranslations();
   const { clusters } = useSnapshot();
   const [chosen, setChosen] = useState(0);
-  const [typed, setTyped] = useState<string | null>(null);
+  const [isAnother, setAnother] = useState(false);
   const finding = report.found[chosen];
   const name = finding?.name ?? typed ?? nameFor(report, finding?.kind ?? '', clusters);
   const { error, isBusy, submit } = useSubmit(async () => {
@@ -133,12 +146,29 @@ const WatchForm = ({
     const { address, scheme } = report;
     const { kind, path } = finding;
     await request('post /api/targets', {
-      body: { kind, path, address, scheme, name, ...(kind === 'tcp' ? {} : { credentials }) },
+      body: {
+        kind,
+        path,
+        address,
+        scheme,
+        name,
+        ...(kind === 'tcp' ? {} : { credentials }),
+        ...(kind === 'heartbeat' ? check : {}),
+      },
     });
     toast(t('ui.watch.added', { address, name }));
     onAdded();
   });
   if (finding === undefined) return null;
+  if (report.monitoredAs !== undefined && !isAnother)
+    return (
+      <div className="flex flex-wrap gap-2">
+        <Link className="btn primary" href={clusterHref(report.monitoredAs)}>
+          {t('ui.watch.open-cluster')}
+        </Link>
+        <Button onClick={() => setAnother(true)}>{t('ui.watch.other-ways')}</Button>
+      </div>
+    );
   return (
     <form id={id} className="grid gap-3" onSubmit={submit}>
       <Choice report={report} chosen={chosen} choose={setChosen} />
@@ -149,10 +179,11 @@ const WatchForm = ({
           value={name}
           readOnly={finding.name !== undefined}
           aria-invalid={!NAME.test(name)}
-          onChange={(event) => setTyped(event.target.value)}
+          onChange={(event) => onChange({ name: event.target.value })}
         />
         {!NAME.test(name) && <span className="text-12 text-suspect-ink">{t('ui.watch.name-rule')}</span>}
       </Field>
+      {finding.kind === 'heartbeat' && <CheckFields value={check} onChange={onChange} />}
       <Button type="submit" className="primary justify-self-start" disabled={isBusy || !NAME.test(name)}>
         {t('ui.watch.do', { name })}
       </Button>
@@ -168,7 +199,7 @@ const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressRepo
     <div role="status" className="grid gap-1">
       {seen.isProbing && <span className="note">{t('ui.watch.looking')}</span>}
       {seen.error !== undefined && <span className="text-down-ink">{seen.error.message}</span>}
-      {seen.report?.error === null && isEmpty && (
+      {seen.report?.error === null && isEmpty && missing === undefined && (
         <Marked
           glyph="suspect"
           ink="text-suspect-ink"
@@ -195,6 +226,7 @@ const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressRepo
             })}
           />
           <span className="font-mono text-12 break-words text-ink-2">{seen.report.error}</span>
+          {seen.report.found.length > 0 && <span className="note">{t('ui.watch.maybe-secured')}</span>}
         </>
       )}
       {missing !== undefined && (
@@ -225,6 +257,7 @@ export const WatchAddress = ({
   const t = useTranslations();
   const [address, setAddress] = useState('');
   const [entered, setEntered] = useState<Credentials | null>(null);
+  const [draft, setDraft] = useState<Draft>({});
   const credentials = entered ?? {};
   // Secrets were meant for the address that they were entered with.
   const changeAddress = (next: string): void => {
@@ -254,7 +287,7 @@ export const WatchAddress = ({
         />
       </Field>
       <ProbeStatus seen={seen} isEmpty={found.length === 0} />
-      {only === null && (entered !== null || seen.report?.missing !== undefined) && (
+      {(entered !== null || seen.report?.missing !== undefined) && (
         <CredentialFields
           value={credentials}
           isTls={/^\s*(?:https|tls|rediss):/i.test(address)}
@@ -265,10 +298,13 @@ export const WatchAddress = ({
         <WatchForm
           key={seen.report.address}
           id={form}
+          draft={draft}
+          onChange={(change) => setDraft({ ...draft, ...change })}
           credentials={credentials}
           report={{ ...seen.report, found }}
           onAdded={() => {
             changeAddress('');
+            setDraft({});
             onAdded();
           }}
         />

@@ -2,6 +2,8 @@ import { Field } from '#components/marks/field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { WatchRequestDto } from '#lib/api/schema-settings.ts';
 
+import { PairsField } from './pairs-field.tsx';
+
 export type Credentials = NonNullable<WatchRequestDto['credentials']>;
 
 /** The login for a target, and its certificates if it has TLS. Empty fields are left out of the value. */
@@ -15,7 +17,7 @@ export const CredentialFields = ({
   onChange: (value: Credentials) => void;
 }) => {
   const t = useTranslations();
-  const propsOf = (name: keyof Credentials) => ({
+  const propsOf = (name: Exclude<keyof Credentials, 'headers'>) => ({
     value: value[name] ?? '',
     spellCheck: false,
     onChange: (event: { target: { value: string } }) =>
@@ -43,6 +45,19 @@ export const CredentialFields = ({
           <input className="field" type="password" autoComplete="new-password" {...propsOf(name)} />
         </Field>
       ))}
+      <details>
+        <summary className="cursor-pointer text-ink-2">{t('ui.watch.credentials.headers')}</summary>
+        <div className="mt-3">
+          <PairsField
+            label={t('ui.watch.credentials.headers-note')}
+            example="X-Api-Key: …"
+            initial={value.headers}
+            onChange={(headers) =>
+              onChange({ ...value, headers: Object.keys(headers).length === 0 ? undefined : headers })
+            }
+          />
+        </div>
+      </details>
     </div>
   );
 };

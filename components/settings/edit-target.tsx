@@ -7,6 +7,8 @@ import { useTranslations } from '#components/translations.tsx';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { CheckFields } from './check-fields.tsx';
+import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 
@@ -20,7 +22,7 @@ export const EditTarget = ({
   const t = useTranslations();
   const [name, setName] = useState(target.name);
   const [url, setUrl] = useState(`${target.scheme}://${target.address}${target.path}`);
-  const [bodyContains, setBodyContains] = useState(target.bodyContains ?? '');
+  const [check, setCheck] = useState<Check>({});
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
@@ -31,7 +33,7 @@ export const EditTarget = ({
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, scheme, address, path, bodyContains, credentials },
+      body: { name, scheme, address, path, ...check, credentials },
     });
     onSaved();
   });
@@ -44,20 +46,17 @@ export const EditTarget = ({
         <input className="field font-mono" value={url} onChange={(event) => setUrl(event.target.value)} />
       </Field>
       {target.kind === 'heartbeat' && (
-        <Field label={t('ui.watch.contains')}>
-          <input
-            className="field font-mono"
-            value={bodyContains}
-            onChange={(event) => setBodyContains(event.target.value)}
-          />
-        </Field>
+        <CheckFields
+          value={{ ...target, ...check }}
+          onChange={(change) => setCheck({ ...check, ...change })}
+        />
       )}
       {credentials === undefined ? (
         <Button type="button" className="justify-self-start" onClick={() => setCredentials({})}>
           {t('ui.watch.replace-credentials')}
         </Button>
       ) : (
-        !['tcp', 'prometheus'].includes(target.kind) && (
+        target.kind !== 'tcp' && (
           <CredentialFields value={credentials} isTls={scheme === 'https'} onChange={setCredentials} />
         )
       )}

@@ -141,7 +141,9 @@ export const Strip = ({
       <span className="flex-1" />
       <SnapshotAge />
       {status !== null && !isPast && status.scrapers.total > 0 && (
-        <span className="text-ink-3 max-xl:hidden">{t('ui.scrapers', { count: status.scrapers.total })}</span>
+        <span className="text-ink-3 max-xl:hidden">
+          {t('ui.scraped-count', { count: status.scrapers.total })}
+        </span>
       )}
       <Button onClick={onSearch}>
         <Search size={14} strokeWidth={1.5} aria-hidden="true" />

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { PUSH_FORMATS, PUSH_LOSSES } from '#lib/model/push-loss.ts';
 
 import { parseHostPort } from '#lib/model/host-port.ts';
+import { checkSettings } from '#lib/targets/check-settings.ts';
 import { enteredCredentials } from '#lib/targets/credentials.ts';
 import { TARGET_KINDS } from '#lib/targets/kinds.ts';
 
@@ -63,8 +64,7 @@ export const WatchRequestSchema = z.object({
   name: z.string().regex(/^[a-z0-9][a-z0-9._-]{0,62}$/),
   /** Never returned. Certificates and the key are PEM texts. */
   credentials: enteredCredentials.optional(),
-  /** For an HTTP check: a text that the response must contain. */
-  bodyContains: z.string().max(1000).optional(),
+  ...checkSettings.shape,
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 

@@ -1,6 +1,7 @@
 import 'server-only';
 
 import { NO_FILE } from '#lib/config/reading.ts';
+import { isLocal } from '#lib/consensus/addresses.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -46,11 +47,15 @@ export const probeAddress = async (text: string, credentials?: Credentials): Pro
         : `url: "${text}" isn’t a valid address. Use host:port or http://host:port/path.`,
       'url',
     );
-  const members = seen.found.find(({ kind }) => systemOf(kind) !== null)?.members;
+  // A member that serves several clusters, such as a Sentinel, is added once for each name.
+  const members = seen.found.find(({ kind, name }) => systemOf(kind) !== null && name === undefined)?.members;
+  // The loopback addresses of another host aren't ours.
+  const listed = members
+    ?.map(({ address }) => address)
+    .filter((each) => each !== '' && (isLocal(seen.address) || !isLocal(each)));
   return {
     ...seen,
-    monitoredAs:
-      members === undefined ? undefined : await clusterAt([seen, ...members].map(({ address }) => address)),
+    monitoredAs: listed === undefined ? undefined : await clusterAt([seen.address, ...listed]),
     found: seen.found.map((finding) => ({
       ...finding,
       system: systemName(finding.kind),
@@ -83,8 +88,23 @@ export const readAddedTargets = async (at: Ms | null): Promise<AddedTargetsDto> 
   return { targets: targets.map(addedTargetDto) };
 };
 
+/** @throws Problem if the address is that of a member of a cluster with another name */
+const refuseDuplicate = async ({
+  kind,
+  scheme,
+  address,
+  name,
+  credentials,
+}: WatchRequestDto): Promise<void> => {
+  if (systemOf(kind) === null || ((await clusterAt([address])) ?? name) === name) return;
+  const { monitoredAs = name } = await probeAddress(`${scheme}://${address}`, credentials);
+  if (monitoredAs !== name)
+    throw new Problem('conflict', `${address} is a member of "${monitoredAs}", which is already monitored`);
+};
+
 export const addTarget = async (request: WatchRequestDto): Promise<AddedTargetDto> => {
   const engine = live();
+  await refuseDuplicate(request);
   return addedTargetDto(await engine.targets.watch({ ...request, actor: null }));
 };
 

@@ -13,6 +13,7 @@ import { listsMembers } from '#lib/consensus/adapter.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { checkSettings, mergedCheck, pullSettingsOf } from './check-settings.ts';
 import { settingsOf, storedCredentials } from './credentials.ts';
 import { TARGET_KINDS } from './kinds.ts';
 import { prometheusTarget, scrapeConfigs } from './prometheus.ts';
@@ -31,8 +32,7 @@ export const addedTarget = z.object({
   addedAt: z.number(),
   actor: z.string().nullable(),
   credentials: storedCredentials.optional(),
-  /** For an HTTP check: a text that the response must contain. */
-  bodyContains: z.string().optional(),
+  ...checkSettings.shape,
   isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
@@ -43,9 +43,16 @@ export type AddedTarget = Frozen<z.infer<typeof addedTarget>>;
 
 /** Absent fields stay as they are. */
 export type TargetEdit = {
-  readonly [K in 'name' | 'address' | 'scheme' | 'path' | 'credentials' | 'bodyContains' | 'isPaused']?:
-    | AddedTarget[K]
-    | undefined;
+  readonly [
+    K in
+      | 'name'
+      | 'address'
+      | 'scheme'
+      | 'path'
+      | 'credentials'
+      | 'isPaused'
+      | keyof typeof checkSettings.shape
+  ]?: AddedTarget[K] | undefined;
 };
 
 export interface ListedTarget extends AddedTarget {
@@ -58,6 +65,8 @@ export class TargetRejected extends Error {
   readonly code = 'conflict';
 }
 
+const UNREAD =
+  'its list of targets can’t be read, so the last one is used; check that it runs, and its credentials';
 const FILE = 'watched.json';
 
 /** The targets in the format of `quorate.yml`. */
@@ -91,7 +100,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
         scrape_interval: '15s',
         static_configs: [{ targets: addresses }],
       })),
-      ...targets.flatMap((target) => scrapeConfigs(target.name, target.targets ?? [])),
+      ...targets.flatMap((target) => scrapeConfigs(target.name, target.targets ?? [], target)),
     ],
     heartbeats: named(({ kind }) => kind === 'heartbeat' || kind === 'tcp').map(
       ({ name, first, addresses }) => ({
@@ -103,7 +112,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
               pull: {
                 scheme: first.scheme,
                 path: first.path,
-                body_contains: first.bodyContains || undefined,
+                ...pullSettingsOf(first),
                 ...settingsOf(first.credentials),
               },
             }),
@@ -153,11 +162,24 @@ const sameKindAndPlace = (a: Omit<AddedTarget, 'id' | 'addedAt'>, b: AddedTarget
   a.kind === b.kind &&
   a.scheme === b.scheme &&
   a.path === b.path &&
-  (a.bodyContains ?? '') === (b.bodyContains ?? '') &&
+  isDeepStrictEqual(pullSettingsOf(a), pullSettingsOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
 
 const hasCredentials = ({ credentials = {} }: Pick<AddedTarget, 'credentials'>): boolean =>
   Object.keys(credentials).length > 0;
+
+/** @throws TargetRejected if a setting would have no effect on this target */
+const refuseUnusedSettings = (target: Omit<AddedTarget, 'id' | 'addedAt'>): void => {
+  const { kind, scheme, credentials = {} } = target;
+  if (hasCredentials(target) && kind === 'tcp')
+    throw new TargetRejected('a target of the kind tcp takes no credentials');
+  if (credentials.headers !== undefined && systemOf(kind) !== null)
+    throw new TargetRejected('a cluster takes no headers; give a password or a token');
+  if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
+    throw new TargetRejected('certificates need TLS; begin the address with https://');
+  if (kind !== 'heartbeat' && Object.values(pullSettingsOf(target)).some((value) => value !== undefined))
+    throw new TargetRejected('only an HTTP check takes a method and conditions');
+};
 
 /** @throws TargetRejected if a stored secret would go to another address */
 const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
@@ -167,11 +189,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     scheme = known.scheme,
     path: given = maskQuery(known.path),
   } = edit;
-  const {
-    credentials = known.credentials,
-    bodyContains = known.bodyContains,
-    isPaused = known.isPaused,
-  } = edit;
+  const { credentials = known.credentials, isPaused = known.isPaused } = edit;
   const isMoved = address !== known.address || scheme !== known.scheme || given !== maskQuery(known.path);
   if (isMoved && (given.includes(SECRET) || (hasCredentials(known) && edit.credentials === undefined)))
     throw new TargetRejected('secrets aren’t sent to a changed address; enter them again');
@@ -182,7 +200,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     scheme,
     path: isMoved ? given : known.path,
     credentials,
-    bodyContains,
+    ...mergedCheck(known, edit),
     isPaused,
   };
 };
@@ -193,6 +211,7 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
   let targets: readonly AddedTarget[] = readJsonFile(file, addedTarget.array()) ?? [];
   /** Cached, since every request needs it. */
   let own = configOf(targets);
+  const unread = new Set<string>();
   /** @throws TargetRejected if the target with this id is invalid */
   const save = (next: readonly AddedTarget[], id: string | null): void => {
     const config = configOf(next);
@@ -203,12 +222,7 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
     own = config;
   };
   const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config, among = targets): void => {
-    if (hasCredentials(target) && (target.kind === 'prometheus' || target.kind === 'tcp'))
-      throw new TargetRejected(`a target of the kind ${target.kind} takes no credentials`);
-    if (target.scheme === 'http' && (target.credentials?.ca ?? target.credentials?.cert) !== undefined)
-      throw new TargetRejected('certificates need TLS; begin the address with https://');
-    if (target.bodyContains && target.kind !== 'heartbeat')
-      throw new TargetRejected('only an HTTP check takes bodyContains');
+    refuseUnusedSettings(target);
     const names = [...to.clusters, ...to.heartbeats, ...to.scrapes].map((each) => each.name);
     const others = among.filter((each) => each.name === target.name);
     if (names.includes(target.name))
@@ -220,7 +234,9 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
   };
   return {
     list: (): readonly ListedTarget[] =>
-      targets.map((target) => ({ ...target, error: errorOf(target, own) })),
+      targets.map((target) => ({ ...target, error: unread.has(target.id) ? UNREAD : errorOf(target, own) })),
+    /** Notes whether a Prometheus server listed its targets when it was last asked. */
+    noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
     add: (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
       refuse(target, to);
@@ -230,7 +246,7 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
       return added;
     },
     /**
-     * Changes a target. Its credentials and its condition also apply to the others of its name.
+     * Changes a target. Its credentials and its conditions also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -238,12 +254,12 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
       const before = targets.find((target) => target.id === id);
       if (before === undefined) return null;
       const after = edited(before, edit);
-      const { name, credentials, bodyContains } = after;
+      const { name, credentials } = after;
       const next = targets.map((each) =>
         each === before
           ? after
           : each.name === name && name === before.name
-            ? { ...each, credentials, bodyContains }
+            ? { ...each, credentials, ...mergedCheck(each, edit) }
             : each,
       );
       refuse(
@@ -251,6 +267,9 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
         to,
         next.filter((each) => each !== after),
       );
+      // A paused target isn't part of the configuration, which would hide its errors until it is resumed.
+      const error = configOf([{ ...after, isPaused: false, targets: [] }]).errors.get(id);
+      if (error !== undefined) throw new TargetRejected(error);
       save(next, id);
       return { before, after };
     },

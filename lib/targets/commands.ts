@@ -66,7 +66,14 @@ export const createTargetCommands = (options: TargetOptions) => {
     /** The rules of a running Prometheus server as a rule file; null: there is none at this address. */
     readRules: async (text: string): Promise<string | null> => {
       const url = parseAddress(text);
-      return url === null ? null : readPrometheusRules(url, connector, now);
+      if (url === null) return null;
+      const followed = added
+        .list()
+        .find(
+          ({ kind, scheme, address, path }) =>
+            kind === 'prometheus' && URL.parse(`${scheme}://${address}${path}`)?.href === url.href,
+        );
+      return readPrometheusRules(url, connector, now, accessOf(followed?.credentials));
     },
     /** The alert rules of a running Grafana as a provisioning file. */
     readGrafanaRules: async (text: string, token: string): Promise<string> => {

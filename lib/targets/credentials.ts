@@ -2,6 +2,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 
 import { accessKeys, createAccessReader } from '#lib/config/access.ts';
+import { httpKeys } from '#lib/config/http-keys.ts';
 import type { Access } from '#lib/model/access.ts';
 
 const line = z
@@ -20,6 +21,8 @@ export const storedCredentials = z.strictObject({
   ca: pem,
   cert: pem,
   key: pem,
+  /** HTTP headers by name. Any of them may hold a key. */
+  headers: z.record(z.string().max(8000), z.string().max(8000)).optional(),
 });
 export type Credentials = z.infer<typeof storedCredentials>;
 
@@ -37,6 +40,11 @@ export const enteredCredentials = storedCredentials.superRefine((given, context)
   const { cert, key } = given;
   if (given.token !== undefined && (given.username ?? given.password) !== undefined)
     report('token', 'give a token or a password, not both');
+  for (const [name, value] of Object.entries(given.headers ?? {}))
+    if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name) || !/^\P{Cc}+$/u.test(value))
+      report('headers', 'each needs a name and a value on one line. Example: X-Api-Key: 1234');
+    else if (!httpKeys.http_headers.safeParse({ [name]: {} }).success)
+      report('headers', `${name} can’t be set, because Quorate sets it`);
   for (const field of ['ca', 'cert'] as const)
     if (given[field] !== undefined && !holds(() => new X509Certificate(given[field] ?? '')))
       report(field, 'isn’t a certificate. Paste the text that begins with -----BEGIN CERTIFICATE-----');
@@ -48,11 +56,34 @@ export const enteredCredentials = storedCredentials.superRefine((given, context)
 });
 
 /** The credentials with the keys of `quorate.yml`. */
-export const settingsOf = ({ username, password, token, ca, cert, key }: Credentials = {}): object => ({
+export const settingsOf = ({
+  username,
+  password,
+  token,
+  ca,
+  cert,
+  key,
+  headers,
+}: Credentials = {}): object => ({
   ...((username ?? password) === undefined ? {} : { basic_auth: { username, password } }),
   ...(token === undefined ? {} : { bearer_token: token.replace(/^Bearer /i, '') }),
   ...((ca ?? cert) === undefined ? {} : { tls_config: { ca, cert, key } }),
+  ...(headers === undefined
+    ? {}
+    : {
+        http_headers: Object.fromEntries(
+          Object.entries(headers).map(([name, value]) => [name, { secrets: [value] }]),
+        ),
+      }),
 });
 
-export const accessOf = (credentials?: Credentials): Access =>
-  createAccessReader(null, () => undefined).read(z.object(accessKeys).parse(settingsOf(credentials)), []);
+/** For single requests, which follow no redirects. */
+export const accessOf = ({ headers, ...login }: Credentials = {}): Access => {
+  const access = createAccessReader(null, () => undefined).read(
+    z.object(accessKeys).parse(settingsOf(login)),
+    [],
+  );
+  return headers === undefined
+    ? access
+    : { ...access, http: { headers, followRedirects: false, proxy: null, oauth2: null } };
+};

@@ -2,11 +2,18 @@ import { respondsToText, statementEndpoint } from '#lib/consensus/adapter.ts';
 import type { MemberAccess } from '#lib/consensus/adapter.ts';
 import { clientAddress } from '#lib/consensus/addresses.ts';
 import { querySeed, requestByProbe } from '#lib/detection/service/query-seed.ts';
+import type { RequestEndpoint } from '#lib/detection/service/query-seed.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { System } from '#lib/systems/system.ts';
+
+import { missingAccess } from './missing-access.ts';
+import type { MissingAccess } from './missing-access.ts';
+
+/** The timeouts of monitoring are too short for a single try on a busy host. */
+const SLOW_MS: Ms = 5000;
 
 /** A consensus system that was detected at an address. */
 export interface DetectedSystem {
@@ -36,22 +43,44 @@ const mayRun = (system: System, isHttp: boolean): boolean => {
 /**
  * Tries the known systems on an address.
  * @param isHttp whether an HTTP server responds there
+ * @param onMissing is called with what the address wants, if that is why no system was detected
  */
 export const detectSystem = async (
   member: MemberAccess,
   isHttp: boolean,
   connector: Connector,
   now: () => Ms,
+  onMissing?: (missing: MissingAccess) => void,
 ): Promise<DetectedSystem[]> => {
   const { scheme, address } = member;
-  const request = requestByProbe(member, connector, { wall: now, mono: now });
+  const send = requestByProbe(member, connector, { wall: now, mono: now });
+  let missing: MissingAccess | undefined;
+  const timedOut = new Set<System>();
+  let retryUntil: Ms | null = null;
+  const requestFor =
+    (system: System): RequestEndpoint =>
+    (endpoint, known) => {
+      const isHere = endpoint.port === undefined;
+      const leastMs =
+        retryUntil !== null ? retryUntil - now() : isHttp && isHere && 'path' in endpoint ? SLOW_MS : 0;
+      if (leastMs < 0) return null;
+      return (
+        send({ ...endpoint, timeoutMs: Math.max(endpoint.timeoutMs, leastMs) }, known)?.then((answer) => {
+          if (isHere && answer.outcome === 'timeout') timedOut.add(system);
+          if (!('path' in endpoint) && answer.status === 401)
+            missing ??= { what: 'login', reason: answer.error ?? '' };
+          return answer;
+        }) ?? null
+      );
+    };
   const detect = async (system: System, cluster?: string): Promise<DetectedSystem[]> => {
     const answer = await querySeed({
       origin: `${scheme}://${address}`,
       adapters: [system],
-      request,
+      request: requestFor(system),
       ...(cluster === undefined ? {} : { cluster }),
     });
+    if (!answer.ok) missing ??= missingAccess([answer.error]);
     if (!answer.ok)
       return cluster === undefined
         ? (await Promise.all(answer.groups.map((group) => detect(system, group)))).flat()
@@ -78,13 +107,22 @@ export const detectSystem = async (
   const candidates = SYSTEMS.filter((system) => mayRun(system, isHttp));
   const tryAll = async (systems: readonly System[]): Promise<DetectedSystem[]> =>
     (await Promise.all(systems.map((system) => detect(system)))).flat();
-  const found = await tryAll(candidates.filter((system) => !needsLibrary(system)));
+  let systems = await tryAll(candidates.filter((system) => !needsLibrary(system)));
   // A gateway that only wants a login tells more than the metrics do.
   const { gateway } = etcdByMetrics.endpoints;
-  if (found.length === 0 && isHttp && gateway !== undefined) {
+  if (systems.length === 0 && isHttp && gateway !== undefined) {
     const byMetrics = await detect(etcdByMetrics);
-    if (byMetrics.length > 0 && (await request(gateway, {}))?.status === 404) return byMetrics;
+    if (byMetrics.length > 0 && (await requestFor(etcdByMetrics)(gateway, {}))?.status === 404)
+      systems = byMetrics;
   }
-  // Last, because libraries take a while to load.
-  return found.length > 0 ? found : tryAll(candidates.filter(needsLibrary));
+  const isUnknown = (): boolean => systems.length === 0 && missing === undefined;
+  // Late, because libraries take a while to load.
+  if (isUnknown()) systems = await tryAll(candidates.filter(needsLibrary));
+  // Not at once, because servers leave the requests of other protocols unanswered.
+  if (isUnknown() && !isHttp) {
+    retryUntil = now() + SLOW_MS;
+    systems = await tryAll([...timedOut]);
+  }
+  if (systems.length === 0 && missing !== undefined) onMissing?.(missing);
+  return systems;
 };

@@ -27,6 +27,7 @@ export const followPrometheus = async (options: FollowOptions): Promise<void> =>
   const { added, connector, onChange, now, signal, everyMs = EVERY_MS } = options;
   const follow = async (target: AddedTarget): Promise<boolean> => {
     const seen = await readPrometheus(target, connector, now);
+    added.noteReading(target.id, seen !== null);
     return seen !== null && added.retarget(target.id, seen.targets, seen.leftOut);
   };
   while (!signal.aborted) {

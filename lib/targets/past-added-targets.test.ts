@@ -7,7 +7,7 @@ import type { AddedTarget } from './added-targets.ts';
 const target = (
   id: string,
   addedAt: number,
-): Omit<AddedTarget, 'targets' | 'leftOut' | 'credentials' | 'bodyContains' | 'isPaused'> => ({
+): Pick<AddedTarget, 'id' | 'kind' | 'address' | 'scheme' | 'path' | 'name' | 'addedAt' | 'actor'> => ({
   id,
   kind: 'exporter',
   address: `10.0.0.1:${addedAt}`,

@@ -162,3 +162,19 @@ test('rejects an invalid address before sending any request', () => {
     assert.equal(parseAddress(text), null, text);
   assert.equal(parseAddress('[::1]:8080')?.host, '[::1]:8080');
 });
+
+test('detects a member that takes longer to answer than monitoring would wait', async (t) => {
+  const server = createTcpServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .once('data', (sent: Buffer) => {
+        if (sent.toString() === 'srvr')
+          setTimeout(() => socket.end('Zxid: 0x400000080\nMode: follower\n'), 1500);
+        else socket.end();
+      }),
+  ).listen(0, '127.0.0.1');
+  t.after(() => server.close());
+  await once(server, 'listening');
+  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  assert.deepEqual(kinds(await probeAddress(url, connector, () => performance.now())), ['zookeeper', 'tcp']);
+});

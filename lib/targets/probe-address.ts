@@ -39,7 +39,7 @@ export interface AddressReport {
   readonly elapsedMs: Ms;
 }
 
-const TIMEOUT_MS = 3000;
+const TIMEOUT_MS = 5000;
 const MAX_BYTES = 8 * 1024 * 1024;
 const NO_LIMITS = { samples: 0, labels: 0, labelNameBytes: 0, labelValueBytes: 0 } as const;
 /** Common liveness paths, tried if no path was given. The address itself comes first. */
@@ -75,12 +75,13 @@ const countSamples = (answer: Extract<Answer, { ok: true }>): { samples: number;
   return parsed.ok && count > 0 ? { samples: count, metrics: names.size } : null;
 };
 
-const isOpen = (url: URL, connector: Connector): Promise<boolean> => {
+const portStateOf = (url: URL, connector: Connector): Promise<'open' | 'closed' | 'silent'> => {
   const socket = connector.tcp(url.hostname, Number(url.port || (url.protocol === 'https:' ? 443 : 80)));
-  return once(socket, 'connect', { signal: AbortSignal.timeout(1000) })
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  return once(socket, 'connect', { signal })
     .then(
-      () => true,
-      () => false,
+      () => 'open' as const,
+      () => (signal.aborted ? 'silent' : 'closed'),
     )
     .finally(() => socket.destroy());
 };
@@ -120,17 +121,21 @@ export const probeAddress = async (
   const metricsPath = given === '/' ? '/metrics' : given;
   const livenessPaths = given === '/' ? LIVENESS_PATHS : [given];
   try {
-    const first = await get(given);
+    const [first, portState] = await Promise.all([get(given), portStateOf(url, connector)]);
     const member = { scheme, address, access } as const;
-    const detecting = detectSystem(member, first.ok, connector, now);
+    let wanted: MissingAccess | undefined;
+    // Where even connecting takes too long, asking for each system would only prolong the wait.
+    const detecting =
+      first.ok || portState !== 'silent'
+        ? detectSystem(member, first.ok, connector, now, (missing) => (wanted = missing))
+        : [];
     const port: Finding = { kind: 'tcp', path: '/', what: address, members: [] };
     if (!first.ok) {
+      const isListening = portState === 'open';
       const found = (await detecting).map(systemFinding);
       const error = found.length === 0 ? first.error : null;
-      const isListening = error === null || (await isOpen(url, connector));
-      if (isListening) found.push(port);
-      const missing =
-        error !== null && isListening ? await missingAccess(member, [first], connector, now) : undefined;
+      if (error === null || isListening) found.push(port);
+      const missing = error !== null && isListening ? (missingAccess([error]) ?? wanted) : undefined;
       return { address, scheme, found, status: null, error, missing, elapsedMs: now() - began };
     }
     const [systems, prometheus, metrics, ...alive] = await Promise.all([
@@ -141,13 +146,13 @@ export const probeAddress = async (
     ]);
     const found = [
       ...systems.map(systemFinding),
-      ...prometheusFinding(access === OPEN_ACCESS ? prometheus : null),
+      ...prometheusFinding(prometheus),
       ...exporterFinding(metrics, metricsPath),
       ...livenessFindings(alive, livenessPaths),
       port,
     ];
-    const missing =
-      systems.length > 0 ? undefined : await missingAccess(member, [first, metrics], connector, now);
+    const errors = [first, metrics].map((answer) => (answer.ok ? `HTTP ${answer.status}` : answer.error));
+    const missing = systems.length > 0 ? undefined : (missingAccess(errors) ?? wanted);
     return { address, scheme, found, status: first.status, error: null, missing, elapsedMs: now() - began };
   } finally {
     void agent.destroy();
@@ -191,11 +196,14 @@ const exporterFinding = (answer: Answer, path: string): Finding[] => {
       ];
 };
 
-/** Every path that returns 2xx, or redirects if it is the only one; if all of them do, only the first, since the server ignores the path. */
+/** An endpoint may redirect, want another method, or be failing just now. */
+const exists = (status: number): boolean => status < 400 || status === 405 || status >= 500;
+
+/** Every path that returns 2xx, or exists if it is the only one; if all of them do, only the first, since the server ignores the path. */
 const livenessFindings = (responses: readonly Answer[], paths: readonly string[]): Finding[] => {
   const found = responses.flatMap((answer, i): Finding[] => {
     const path = paths[i] ?? '/';
-    return answer.ok && answer.status < (paths.length === 1 ? 400 : 300)
+    return answer.ok && (paths.length === 1 ? exists(answer.status) : answer.status < 300)
       ? [
           {
             kind: 'heartbeat',

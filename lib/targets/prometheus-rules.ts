@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { toYaml } from '#lib/alerting/rules/to-yaml.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
+import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';
@@ -79,12 +80,14 @@ export const readPrometheusRules = async (
   url: URL,
   connector: Connector,
   now: () => Ms,
+  access = OPEN_ACCESS,
 ): Promise<string | null> => {
-  const agent = connector.agent();
+  const headers = await connector.headers(access);
+  const agent = connector.agent({}, access);
   const address = `${url.origin}${url.pathname.replace(/\/$/, '')}/api/v1/rules`;
   try {
     const answer = await requestOnce(
-      { method: 'GET', body: null, url: address, timeoutMs: TIMEOUT_MS, maxBytes: MAX_BYTES },
+      { method: 'GET', body: null, headers, url: address, timeoutMs: TIMEOUT_MS, maxBytes: MAX_BYTES },
       agent,
       now,
     );

@@ -9,6 +9,9 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { isLabelName } from '#lib/model/labels.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 
+import { accessOf, settingsOf } from './credentials.ts';
+import type { Credentials } from './credentials.ts';
+
 /** A scrape target of a Prometheus server, with the settings to scrape it ourselves. */
 export const prometheusTarget = z.object({
   pool: z.string(),
@@ -152,17 +155,26 @@ export const detectPrometheus = async (
   return null;
 };
 
+interface Server {
+  readonly scheme: string;
+  readonly address: string;
+  readonly path: string;
+  readonly credentials?: Credentials | undefined;
+}
+
 /** Reads the scrape targets of a known Prometheus server. */
 export const readPrometheus = async (
-  { scheme, address, path }: { readonly scheme: string; readonly address: string; readonly path: string },
+  { scheme, address, path, credentials }: Server,
   connector: Connector,
   now: () => Ms,
 ): Promise<SeenPrometheus | null> => {
-  const agent = connector.agent();
+  const access = accessOf(credentials);
+  const headers = await connector.headers(access);
+  const agent = connector.agent({}, access);
   const base = `${scheme}://${address}`;
   const get = (path: string): Promise<Answer> =>
     requestOnce(
-      { method: 'GET', body: null, url: base + path, timeoutMs: TIMEOUT_MS, maxBytes: MAX_BYTES },
+      { method: 'GET', body: null, headers, url: base + path, timeoutMs: TIMEOUT_MS, maxBytes: MAX_BYTES },
       agent,
       now,
     );
@@ -173,11 +185,25 @@ export const readPrometheus = async (
   }
 };
 
-/** The `scrape_configs` for targets of a Prometheus server. Targets with the same settings share a job. */
-export const scrapeConfigs = (name: string, targets: readonly PrometheusTarget[]): object[] => {
-  const alike = Map.groupBy(targets, ({ pool, scheme, path, params, intervalMs, timeoutMs }) =>
-    JSON.stringify([pool, scheme, path, params, intervalMs, timeoutMs]),
-  );
+/**
+ * The `scrape_configs` for targets of a Prometheus server. Targets with the same settings share a job.
+ * @param server its credentials are used to scrape itself, and go to no other target
+ */
+export const scrapeConfigs = (
+  name: string,
+  targets: readonly PrometheusTarget[],
+  server?: Server,
+): object[] => {
+  const originOf = ({ scheme, address }: Server): string | undefined =>
+    URL.parse(`${scheme}://${address}`)?.origin;
+  const loginFor = (target: PrometheusTarget): object =>
+    server?.credentials !== undefined && originOf(target) === originOf(server)
+      ? settingsOf(server.credentials)
+      : {};
+  const alike = Map.groupBy(targets, (target) => {
+    const { pool, scheme, path, params, intervalMs, timeoutMs } = target;
+    return JSON.stringify([pool, scheme, path, params, intervalMs, timeoutMs, loginFor(target)]);
+  });
   const used = new Set<string>();
   const counts = new Map<string, number>();
   /** A pool may have the name that the second job of another one would get. */
@@ -196,6 +222,7 @@ export const scrapeConfigs = (name: string, targets: readonly PrometheusTarget[]
       {
         job_name: nameOf(`${name}/${first.pool}`),
         scheme: first.scheme,
+        ...loginFor(first),
         metrics_path: first.path,
         params: first.params,
         scrape_interval: formatDuration(first.intervalMs),

@@ -367,3 +367,50 @@ test('a secured target is added, paused, renamed and restored, and its secret go
     assert.doesNotMatch(shown, /sesame/, route);
   }
 });
+
+test('the credentials of a Prometheus server go to it, but not to its other targets', async (t) => {
+  const other = await serve(
+    ({ headers }, response) => void response.writeHead(headers.authorization === undefined ? 200 : 500).end(),
+  );
+  const server = await serve(({ headers, url }, response) => {
+    const activeTargets = [headers.host, other.address].map((instance) => ({
+      labels: { instance },
+      scrapePool: 'all',
+      scrapeUrl: `http://${instance}/metrics`,
+      scrapeInterval: '1s',
+    }));
+    const body = JSON.stringify({ status: 'success', data: { version: '3.0.0', activeTargets } });
+    response
+      .writeHead(headers.authorization === 'Bearer sesame' ? 200 : 401)
+      .end(url === '/metrics' ? '' : body);
+  });
+  t.after(() => Promise.all([other.stop(), server.stop()]));
+  const body = {
+    kind: 'prometheus',
+    name: 'prom',
+    address: server.address,
+    credentials: { token: 'sesame' },
+  };
+  assert.equal((await answer('POST /api/targets', { body })).status, 201);
+  await eventually(
+    'both are scraped',
+    async () =>
+      (await readScraped()).activeTargets.filter(
+        ({ scrapePool, health }) => scrapePool.startsWith('prom/') && health === 'up',
+      ).length === 2,
+  );
+});
+
+test('conditions and headers that can’t work are refused', () => {
+  const post = 'POST /api/targets';
+  const check = (more: object) => ({
+    body: { kind: 'heartbeat', name: 'odd', address: web.address, ...more },
+  });
+  return assertRejected([
+    [post, 409, 'conflict', 'missing closing', check({ bodyMatches: '(' })],
+    [post, 409, 'conflict', 'has no body', check({ method: 'HEAD', bodyJson: { a: 'b' } })],
+    [post, 409, 'conflict', 'only an HTTP check', check({ kind: 'tcp', maxResponseMs: 5 })],
+    [post, 400, 'bad-request', 'on one line', check({ credentials: { headers: { a: 'b\r\nc: d' } } })],
+    [post, 400, 'bad-request', 'Host can’t be set', check({ credentials: { headers: { Host: 'a' } } })],
+  ]);
+});

@@ -11,7 +11,7 @@ import { eventually, freePort } from './product.ts';
 export const isMissing = (command: string): boolean => spawnSync(command, ['--version']).error !== undefined;
 
 /** Starts a program that runs until `stop`. */
-const run = (command: string, args: readonly string[]): Pick<Served, 'stop'> => {
+export const run = (command: string, args: readonly string[]): Pick<Served, 'stop'> => {
   const child = spawn(command, args, { stdio: 'ignore' });
   const gone = new Promise((resolve) => child.once('exit', resolve));
   return {

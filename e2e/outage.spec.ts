@@ -135,7 +135,7 @@ test('past pages offer no actions and show the state of that time', async ({ pag
     [`/incidents/${incident.id}`, 'have been down since'],
     ['/rules', 'evaluated'],
     ['/rules/ready-NodeDown', 'Evaluated'],
-    ['/settings/targets', 'responding.'],
+    ['/settings/targets', 'scrapes and checks are up.'],
     ['/settings/notifications', 'No notification receivers yet'],
   ] as const) {
     await openPage(page, sample.url + at(path, incident.at));

@@ -1670,6 +1670,9 @@ export interface MessageParams {
   'ui.watch.kind.exporter': NoParams;
   'ui.watch.kind.heartbeat': NoParams;
   'ui.watch.kind.tcp': NoParams;
+  'ui.watch.kind-every': { kind: string; intervalMs: number | null };
+  'ui.watch.interval': NoParams;
+  'ui.watch.zone': NoParams;
   'ui.watch.name': NoParams;
   'ui.watch.name-rule': NoParams;
   'ui.watch.do': NoParams;

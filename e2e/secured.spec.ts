@@ -155,6 +155,8 @@ test('a health endpoint behind a token is added in at most six actions', async (
 test('a check is renamed, gets a header and conditions, is paused, and comes back after its removal', async () => {
   await edit(shop, async () => {
     await field('Name').fill('shop');
+    await page.getByLabel('Interval (s)').fill('2');
+    await field('Zone').fill('east');
     await page.getByText('Method and conditions').click();
     await page.getByRole('combobox', { name: 'Method' }).selectOption('POST');
     await page.getByLabel('Regular expression').fill('P.ST');
@@ -173,6 +175,8 @@ test('a check is renamed, gets a header and conditions, is paused, and comes bac
   await expectLevels('shop');
   await button('Undo').click();
   await expectLevels('shop', 'healthy');
+  expect(await product.get(`/api/nodes/${shop.address}`)).toMatchObject({ labels: { zone: 'east' } });
+  await expect(page.getByRole('row', { name: /^up .* shop / })).toContainText(/health\s*2(\.0)?\ss/);
   shopStatus = 'DOWN';
   await expect(page.getByRole('main')).toContainText('its field db.status isn’t "UP"');
 });

@@ -23,6 +23,8 @@ export const EditTarget = ({
   const [name, setName] = useState(target.name);
   const [url, setUrl] = useState(`${target.scheme}://${target.address}${target.path}`);
   const [check, setCheck] = useState<Check>({});
+  const [intervalMs, setIntervalMs] = useState(target.intervalMs);
+  const [zone, setZone] = useState(target.zone);
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
@@ -33,7 +35,7 @@ export const EditTarget = ({
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, scheme, address, path, ...check, credentials },
+      body: { name, scheme, address, path, intervalMs, zone, ...check, credentials },
     });
     onSaved();
   });
@@ -45,6 +47,29 @@ export const EditTarget = ({
       <Field label={t('ui.watch.address')}>
         <input className="field font-mono" value={url} onChange={(event) => setUrl(event.target.value)} />
       </Field>
+      {['heartbeat', 'tcp', 'exporter'].includes(target.kind) && (
+        <div className="grid grid-cols-2 gap-3">
+          <Field label={t('ui.watch.interval')}>
+            <input
+              className="field w-full"
+              type="number"
+              required
+              min={1}
+              max={60}
+              step="any"
+              defaultValue={(target.intervalMs ?? (target.kind === 'exporter' ? 15_000 : 1000)) / 1000}
+              onChange={(event) => setIntervalMs(Math.round(1000 * Number(event.target.value)))}
+            />
+          </Field>
+          <Field label={t('ui.watch.zone')}>
+            <input
+              className="field w-full"
+              value={zone ?? ''}
+              onChange={(event) => setZone(event.target.value)}
+            />
+          </Field>
+        </div>
+      )}
       {target.kind === 'heartbeat' && (
         <CheckFields
           value={{ ...target, ...check }}

@@ -60,7 +60,12 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
           <SectionHead title={t('ui.watch.own')} note={t('ui.watch.own-note')} />
           <table className="grid-table">
             <TableHead
-              columns={['ui.cluster', 'ui.address', 'ui.watch.kind', ['ui.watch.since', 'num']]}
+              columns={[
+                'ui.cluster',
+                'ui.address',
+                ['ui.watch.kind', 'max-sm:hidden'],
+                ['ui.watch.since', 'num max-sm:hidden'],
+              ]}
               action={isReadOnly ? undefined : 'ui.watch.remove'}
             />
             <tbody>
@@ -80,27 +85,29 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                 } = target;
                 return (
                   <tr key={id} data-own-target={address}>
-                    <td>
+                    <td className="wrap wrap-anywhere">
                       {name}
                       {isPaused && <span className="note ml-2">{t('ui.watch.paused')}</span>}
                     </td>
-                    <td className="font-mono text-12">
+                    <td className="wrap font-mono text-12 wrap-anywhere">
                       {scheme}://{address}
                       {path === '/' ? '' : path}
+                      {error !== null && <p className="text-down-ink">{error}</p>}
                     </td>
-                    <td>
-                      <TargetKind kind={kind} system={system} />
+                    <td className="max-sm:hidden">
+                      {target.intervalMs === undefined ? (
+                        <TargetKind kind={kind} system={system} />
+                      ) : (
+                        t('ui.watch.kind-every', { kind, intervalMs: target.intervalMs })
+                      )}
                       {targetCount !== null && (
                         <span className="note ml-2">{t('ui.scrapers', { count: targetCount })}</span>
                       )}
-                      {error !== null && (
-                        <p className="font-mono text-12 wrap-anywhere text-down-ink">{error}</p>
-                      )}
                     </td>
-                    <td className="num text-ink-2">{since(addedAt)}</td>
+                    <td className="num text-ink-2 max-sm:hidden">{since(addedAt)}</td>
                     {!isReadOnly && (
                       <td className="num">
-                        <span className="inline-flex gap-2">
+                        <span className="inline-flex gap-2 max-sm:flex-col max-sm:py-2">
                           <DialogButton label={t('ui.watch.edit')} title={name} shape="drawer">
                             {(close) => (
                               <EditTarget

@@ -263,7 +263,7 @@ export const Targets = () => {
   const count = targets.length + heartbeats.length;
   const up =
     targets.filter((target) => target.health === 'up').length +
-    heartbeats.filter((target) => target.state === 'up' && target.lastError === null).length;
+    heartbeats.filter((target) => target.state === 'up').length;
   return (
     <>
       <h1 className="verdict">

@@ -65,6 +65,9 @@ export const WatchRequestSchema = z.object({
   /** Never returned. Certificates and the key are PEM texts. */
   credentials: enteredCredentials.optional(),
   ...checkSettings.shape,
+  /** These two are for checks and metrics endpoints. An empty zone means none. */
+  intervalMs: z.int().min(1000).max(60_000).optional(),
+  zone: z.string().trim().max(100).optional(),
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 

@@ -33,6 +33,8 @@ export const addedTarget = z.object({
   actor: z.string().nullable(),
   credentials: storedCredentials.optional(),
   ...checkSettings.shape,
+  intervalMs: z.number().optional(),
+  zone: z.string().optional(),
   isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
@@ -50,6 +52,8 @@ export type TargetEdit = {
       | 'scheme'
       | 'path'
       | 'credentials'
+      | 'intervalMs'
+      | 'zone'
       | 'isPaused'
       | keyof typeof checkSettings.shape
   ]?: AddedTarget[K] | undefined;
@@ -78,6 +82,16 @@ const asFile = (targets: readonly AddedTarget[]): object => {
         ? []
         : [{ name, first, addresses: (list ?? []).map((each) => each.address) }];
     });
+  const staticConfigs = (name: string): object[] => {
+    const byZone = Map.groupBy(
+      targets.filter((each) => each.name === name),
+      ({ zone = '' }) => zone,
+    );
+    return [...byZone].map(([zone, list]) => ({
+      targets: list.map(({ address }) => address),
+      labels: zone === '' ? {} : { zone },
+    }));
+  };
   return {
     clusters: named(({ kind }) => systemOf(kind) !== null).map(({ name, first, addresses }) => {
       const system = systemOf(first.kind);
@@ -92,33 +106,31 @@ const asFile = (targets: readonly AddedTarget[]): object => {
       };
     }),
     scrape_configs: [
-      ...named(({ kind }) => kind === 'exporter').map(({ name, first, addresses }) => ({
+      ...named(({ kind }) => kind === 'exporter').map(({ name, first }) => ({
         job_name: name,
         scheme: first.scheme,
         ...settingsOf(first.credentials),
         metrics_path: first.path,
-        scrape_interval: '15s',
-        static_configs: [{ targets: addresses }],
+        scrape_interval: `${first.intervalMs ?? 15_000}ms`,
+        static_configs: staticConfigs(name),
       })),
       ...targets.flatMap((target) => scrapeConfigs(target.name, target.targets ?? [], target)),
     ],
-    heartbeats: named(({ kind }) => kind === 'heartbeat' || kind === 'tcp').map(
-      ({ name, first, addresses }) => ({
-        name,
-        interval: '1s',
-        ...(first.kind === 'tcp'
-          ? { tcp: {} }
-          : {
-              pull: {
-                scheme: first.scheme,
-                path: first.path,
-                ...pullSettingsOf(first),
-                ...settingsOf(first.credentials),
-              },
-            }),
-        static_configs: [{ targets: addresses }],
-      }),
-    ),
+    heartbeats: named(({ kind }) => kind === 'heartbeat' || kind === 'tcp').map(({ name, first }) => ({
+      name,
+      interval: `${first.intervalMs ?? 1000}ms`,
+      ...(first.kind === 'tcp'
+        ? { tcp: {} }
+        : {
+            pull: {
+              scheme: first.scheme,
+              path: first.path,
+              ...pullSettingsOf(first),
+              ...settingsOf(first.credentials),
+            },
+          }),
+      static_configs: staticConfigs(name),
+    })),
   };
 };
 
@@ -162,6 +174,7 @@ const sameKindAndPlace = (a: Omit<AddedTarget, 'id' | 'addedAt'>, b: AddedTarget
   a.kind === b.kind &&
   a.scheme === b.scheme &&
   a.path === b.path &&
+  a.intervalMs === b.intervalMs &&
   isDeepStrictEqual(pullSettingsOf(a), pullSettingsOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
 
@@ -177,6 +190,8 @@ const refuseUnusedSettings = (target: Omit<AddedTarget, 'id' | 'addedAt'>): void
     throw new TargetRejected('a cluster takes no headers; give a password or a token');
   if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
     throw new TargetRejected('certificates need TLS; begin the address with https://');
+  if ((target.intervalMs ?? target.zone) !== undefined && !['heartbeat', 'tcp', 'exporter'].includes(kind))
+    throw new TargetRejected('only checks and metrics endpoints take an interval and a zone');
   if (kind !== 'heartbeat' && Object.values(pullSettingsOf(target)).some((value) => value !== undefined))
     throw new TargetRejected('only an HTTP check takes a method and conditions');
 };
@@ -201,6 +216,8 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     path: isMoved ? given : known.path,
     credentials,
     ...mergedCheck(known, edit),
+    intervalMs: edit.intervalMs ?? known.intervalMs,
+    zone: edit.zone ?? known.zone,
     isPaused,
   };
 };
@@ -239,14 +256,20 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
     noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
     add: (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
-      refuse(target, to);
-      const added = { ...target, id: randomUUID().slice(0, 8), addedAt: now() };
+      const { intervalMs = targets.find(({ name }) => name === target.name)?.intervalMs } = target;
+      const added = {
+        ...target,
+        ...(intervalMs === undefined ? {} : { intervalMs }),
+        id: randomUUID().slice(0, 8),
+        addedAt: now(),
+      };
+      refuse(added, to);
       const next = [...targets, added];
       save(next, added.id);
       return added;
     },
     /**
-     * Changes a target. Its credentials and its conditions also apply to the others of its name.
+     * Changes a target. Its credentials, interval and conditions also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -254,12 +277,12 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
       const before = targets.find((target) => target.id === id);
       if (before === undefined) return null;
       const after = edited(before, edit);
-      const { name, credentials } = after;
+      const { name, credentials, intervalMs } = after;
       const next = targets.map((each) =>
         each === before
           ? after
           : each.name === name && name === before.name
-            ? { ...each, credentials, ...mergedCheck(each, edit) }
+            ? { ...each, credentials, intervalMs, ...mergedCheck(each, edit) }
             : each,
       );
       refuse(

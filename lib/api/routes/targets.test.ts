@@ -414,3 +414,16 @@ test('conditions and headers that can’t work are refused', () => {
     [post, 400, 'bad-request', 'Host can’t be set', check({ credentials: { headers: { Host: 'a' } } })],
   ]);
 });
+
+test('checks and metrics endpoints take any interval from a second to a minute', async () => {
+  for (const kind of ['exporter', 'tcp'])
+    for (const intervalMs of [1000, 60_000]) {
+      const body = { kind, intervalMs, name: `${kind}-${intervalMs}`, address: leaking.address };
+      assert.partialDeepStrictEqual(await answer('POST /api/targets', { body }), { status: 201 });
+    }
+  const scraped = await eventually(
+    'it is listed',
+    async () => (await readScraped('scrapePool=exporter-60000')).activeTargets[0],
+  );
+  assert.equal(scraped.scrapeInterval, '1m');
+});

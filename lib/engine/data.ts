@@ -243,7 +243,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
     onEvents: incidents.evaluate,
     readMachines: () => scheduler.run('query', machineReadings(samples.selection, clock.wall())),
-    readClusters: () => scheduler.run('query', seriesReadings(samples.selection, clock.wall())),
+    readClusters: () => scheduler.run('rules', seriesReadings(samples.selection, clock.wall())),
     recovered: () => (ready ? recovered : null),
   });
 

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { AddressReportSchema } from './schema-settings.ts';
 import { ClusterSchema, ClustersSchema } from './schema.ts';
 import { eventually, read, startQuorate } from './testdata/quorate.ts';
 import { serve } from './testdata/servers.ts';
@@ -36,13 +37,17 @@ test('etcd is judged by its metrics, whether it is scraped or discovered', async
     files: { 'members.json': probed },
     config: `
 global: { scrape_interval: 1s }
-clusters: [{ name: probed, system: etcd, file_sd_configs: [{ files: [members.json] }] }]
+clusters: [{ name: probed, system: auto, file_sd_configs: [{ files: [members.json] }] }]
 scrape_configs: [{ job_name: scraped, static_configs: ${scraped} }, { job_name: again, static_configs: ${probed} }]`,
   });
   t.after(quorate.stop);
   await Promise.all([becomes('scraped', 'healthy'), becomes('probed', 'healthy')]);
   const { clusters } = await read(ClustersSchema, 'GET /api/clusters');
   assert.deepEqual(clusters.map(({ id }) => id).sort(), ['probed', 'scraped']);
+  const { found } = await read(AddressReportSchema, 'POST /api/targets/probe', {
+    body: { url: `${await member('c1')}/metrics` },
+  });
+  assert.equal(found[0]?.kind, 'etcd');
 
   await writeFile(path.join(quorate.folder, 'members.json'), await groupsOf('b4'));
   hasLeader = false;

@@ -29,15 +29,15 @@ export const createFallbacks = () => {
           JSON.stringify(before.cluster.access) === JSON.stringify(cluster.access);
         return [cluster.name, { cluster, statuses: new Map(), isByMetrics }];
       };
-      all = new Map(clusters.filter(({ system }) => system === 'etcd').map(next));
+      all = new Map(clusters.filter(({ system }) => system === 'etcd' || system === 'auto').map(next));
     },
     /** @returns whether the cluster is read the other way from now on */
-    read: ({ job, node, endpoint, reads }: ProbeSpec, { status, body }: ProbeAnswer): boolean => {
+    read: ({ job, node, endpoint, reads, url }: ProbeSpec, { status, body }: ProbeAnswer): boolean => {
       const entry = all.get(job);
       if (entry === undefined) return false;
       const { cluster, statuses, isByMetrics } = entry;
       if (isByMetrics) entry.isByMetrics = !(endpoint === 'gateway' && status === 200);
-      else if (reads === 'status') statuses.set(node, status);
+      else if (url.endsWith('/v3/maintenance/status')) statuses.set(node, status);
       else if (reads === 'metrics' && body !== null)
         entry.isByMetrics =
           isClosed(statuses.get(node) ?? null, cluster) &&

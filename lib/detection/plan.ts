@@ -211,7 +211,10 @@ const planCluster = (
 ): { plan: ClusterPlan; nodes: NodePlan[]; probes: ProbeSpec[] } => {
   const found = circumstances.found(cluster.name);
   const system = cluster.system === 'auto' ? (found?.system ?? 'auto') : cluster.system;
-  const adapter = circumstances.isByMetrics?.(cluster.name) === true ? etcdByMetrics : systemOf(system);
+  const adapter =
+    system === 'etcd' && circumstances.isByMetrics?.(cluster.name) === true
+      ? etcdByMetrics
+      : systemOf(system);
   const nodes: NodePlan[] = [];
   const probes: ProbeSpec[] = [];
   const all = membersOf(cluster, found, known);

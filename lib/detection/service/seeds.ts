@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { knowsContacts, listsMembers } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
 import { MAX_LISTED } from '#lib/consensus/rules.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import { etcd } from '#lib/systems/etcd/etcd.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 import { groupMeant } from '#lib/consensus/eligible-statements.ts';
 import type { ClusterConfig } from '#lib/detection/config.ts';
@@ -140,18 +142,25 @@ const ask = (
 ): Promise<SeedAnswer> =>
   querySeed({
     origin: `${cluster.scheme}://${address}`,
-    adapters: known === null ? SYSTEMS : [known],
+    adapters: known === null ? [...SYSTEMS, etcdByMetrics] : [known],
     request: requestTo?.(address) ?? requestByProbe({ ...cluster, address }, connector, clock),
     cluster: cluster.name,
-  }).catch((cause: unknown) => ({ ok: false as const, error: messageOf(cause), groups: [] }));
+  })
+    // Its gateway may still list the members later.
+    .then((answer) => (answer.ok && answer.adapter === etcdByMetrics ? { ...answer, adapter: etcd } : answer))
+    .catch((cause: unknown) => ({ ok: false as const, error: messageOf(cause), groups: [] }));
+
+/** An etcd without a gateway is asked for its members again and again, but not whether it is another system. */
+const systemIn = ({ cluster, found }: Open): Adapter | null =>
+  systemOf(cluster.system) ?? (found?.system === etcd.id && found.members === null ? etcd : null);
 
 const askAll = (
   options: SeedsOptions,
   cluster: ClusterConfig,
+  known: Adapter | null,
 ): Promise<(readonly [HostPort, SeedAnswer])[]> => {
   const addresses =
     cluster.seeds.length > 0 ? cluster.seeds : cluster.members.map((member) => member.address);
-  const known = systemOf(cluster.system);
   return Promise.all(
     addresses.map(async (address) => [address, await ask(options, cluster, address, known)] as const),
   );
@@ -218,7 +227,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
 
   const contact = async (entry: Open): Promise<void> => {
     const { cluster } = entry;
-    const replies = await askAll(options, cluster);
+    const replies = await askAll(options, cluster, systemIn(entry));
     if (entry.closed) return;
     const errors = Object.fromEntries(
       replies.flatMap(([address, answer]) => (answer.ok ? [] : [[address, answer.error] as const])),
@@ -260,7 +269,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       else if (entry.found?.members != null) entry.cancel = after(RECHECK_MS, () => standBy(entry));
     } else {
       if (entry.found?.members == null) {
-        const system = best?.adapter.id ?? systemOf(cluster.system)?.id ?? null;
+        const system = best?.adapter.id ?? systemIn(entry)?.id ?? null;
         put(entry, { system, members: null, errors });
       }
       retry(entry, RETRY_MS);

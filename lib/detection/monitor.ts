@@ -64,7 +64,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const memberReports = createMemberReports(output, registry);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
-  const fromSeries = createSeriesClusters(groups);
+  const fromSeries = createSeriesClusters(groups, (id) => nodes.get(id)?.decision.state === 'down');
   const symptoms = createSymptoms();
   let probes: ReadonlyMap<string, ProbeSpec> = new Map();
 

@@ -15,9 +15,10 @@ export const seriesLiveness = (
   at: Ms,
 ): NodeLiveness => {
   const age = at - (group.report(node)?.at ?? -Infinity);
-  if (group.known(node).role != null && age <= (group.plan.seriesMs ?? 0))
-    return { state: 'up', withheld: false };
-  return probed === 'down'
+  const { role, isOut } = age <= (group.plan.seriesMs ?? 0) ? group.known(node) : {};
+  if (isOut === true) return { state: 'down', withheld: false };
+  if (role != null) return { state: 'up', withheld: false };
+  return probed === 'down' && group.plan.adapter?.liveness === 'metrics'
     ? { state: 'down', withheld: false }
     : { state: 'unknown', withheld: false, failure: { kind: 'unreached', error: 'no recent samples' } };
 };

@@ -1,9 +1,11 @@
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { toNodeId } from '#lib/model/node.ts';
-import type { Ms } from '#lib/model/time.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import type { SeriesSource } from '#lib/systems/series-source.ts';
 
 import type { Plan } from '../plan.ts';
+
+import { instancesOf } from './remembered.ts';
+import type { Remembered } from './remembered.ts';
 
 /** Remote write sends in batches, and the store is only read every few seconds. */
 const DELAY_MS = 10_000;
@@ -19,7 +21,7 @@ const idOf = (key: string, members: readonly string[], { clusters, nodes }: Plan
       .toLowerCase()
       .replaceAll(/[^a-z0-9._-]+/g, '-')
       .replace(/^[._-]+/, '')
-      .slice(0, 56) || 'etcd';
+      .slice(0, 56) || 'cluster';
   let id = name;
   for (let count = 2; clusters.has(id); count += 1) id = `${name}-${count}`;
   return id;
@@ -27,20 +29,22 @@ const idOf = (key: string, members: readonly string[], { clusters, nodes }: Plan
 
 /** The plan of a cluster that is known by its series, beside all that is in `plan`. */
 export const seriesPlan = (
-  key: string,
-  instances: readonly string[],
-  intervalMs: Ms,
+  { system, rules, isExporter }: SeriesSource,
+  cluster: Remembered,
   plan: Plan,
 ): ClusterPlan => {
-  const members = instances.map(toNodeId).sort();
+  const { key, intervalMs } = cluster;
+  const members = instancesOf(cluster).map(toNodeId).sort();
   const timeoutMs = Math.max(intervalMs, DELAY_MS);
   return {
-    id: idOf(key, members, plan),
-    system: etcdByMetrics.id,
+    id: idOf(key || system.id, members, plan),
+    system: system.id,
     adapter: {
-      ...etcdByMetrics,
+      ...system,
+      // An exporter that stops says nothing about its member.
+      liveness: isExporter ? 'none' : 'metrics',
       endpoints: { metrics: { path: '/metrics', parse: 'metrics', intervalMs, timeoutMs, okStatus: [200] } },
-      fields: { metrics: etcdByMetrics.fields.metrics ?? {} },
+      fields: { metrics: rules },
     },
     // Two of these pass before a cluster counts as leaderless, and by then every member was read again.
     electionTimeoutMs: (intervalMs + DELAY_MS) / 2,

@@ -1,19 +1,32 @@
-import { familiesOf } from '#lib/consensus/rules.ts';
+import { isLocal } from '#lib/consensus/addresses.ts';
+import { evaluateAll, familiesOf } from '#lib/consensus/rules.ts';
+import { text } from '#lib/consensus/statement.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { Queryable } from '#lib/query/promql/value.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import { MEMBERS_WITHOUT_LEADER, SINCE_RISE } from '#lib/systems/series-source.ts';
+import type { SeriesSource } from '#lib/systems/series-source.ts';
+import { SERIES_SOURCES } from '#lib/systems/series-sources.ts';
 
-/** What stored series say about the members of one etcd cluster. */
+import { recentOf } from './recent.ts';
+import type { Recent, SeriesStore } from './recent.ts';
+import { lastScrape, textOf } from './scrapes.ts';
+
+/** What stored series say about the members of one cluster. */
 export interface SeriesReading {
+  /** The id of a `SeriesSource`. */
+  readonly source: string;
   /** The values of the labels that its members share. */
   readonly key: string;
+  /** Where it runs. Elsewhere, the same addresses and ids may be other members. */
+  readonly site: string;
   /** Null: there is only one sample so far. */
   readonly intervalMs: Ms | null;
+  /** Whether the roles show that these members are a cluster. */
+  readonly isConclusive: boolean;
   readonly members: readonly {
     readonly instance: string;
-    /** Its own id, in hexadecimal. */
+    /** What stays when its address changes: etcd's id in hexadecimal, or its pod. */
     readonly id: string | null;
     /** When it was last scraped, by the wall clock. */
     readonly at: Ms;
@@ -22,81 +35,129 @@ export interface SeriesReading {
   }[];
 }
 
-interface Latest {
-  readonly labels: Labels;
-  readonly at: Ms;
-  /** Null: the series has ended. */
-  readonly value: number | null;
-  readonly gaps: readonly Ms[];
-}
+const SITE_LABELS = ['env', 'environment', 'cluster'];
+const JOB_LABELS = [...SITE_LABELS, 'namespace', 'job'];
 
-const LOOKBACK_MS = 300_000;
-/** Histograms are left out: remote write may deliver their buckets at different times. */
-const FAMILIES = [...familiesOf(etcdByMetrics.fields.metrics ?? {})].filter(
-  (name) => !/_(bucket|sum|count)$/.test(name),
-);
-const OWN_LABELS = ['server_id', 'Local', 'Remote'];
+const valuesOf = (labels: Labels, names: readonly string[]): string =>
+  names.flatMap((name) => labels[name] ?? []).join('.');
 
-const keyOf = ({ labels: { cluster, namespace, job } }: Latest): string =>
-  [cluster, namespace, job].filter((value) => value !== undefined).join('.');
-const instanceOf = ({ labels }: Latest): string => labels.instance ?? '';
+const only = (labels: Labels, names: readonly string[]): Labels =>
+  Object.fromEntries(names.map((name) => [name, labels[name] ?? '']));
 
-const seriesText = ({ labels }: Latest): string => {
-  const own = OWN_LABELS.filter((name) => name in labels).map(
-    (name) => `${name}=${JSON.stringify(labels[name])}`,
-  );
-  return `${labels.__name__}{${own.join(',')}}`;
+const instanceOf = ({ memberLabel = 'instance' }: SeriesSource, { labels }: Recent): string => {
+  const address = labels[memberLabel] ?? '';
+  // An exporter beside each member calls them all `localhost`.
+  if (address === '' || address === labels.instance) return labels.instance ?? '';
+  return isLocal(address) ? `${labels.instance}:${address.split(':').at(-1)}` : address;
 };
 
-/** The last sample of each series with these labels, the oldest first. */
-function* latestOf(store: Queryable, wanted: Labels, now: Ms): Task<Latest[]> {
-  const matchers = Object.entries(wanted).map(([name, value]) => ({ name, op: '=' as const, value }));
-  const found: Latest[] = [];
-  for (const series of store.select(matchers, now - LOOKBACK_MS, now, null)) {
-    yield;
-    const samples = [...(series?.samples ?? [])].slice(-10);
-    const last = samples.at(-1);
-    if (series?.labels.instance === undefined || last === undefined) continue;
-    const gaps = samples.slice(1).map(({ at }, i) => at - (samples[i]?.at ?? at));
-    found.push({ labels: series.labels, at: last.at, value: last.stale ? null : last.value, gaps });
-  }
-  return found.sort((a, b) => a.at - b.at);
+const podOf = ({ labels: { namespace = '', pod } }: Recent): string | null =>
+  pod === undefined ? null : `${namespace}/${pod}`;
+
+const intervalOf = (markers: readonly Recent[]): Ms | null => {
+  const gaps = markers.flatMap((marker) => marker.gaps).sort((a, b) => a - b);
+  const median = gaps[Math.floor(gaps.length / 2)];
+  return median === undefined ? null : Math.max(1, Math.round(median / 1000)) * 1000;
+};
+
+/** Histograms are left out: remote write may deliver their buckets at different times. */
+const metricsOf = ({ rules }: SeriesSource): ReadonlySet<string> => {
+  const all = familiesOf(rules);
+  return new Set(all.values().filter((name) => !all.has(name.replace(/(_bucket|_sum|_count)?$/, '_bucket'))));
+};
+
+/** The series of one job, which may scrape several clusters. */
+interface Job {
+  readonly source: SeriesSource;
+  readonly metrics: ReadonlySet<string>;
+  readonly byInstance: ReadonlyMap<string, readonly Recent[]>;
+  readonly ups: readonly Recent[];
 }
 
-/** Finds etcd clusters in recent series, as a cooperative task. Without any, it looks up a single name. */
-export function* seriesReadings(store: Queryable, now: Ms): Task<SeriesReading[]> {
+/** A target that fails is a member too, unless the job also scrapes something else. */
+const failingIn = ({ ups }: Job, markers: readonly Recent[]): SeriesReading['members'] => {
+  const found = new Set(markers.map(({ labels }) => labels.instance));
+  const others = ups.filter(({ hasEnded, labels }) => !hasEnded && !found.has(labels.instance));
+  return others.every(({ value }) => value === 0)
+    ? others.map(({ labels, at }) => ({ instance: labels.instance ?? '', id: null, at, text: '' }))
+    : [];
+};
+
+const readingOf = (job: Job, key: string, markers: readonly Recent[]): SeriesReading => {
+  const { source, metrics, byInstance } = job;
+  const intervalMs = intervalOf(markers);
+  const wanted = { metrics, labels: source.labels ?? [] };
+  const read = [...new Map(markers.map((marker) => [instanceOf(source, marker), marker]))].map(
+    ([instance, marker]) => {
+      const samples = lastScrape(marker, byInstance.get(instance) ?? [], intervalMs ?? 0, wanted);
+      return {
+        instance,
+        marker,
+        samples,
+        fields: evaluateAll(source.rules, { kind: 'metrics', samples }, instance),
+      };
+    },
+  );
+  // Then nothing suggests that a failing target has a vote.
+  const hasOthers = read.some(
+    ({ fields: { role, voterCount } }) =>
+      role === 'observer' || (typeof voterCount === 'number' && voterCount <= read.length),
+  );
+  const failing = hasOthers ? [] : failingIn(job, markers);
+  const isLeaderless =
+    failing.length === 0 && read.every(({ fields: { role } }) => role !== null && role !== 'leader');
+  const shared = isLeaderless ? [{ labels: { __name__: MEMBERS_WITHOUT_LEADER }, value: read.length }] : [];
+  // One exporter may report on several members at a time.
+  const byPod = Map.groupBy(
+    read.filter(({ marker }) => !marker.hasEnded),
+    ({ marker }) => podOf(marker),
+  );
+  const hasOwnPod = (marker: Recent): boolean =>
+    source.isExporter !== true || (byPod.size > 1 && byPod.get(podOf(marker))?.length === 1);
+  const members = read.map(({ instance, marker, samples, fields }) => ({
+    instance,
+    id: 'otherId' in fields ? text(fields.otherId) : hasOwnPod(marker) ? podOf(marker) : null,
+    at: marker.at,
+    text: textOf([...samples, ...shared]),
+  }));
+  return {
+    source: source.id,
+    key,
+    site: valuesOf(markers[0]?.labels ?? {}, SITE_LABELS),
+    intervalMs,
+    isConclusive: read.some(({ fields }) => fields.role !== null && fields.isInconclusive !== true),
+    members: [...members, ...failing],
+  };
+};
+
+function* readJob(store: SeriesStore, source: SeriesSource, labels: Labels, now: Ms): Task<Job> {
+  const metrics = metricsOf(source);
+  const names = [...metrics].map((name) => name.replace(SINCE_RISE, ''));
+  const ofTarget = JOB_LABELS.filter((name) => labels[name] !== undefined || !source.labels?.includes(name));
+  const series = yield* recentOf(store, names, only(labels, ofTarget), now);
+  return {
+    source,
+    metrics,
+    byInstance: Map.groupBy(series, (each) => instanceOf(source, each)),
+    ups: yield* recentOf(store, ['up'], only(labels, JOB_LABELS), now),
+  };
+}
+
+/** Finds clusters in recent series, as a cooperative task. Without any, it only looks up the markers. */
+export function* seriesReadings(store: SeriesStore, now: Ms): Task<SeriesReading[]> {
   const readings: SeriesReading[] = [];
-  for (const [key, roles] of Map.groupBy(
-    yield* latestOf(store, { __name__: 'etcd_server_is_leader' }, now),
-    keyOf,
-  )) {
-    const { cluster = '', namespace = '', job = '' } = roles[0]?.labels ?? {};
-    const named = (name: string): Task<Latest[]> =>
-      latestOf(store, { __name__: name, cluster, namespace, job }, now);
-    const all: Latest[] = [];
-    for (const name of FAMILIES) all.push(...(yield* named(name)));
-    const byInstance = Map.groupBy(
-      all.filter(({ value }) => Number.isFinite(value)),
-      instanceOf,
+  for (const source of SERIES_SOURCES) {
+    const all = (yield* recentOf(store, source.markers, {}, now)).filter(
+      (each) => source.isMember?.(each) ?? true,
     );
-    const latest = new Map(roles.map((role) => [instanceOf(role), role]));
-    const others = (yield* named('up')).filter((up) => up.value !== null && !latest.has(instanceOf(up)));
-    // A target that fails is a member too, unless the job also scrapes other programs.
-    if (others.every(({ value }) => value === 0))
-      for (const up of others) latest.set(instanceOf(up), { ...up, value: null });
-    const gaps = roles.flatMap((role) => role.gaps).sort((a, b) => a - b);
-    const median = gaps[Math.floor(gaps.length / 2)];
-    const members = [...latest].map(([instance, { at, value }]) => {
-      const own = value === null ? [] : (byInstance.get(instance) ?? []);
-      const values = new Map(own.map((each) => [seriesText(each), each.value]));
-      const id = own.findLast(({ labels }) => labels.__name__ === 'etcd_server_id')?.labels.server_id ?? null;
-      return { instance, id, at, text: [...values].map((line) => `${line.join(' ')}\n`).join('') };
-    });
-    readings.push({
-      key,
-      intervalMs: median === undefined ? null : Math.max(1, Math.round(median / 1000)) * 1000,
-      members,
-    });
+    const keyLabels = [...JOB_LABELS, ...(source.clusterLabels ?? [])];
+    for (const ofJob of Map.groupBy(all, ({ labels }) => valuesOf(labels, JOB_LABELS)).values()) {
+      const job = yield* readJob(store, source, ofJob[0]?.labels ?? {}, now);
+      for (const [key, markers] of Map.groupBy(ofJob, ({ labels }) => valuesOf(labels, keyLabels))) {
+        readings.push(readingOf(job, key, markers));
+        yield;
+      }
+    }
   }
   return readings;
 }

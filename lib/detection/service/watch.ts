@@ -99,7 +99,10 @@ export const createWatch = (
   const delivery = createDeliveryWay(outbox, {
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
-    series: (readings) => void step({ kind: 'series', readings }),
+    series: (readings) => {
+      // A new plan may have a new cluster, which must outlast a crash.
+      if (step({ kind: 'series', readings }).probes !== null && startup.hasPast()) void keepLearned();
+    },
   });
   const now = (): Instant => ({ wall: clock.wall(), mono: clock.mono() });
 

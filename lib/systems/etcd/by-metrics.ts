@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import type { SeriesSource } from '../series-source.ts';
 import type { System } from '../system.ts';
 
 import { etcd } from './etcd.ts';
@@ -15,14 +16,20 @@ const metrics: Rules = {
   ],
   nativeRole: { field: 'role', map: { candidate: 'no-leader' } },
   size: { metric: 'etcd_network_active_peers', sum: true, plus: 1 },
+  quotaUsed: {
+    derive: ({ quorate_etcd_db_size_bytes: size, quorate_etcd_db_quota_bytes: quota }) =>
+      Number(quota) > 0 ? Number(size) / Number(quota) : null,
+  },
+  refusal: { field: 'quotaUsed', below: 1, map: { true: null, false: 'quota' } },
 };
 
-/** Metrics don't show alarms, but `/health` fails while there is one. etcd 3.4 gives no reason. */
+/** `/health` fails while there is an alarm. etcd 3.4 gives no reason. */
 const health: Rules = {
   alarms: [
     { json: 'reason', capture: String.raw`^ALARM (\w+)` },
     { json: 'health', map: { false: 'unhealthy' }, mapDefault: null },
   ],
+  refusal: { field: 'alarms', map: { NOSPACE: 'quota', CORRUPT: 'corrupt' }, mapDefault: null },
 };
 
 /** etcd without its JSON gateway. Metrics contain neither the term nor the list of members. */
@@ -45,4 +52,33 @@ export const etcdByMetrics: System = {
   liveness: 'metrics',
   fields: { metrics, health },
   leadership: 'newest-term',
+};
+
+/** Only newer versions have it. It counts how often an alarm was raised, so it may stay above 0 after `alarm disarm`. */
+const raised = (alarm: string) =>
+  ({ metric: 'etcd_debugging_server_alarms', labels: { alarm_type: alarm }, sum: true }) as const;
+
+/** Stored series lack `/health`. The write that raises `NOSPACE` is refused, so the database may stay just below its quota. */
+export const etcdSeries: SeriesSource = {
+  id: 'etcd',
+  system: etcdByMetrics,
+  markers: ['etcd_server_is_leader'],
+  labels: ['server_id', 'Local', 'Remote', 'alarm_type'],
+  rules: {
+    noSpace: raised('NOSPACE'),
+    corrupt: raised('CORRUPT'),
+    ...metrics,
+    refusal: {
+      derive: ({ quotaUsed, noSpace }) =>
+        Number(quotaUsed) >= (Number(noSpace) > 0 ? 0.9 : 1) ? 'quota' : null,
+    },
+    alarms: {
+      derive: ({ refusal, quotaUsed, noSpace, corrupt }) => {
+        if (refusal !== null) return 'NOSPACE';
+        if (Number(corrupt) > 0) return 'possibly CORRUPT';
+        return Number(noSpace) > 0 || Number(quotaUsed) >= 0.99 ? 'possibly NOSPACE' : null;
+      },
+    },
+    assumes: { const: 'alarms' },
+  },
 };

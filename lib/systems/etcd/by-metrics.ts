@@ -20,7 +20,7 @@ const metrics: Rules = {
     derive: ({ quorate_etcd_db_size_bytes: size, quorate_etcd_db_quota_bytes: quota }) =>
       Number(quota) > 0 ? Number(size) / Number(quota) : null,
   },
-  refusal: { field: 'quotaUsed', below: 1, map: { true: null, false: 'quota' } },
+  refusal: { derive: ({ quotaUsed }) => (Number(quotaUsed) >= 1 ? 'quota' : null) },
 };
 
 /** `/health` fails while there is an alarm. etcd 3.4 gives no reason. */

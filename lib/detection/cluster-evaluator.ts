@@ -51,8 +51,10 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     const members = group.status()?.members;
     const drafts = group.evaluate(at, (node) => {
       const entry = registry.nodes.get(node);
-      if (group.plan.seriesMs !== undefined)
-        return seriesLiveness(group, node, entry?.decision.state, at.mono);
+      if (group.plan.seriesMs !== undefined) {
+        const downMs = at.wall - (output.projection().nodes.get(node)?.since ?? at.wall);
+        return seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
+      }
       if (entry === undefined) return { state: 'unknown', withheld: false };
       const { state, flags, failure } = entry.decision;
       const withheld = flags.includes('withheld');

@@ -155,3 +155,13 @@ test('a cluster that is probed on the same hosts appears once', () => {
   );
   assert.match(run(three(ZK_LEADER, ZK), 15_000), /^zk [^,]+$/);
 });
+
+test('a target that was never read is a member only if a voter is missing', () => {
+  const membersWith = (c: Lines): string => {
+    const { run, members } = createWorld();
+    run({ a: ZK_LEADER, b: ZK, c, d: ['up 0'] });
+    return members().join('');
+  };
+  assert.equal(membersWith(ZK), 'abc');
+  assert.equal(membersWith([...ZK, 'observer_sync_time_count 1', 'follower_sync_time_count 0']), 'abcd');
+});

@@ -98,12 +98,12 @@ const readingOf = (job: Job, key: string, markers: readonly Recent[]): SeriesRea
       };
     },
   );
-  // Then nothing suggests that a failing target has a vote.
-  const hasOthers = read.some(
-    ({ fields: { role, voterCount } }) =>
-      role === 'observer' || (typeof voterCount === 'number' && voterCount <= read.length),
-  );
-  const failing = hasOthers ? [] : failingIn(job, markers);
+  const unread = failingIn(job, markers);
+  const voters = read.filter(({ fields }) => fields.role !== 'observer').length;
+  const count = read.map(({ fields }) => fields.voterCount).find((each) => typeof each === 'number');
+  // A failing target would count as a voter, although it may only observe.
+  const areVoters = count === undefined ? voters === read.length : voters + unread.length <= count;
+  const failing = areVoters ? unread : [];
   const isLeaderless =
     failing.length === 0 && read.every(({ fields: { role } }) => role !== null && role !== 'leader');
   const shared = isLeaderless ? [{ labels: { __name__: MEMBERS_WITHOUT_LEADER }, value: read.length }] : [];

@@ -62,6 +62,7 @@ export const createWorld = (config = '') => {
         .map(({ id, level, leader }) => `${id} ${level} ${leader?.node ?? '-'}`)
         .join(', ');
     },
+    members: (): string[] => [...monitor.state.projection().clusters.values()].flatMap(({ members }) => members.map(({ node }) => node)).sort(),
     /** Without the series. */
     restart: (): void => {
       const { projection, learned } = monitor.state;

@@ -102,3 +102,15 @@ test('where indexes begin again in every term, only those of the newest term are
   assert.equal(progress.take([newest, behind], 1000).commit?.index, '3');
   assert.deepEqual([progress.lag(newest), progress.lag(behind)], [0, null]);
 });
+
+test('after a restore, nobody lags behind the entries that were lost', () => {
+  const progress = createProgress(1000);
+  const lagAt = (at: Ms, index: string) => {
+    const leader = stated('a', at, { role: 'leader', commitIndex: index, appliedIndex: index });
+    progress.take([leader], at);
+    return progress.lagMs(leader);
+  };
+  lagAt(0, '900');
+  lagAt(1000, '5');
+  assert.deepEqual([lagAt(11_000, '6'), lagAt(12_000, '7')], [0, 0]);
+});

@@ -88,7 +88,10 @@ export const createProgress = (electionTimeoutMs: Ms, isPerTerm = false) => {
           steps = [...steps.slice(1 - STEPS), { at: now, index: BigInt(index) }];
       }
       if (index === null || commit === null || index === commit.index) shortSince = null;
-      else if (now - (shortSince ??= now) >= HISTORY_MS) commit = { index, at: commit.at };
+      else if (now - (shortSince ??= now) >= HISTORY_MS) {
+        commit = { index, at: commit.at };
+        steps = [];
+      }
       // A restored log commits new entries long before it reaches the known index.
       if (shortSince === null) shortIndex = null;
       else {

@@ -123,3 +123,15 @@ test('events of a large group stay small and reproduce its status', () => {
   assert.ok(first > 10_000, 'the first names every member');
   for (const size of later) assert.ok(size < 2000, `${size} characters`);
 });
+
+test('a cluster whose system is still to be detected isn’t healthy', () => {
+  const levelOf = (system: string) =>
+    plainGroup(
+      'orders',
+      system,
+      members(() => 'up'),
+      null,
+      NOON,
+    ).level;
+  assert.deepEqual(['auto', 'heartbeats'].map(levelOf), ['unknown', 'healthy']);
+});

@@ -125,7 +125,15 @@ export const plainGroup = (
   before: ClusterStatus | null,
   now: Ms,
 ): ClusterStatus => {
-  const { level, sentence, why = reasonOf(members) } = judgeGroup(name, members, before, now);
+  const judged = judgeGroup(name, members, before, now);
+  // Open ports don't show that a cluster has a leader.
+  const {
+    level,
+    sentence,
+    why = reasonOf(members),
+  }: Judgement = system === 'auto' && judged.level === 'healthy'
+    ? { level: 'unknown', sentence: message('verdict.undetected', { name }) }
+    : judged;
   return {
     id: name,
     name,

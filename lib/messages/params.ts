@@ -457,6 +457,7 @@ export interface MessageParams {
   'verdict.nodes-none': { name: string | null };
   'verdict.replicas-down': { down: number; nodes: number; name: string | null };
   'verdict.none-serving': { name: string | null };
+  'verdict.undetected': { name: string | null };
   'verdict.nodes-unknown': { name: string | null };
   'why.down': { nodes: string | null };
   'why.unstarted': { nodes: string | null };

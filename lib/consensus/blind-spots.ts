@@ -11,19 +11,19 @@ const LEADER_UNREAD_MS: Ms = 10_000;
  * @param needed the endpoints that report on the data of the whole cluster, and how long their readings are current
  */
 export const createBlindSpots = (needed: ReadonlyMap<string, Ms>) => {
-  const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isRepeated: boolean }>();
+  const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isLasting: boolean }>();
   let wasRead = false;
   let leaderUnreadSince: Ms | null = null;
   const errorAt = (now: Ms): string | null => {
-    for (const [endpoint, { error, observedAt, isRepeated }] of last)
-      if (error !== null && isRepeated && now - observedAt <= (needed.get(endpoint) ?? 0)) return error;
+    for (const [endpoint, { error, observedAt, isLasting }] of last)
+      if (error !== null && isLasting && now - observedAt <= (needed.get(endpoint) ?? 0)) return error;
     return null;
   };
   return {
-    take: ({ endpoint, error, observedAt }: Reading): void => {
+    take: ({ endpoint, error, isDenied, observedAt }: Reading): void => {
       if (!needed.has(endpoint)) return;
       wasRead ||= error === null;
-      last.set(endpoint, { error, observedAt, isRepeated: last.get(endpoint)?.error != null });
+      last.set(endpoint, { error, observedAt, isLasting: isDenied || last.get(endpoint)?.error != null });
     },
     /** @param now monotonic */
     follow: (status: ClusterStatus, now: Ms): ClusterStatus => {

@@ -9,6 +9,7 @@ import { componentQuorum } from './component.ts';
 import { covering, createQuorum, failoverQuorum } from './quorum.ts';
 import type { Server, VoterLiveness } from './quorum.ts';
 import { refusalOf } from './refusals.ts';
+import type { Replicas } from './replica-sets.ts';
 import type { Roster, Statement } from './statement.ts';
 import type { VoterGroups } from './voter-groups.ts';
 import { withLimits } from './write-limits.ts';
@@ -33,6 +34,8 @@ export interface Writes extends LimitedQuorum {
   readonly rules: WriteRules;
   readonly refusal: Refusal | null;
   readonly areAllDown: boolean;
+  /** Only where controllers manage partitions. */
+  readonly replicas?: Replicas;
 }
 
 /** Whether a server could take over from the current leader, as far as it reports. */
@@ -46,6 +49,13 @@ const isReady = (stated: Statement | undefined, leader: Leadership): boolean | n
   return sameTerm(stated.term, leader.term) ? true : null;
 };
 
+/** The voters that aren't monitored, and that the leader's count of its followers leaves no room for. */
+const absentOf = ({ rules, roster, leader: { node }, statedBy }: GroupQuorumInput): readonly NodeId[] => {
+  const followers = node !== null && statedBy.has(node) ? rules.followersOf(node) : null;
+  const seen = roster.voters.filter((voter) => voter !== node && statedBy.get(voter)?.leader === node);
+  return followers === null || followers < seen.length ? [] : rules.unlisted.slice(followers - seen.length);
+};
+
 /** Computes what a group needs to keep working, and how much of it is left, by the rule of its system. */
 export const createGroupQuorum = (
   rule: QuorumRule,
@@ -56,10 +66,11 @@ export const createGroupQuorum = (
   const votesOf = (input: GroupQuorumInput): QuorumStatus => {
     const { roster, dissent, statedBy, leader, broken, unconfirmed, stateOf, rules } = input;
     const voters = rules.shards?.map(({ writer }) => writer) ?? [...roster.voters, ...rules.unlisted];
+    const absent = absentOf(input);
     const livenessOf = (node: NodeId): VoterLiveness => ({
       node,
       zone: zones.get(node) ?? null,
-      state: stateOf(node),
+      state: absent.includes(node) ? 'down' : stateOf(node),
     });
     const serverOf = (node: NodeId): Server => ({
       ...livenessOf(node),

@@ -174,6 +174,22 @@ const followNamed = (
   });
 };
 
+/** As `followNamed`, but a follower that may not tell us its leader follows the newest one that hears it. */
+const followControllers = (
+  statements: readonly Statement[],
+  evidence: LeadershipEvidence,
+): readonly Statement[] => {
+  const mayBeHidden = statements.every(({ node, role }) => role !== 'leader' && node !== evidence.last?.node);
+  const completed = statements.map((statement) => {
+    if (statement.role !== 'follower' || statement.leader !== null) return statement;
+    const leader = newestLeader(
+      statements.filter(({ peers }) => peers.some(({ id, up }) => id === statement.node && up === true)),
+    );
+    return { ...statement, leader: leader?.node ?? null, followsUnknown: mayBeHidden };
+  });
+  return followNamed(completed, evidence);
+};
+
 /** As `followNamed` if members name their leader; otherwise as `followNewest`. */
 const followEither = (statements: readonly Statement[], evidence: LeadershipEvidence): readonly Statement[] =>
   statements.some(({ role, leader }) => role !== 'leader' && leader !== null)
@@ -205,7 +221,7 @@ export const POLICIES: Readonly<Record<LeadershipPolicy, Policy>> = {
   named: { follow: (statements) => statements, resolve: resolveLeader, rule: 'majority' },
   'newest-term': { follow: followNewest, resolve: resolveLeader, rule: 'majority' },
   remembered: { follow: followNamed, resolve: resolveLeader, rule: 'majority' },
-  controllers: { follow: followNamed, resolve: resolveLeader, rule: 'controllers' },
+  controllers: { follow: followControllers, resolve: resolveLeader, rule: 'controllers' },
   metadata: { follow: followEither, resolve: resolveLeader, rule: 'metadata' },
   coordinator: { follow: followNewest, resolve: resolveCoordinator, rule: 'metadata' },
   monitors: { follow: followNewest, resolve: resolveLeader, rule: 'monitors' },

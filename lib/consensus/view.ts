@@ -27,6 +27,7 @@ import type { Commit } from './progress.ts';
 import { createGroupQuorum } from './group-quorum.ts';
 import type { Writes } from './group-quorum.ts';
 import { quorumSizeOf } from './quorum.ts';
+import { createReplicaSets } from './replica-sets.ts';
 import { createReplicationGroups } from './replication-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
 import { membershipOf } from './statement.ts';
@@ -223,6 +224,14 @@ const replicationOf = ({ groups, areGroupsWhole, staleMs }: ViewOptions, resolve
     ? null
     : createReplicationGroups(groups, Math.max(...Object.values(staleMs)), resolve, areGroupsWhole);
 
+const replicaSetsOf = (
+  { leadership, groups, members, groupsMs = Infinity }: ViewOptions,
+  resolve: (id: string) => NodeId,
+) =>
+  leadership === 'controllers' && groups === 'partition'
+    ? createReplicaSets(resolve, new Set(members.map(({ node }) => node)), groupsMs)
+    : null;
+
 /** Older reports say nothing about what has happened since. */
 const currentGroups = (
   summary: GroupsSummary | null,
@@ -252,11 +261,9 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     rule,
     options.isListed ?? true,
   );
-  const quorumOf = createGroupQuorum(
-    rule,
-    new Map(options.members.map(({ node, zone }) => [node, zone])),
-    membership.voterGroups,
-  );
+  const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
+  const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
+  const replicaSets = replicaSetsOf(options, reports.resolve);
   let level: { readonly level: ClusterStatus['level']; readonly since: Ms } | null =
     options.restored === null ? null : { level: options.restored.level, since: options.restored.since };
 
@@ -268,6 +275,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       if (!reports.take(reading)) return;
       numbers.take(reading);
       replication?.take(reading);
+      replicaSets?.take(reading);
       links.read(reading, reports.resolve);
     },
     peersHear: (node, now, silentMs) =>
@@ -305,7 +313,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         isAlive,
         last: tenure.leader(),
       });
-      const writes = quorumOf({
+      const votes = quorumOf({
         rules,
         roster,
         dissent,
@@ -316,6 +324,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         stateOf: (node) =>
           unstarted.includes(node) ? 'down' : reports.isRejected(node) ? 'unknown' : stateOf(node),
       });
+      const writes = replicaSets?.limit(votes, stateOf, now) ?? votes;
       const { quorum } = writes;
       const leading = tenure.follow(found, now, wall);
       const { commit, stalled } = numbers.commit(fresh, now);

@@ -8,7 +8,7 @@ import type { Shard } from './write-rules.ts';
 /** Something besides votes that writes depend on: a writer and some others, of which a number must be left. */
 interface Limit {
   /** A case of the message `verdict.no-spare`. */
-  readonly kind: 'replicas' | 'shard' | 'replies' | 'electable';
+  readonly kind: 'replicas' | 'shard' | 'partition' | 'replies' | 'electable';
   readonly nodes: readonly NodeId[];
   readonly needed: number;
 }

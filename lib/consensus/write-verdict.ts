@@ -3,6 +3,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Refusal } from '#lib/model/write-refusal.ts';
 
 import type { Writes } from './group-quorum.ts';
+import { withReplicas } from './replica-sets.ts';
 import type { GroupsSummary } from './replication-groups.ts';
 
 type Step = (status: ClusterStatus, writes: Writes) => ClusterStatus;
@@ -55,7 +56,7 @@ const withUnlisted: Step = (status, { rules: { unlisted }, quorum }) => {
   if (leader?.state === 'unknown')
     return { ...status, level: 'unknown', sentence: message('verdict.unmonitored', { name, members }) };
   const noted = { ...status, why: why ?? message('why.unmonitored', { members }) };
-  if (level === 'at-risk')
+  if (level === 'at-risk' && margin.optimistic > margin.pessimistic)
     return {
       ...noted,
       sentence: message('verdict.known-voters', { name, alive: alive.pessimistic, voters, quorumSize }),
@@ -93,7 +94,7 @@ export const withWrites = (
   groups: GroupsSummary | null,
 ): ClusterStatus => {
   const all = { ...writes, refusal: writes.refusal ?? refusalByGroups(groups) };
-  return [withMajority, withLimit, withUnlisted, withAssumption, withRefusal].reduce(
+  return [withMajority, withLimit, withUnlisted, withAssumption, withRefusal, withReplicas].reduce(
     (before, step) => step(before, all),
     status,
   );

@@ -22,6 +22,7 @@ export const REFUSALS = {
   slots: 'some',
   full: 'some',
   insync: 'some',
+  unmanaged: 'some',
 } as const;
 export type RefusalReason = keyof typeof REFUSALS;
 

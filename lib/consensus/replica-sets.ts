@@ -1,0 +1,144 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { NodeId, NodeState } from '#lib/model/node.ts';
+import type { Reading } from '#lib/model/reading.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Writes } from './group-quorum.ts';
+import { isStrings } from './statement.ts';
+
+/** The replicas in sync that some partitions share. A write waits for all of them, and only a controller can drop one. */
+interface ReplicaSet {
+  readonly ids: readonly string[];
+  /** Null: unknown. */
+  readonly needed: number | null;
+}
+
+/** What is left of all sets without some members. */
+interface Loss {
+  /** How many more replicas the weakest set can lose. */
+  readonly spare: number;
+  /** How many sets accept no writes until a controller acts. */
+  readonly blocked: number;
+}
+
+/** What the replicas in sync say about writes. */
+export interface Replicas {
+  /** Members that are down, but were in sync at the last report. */
+  readonly awaited: readonly NodeId[];
+  /** Which partitions accept no writes until a controller acts; null: unknown. */
+  readonly blocked: 'none' | 'some' | 'all' | null;
+}
+
+const MAX_LOSSES = 100;
+
+const reportOf = (texts: readonly string[]) => {
+  const sets = texts.map((text): ReplicaSet => {
+    const [needed, ...ids] = text.split(' ');
+    return { ids, needed: needed === '?' ? null : Number(needed) };
+  });
+  // There may be thousands of sets, and members rarely change their state.
+  const losses = new Map<string, Loss>();
+  const lossOf = (gone: readonly string[]): Loss =>
+    sets.reduce<Loss>(
+      ({ spare, blocked }, { ids, needed }) => {
+        const left = ids.filter((id) => !gone.includes(id)).length;
+        const own = left - (needed ?? 1);
+        return { spare: Math.min(spare, own), blocked: blocked + Number(own < 0 || left < ids.length) };
+      },
+      { spare: Infinity, blocked: 0 },
+    );
+  return {
+    texts,
+    ids: [...new Set(sets.flatMap(({ ids }) => ids))],
+    isAssumed: sets.some(({ needed }) => needed === null),
+    without: (gone: readonly string[]): Loss => {
+      const loss = losses.get(gone.join()) ?? lossOf(gone);
+      if (losses.size >= MAX_LOSSES) losses.clear();
+      losses.set(gone.join(), loss);
+      return loss;
+    },
+  };
+};
+
+/**
+ * Follows the field `replicaSets`, and lowers the margin of the controllers to what the partitions leave.
+ * @param monitored other replicas count as up while they are in sync
+ * @param currentMs how long a report holds
+ */
+export const createReplicaSets = (
+  resolve: (id: string) => NodeId,
+  monitored: ReadonlySet<NodeId>,
+  currentMs: Ms,
+) => {
+  let report: ReturnType<typeof reportOf> | null = null;
+  let reportedAt: Ms = 0;
+  return {
+    take: ({ fields: { replicaSets }, observedAt }: Reading): void => {
+      if (replicaSets === undefined) return;
+      reportedAt = observedAt;
+      if (replicaSets !== report?.texts)
+        report = isStrings(replicaSets) && replicaSets.length > 0 ? reportOf(replicaSets) : null;
+    },
+    limit: (writes: Writes, stateOf: (node: NodeId) => NodeState, now: Ms): Writes => {
+      const { quorum, rules } = writes;
+      if (report === null || now - reportedAt > currentMs)
+        return {
+          ...writes,
+          rules: { ...rules, assumes: 'partitions' },
+          replicas: { awaited: [], blocked: null },
+        };
+      const { ids, texts, isAssumed, without } = report;
+      const where = (isGone: (node: NodeId) => boolean): string[] =>
+        ids.filter((id) => monitored.has(resolve(id)) && isGone(resolve(id)));
+      const down = where((node) => stateOf(node) === 'down');
+      const { spare, blocked } = without(down);
+      const atWorst = without(where((node) => !['up', 'recovering'].includes(stateOf(node))));
+      const { optimistic, pessimistic } = quorum.margin;
+      return {
+        ...writes,
+        rules: isAssumed ? { ...rules, assumes: 'insync' } : rules,
+        limit: optimistic > 0 && spare <= 0 ? 'partition' : writes.limit,
+        quorum: {
+          ...quorum,
+          margin: {
+            optimistic: Math.min(optimistic, Math.max(0, spare)),
+            pessimistic: Math.min(pessimistic, Math.max(0, atWorst.spare)),
+          },
+        },
+        replicas: {
+          awaited: down.map(resolve),
+          blocked: blocked === 0 ? 'none' : blocked < texts.length ? 'some' : 'all',
+        },
+      };
+    },
+  };
+};
+
+/** Sentences that say that the cluster works. */
+const WORKING = ['degraded', 'at-risk', 'maybe-at-risk', 'no-spare'].map((name) => `verdict.${name}`);
+
+/** Withdraws "works" unless the partitions show it. Without controllers, their metadata no longer changes. */
+export const withReplicas = (status: ClusterStatus, { replicas, quorum }: Writes): ClusterStatus => {
+  if (replicas === undefined || replicas.blocked === 'none') return status;
+  const { name, sentence } = status;
+  const { awaited, blocked } = replicas;
+  if (WORKING.includes(sentence.code) && awaited.length > 0)
+    return { ...status, sentence: message('verdict.awaits', { name, nodes: awaited.join(', ') }) };
+  if (sentence.code !== 'verdict.quorum-lost') return status;
+  const { alive, voters, quorumSize } = quorum;
+  return {
+    ...status,
+    level: blocked === 'all' ? 'lost' : status.level,
+    sentence:
+      blocked === null
+        ? message('verdict.quorum-lost', {
+            lack: 'metadata',
+            name,
+            alive: alive.optimistic,
+            voters,
+            quorumSize,
+          })
+        : message('verdict.refuses', { name, writes: blocked, reason: 'unmanaged' }),
+  };
+};

@@ -40,12 +40,26 @@ const OTHERS_MS: Ms = 2500;
 type Stop = AbortController;
 
 /**
+ * The brokers last listed, by a cluster's first address. Probers end with each change of the active controller, and
+ * controllers don't know the addresses of brokers.
+ */
+const lastBrokers = new Map<HostPort, readonly HostPort[]>();
+
+const addressAt = (host: string, port: number): HostPort =>
+  toHostPort(`${host.includes(':') ? `[${host}]` : host}:${port}`);
+
+/**
  * Connects to the node itself, or for a request about the whole cluster to any broker. Controllers respond to those
  * only if the cluster's known addresses are all controllers.
  */
 const createConnecting = (target: KafkaTarget, connector: Connector) => {
-  const own = toHostPort(`${target.host.includes(':') ? `[${target.host}]` : target.host}:${target.port}`);
-  let addresses: readonly HostPort[] = [...new Set([...target.others, own])];
+  const own = addressAt(target.host, target.port);
+  const [seed = own] = target.others;
+  let addresses: readonly HostPort[] = [
+    ...new Set([seed, ...(lastBrokers.get(seed) ?? []), ...target.others, own]),
+  ];
+  /** Where this node listens if it is also a broker like the seed. */
+  const beside = addressAt(target.host, portOf(seed, target.port));
 
   const placeOf = (address: HostPort) => ({
     ...target,
@@ -59,6 +73,11 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
       return (await connectKafka(place, connector, signal, OTHERS_MS)).connection;
     });
     return { connection, reader };
+  };
+  /** Null unless a broker of this very cluster runs beside the controller. */
+  const connectBeside = async (stop: Stop) => {
+    const found = await connect(beside, stop);
+    return (await found.reader.controllers()).includes(own) ? found : null;
   };
   return {
     connect: async (stop: Stop): Promise<Awaited<ReturnType<typeof connect>>> => {
@@ -74,6 +93,7 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
             const parsed = parseHostPort(each);
             return parsed.ok ? [parsed.address] : [];
           });
+          lastBrokers.set(seed, listed);
           addresses = [...new Set([address, ...listed, ...addresses])];
           controller?.connection.close(() => undefined);
           return found;
@@ -83,7 +103,9 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
       }
       if (failure === null && controller !== null) return controller;
       controller?.connection.close(() => undefined);
-      throw failure;
+      const last = addresses.includes(beside) ? null : await connectBeside(stop).catch(() => null);
+      if (last === null) throw failure;
+      return last;
     },
     /** The first address didn't respond in time. */
     skip: () => {

@@ -73,7 +73,15 @@ export const kafkaExporter: System = {
   liveness: 'alive',
   fields: {
     start,
-    cluster: { ...partitions, ...consumers, quorate_kafka_brokers: { json: 'brokers' } },
+    cluster: {
+      ...partitions,
+      ...consumers,
+      quorate_kafka_brokers: { json: 'brokers' },
+      denial: {
+        derive: ({ quorate_kafka_brokers: brokers }) =>
+          Number(brokers) > 0 ? null : 'the exporter reaches no broker',
+      },
+    },
   },
   groups: 'partition',
   termKind: 'epoch',

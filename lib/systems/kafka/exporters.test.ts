@@ -92,6 +92,21 @@ test('kafka_exporter tells partitions without a leader and the lag of consumer g
   );
 });
 
+test('an exporter that reaches no broker says nothing about the cluster', () => {
+  const moments = replayWatch({
+    config: 'clusters: [{ name: events, system: kafka-exporter, members: [{ address: "10.77.0.9:9308" }] }]',
+    endMs: 70_000,
+    respond: (target) =>
+      ok(
+        'url' in target && target.url.endsWith('/metrics') ? 'kafka_brokers 0\n' : '<h1>Kafka Exporter</h1>',
+        1,
+      ),
+  });
+  assert.ok(moments.every(({ cluster }) => cluster.status.level !== 'healthy'));
+  const { level, sentence } = moments.at(-1)?.cluster.status ?? assert.fail();
+  assert.deepEqual([level, sentence.params.error], ['unknown', 'the exporter reaches no broker']);
+});
+
 test('thousands of partitions in hostile metrics are read in time, and their offsets are limited', () => {
   const lines = Array.from({ length: 50_000 }, (_, i) => [
     `kafka_topic_partition_replicas{topic="t",partition="${i}"} NaN`,

@@ -201,6 +201,13 @@ void describe('Kafka', () => {
     assert.ok(status.members.every(({ agrees }) => agrees !== false));
   });
 
+  void test('if followers may not name their leader, its own list of those that fetch shows it', () => {
+    const moments = play('leader-kill', (said) => (said.role === 'controller' ? { role: said.role } : said));
+    const killed = `kafka-${recording('leader-kill').leader}`;
+    assert.deepEqual(levelsIn(moments, -2000, -500), ['healthy']);
+    assert.ok(between(moments, 7000).every((moment) => ![null, killed].includes(leaderOf(moment))));
+  });
+
   void test('leader-stop: a frozen controller is replaced, and doesn’t lead again when it thaws', () => {
     const moments = play('leader-stop');
     const frozen = `kafka-${recording('leader-stop').leader}`;

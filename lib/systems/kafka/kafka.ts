@@ -14,7 +14,9 @@ const member: Rules = {
   role: [
     { json: 'role', map: { broker: 'observer', leader: 'leader' }, mapDefault: null },
     { field: 'leader', map: { '~.*': 'follower' } },
-    { json: 'role', map: { controller: 'candidate' }, mapDefault: null },
+    { json: 'leaderId', map: { '-1': 'candidate' }, mapDefault: null },
+    // We may not ask whom it follows.
+    { json: 'role', map: { controller: 'follower' }, mapDefault: null },
   ],
   nativeRole: { json: 'role', map: { leader: 'active controller' } },
   memberId: { json: 'nodeId' },
@@ -61,6 +63,8 @@ export const partitions: Rules = {
   },
 };
 
+const replicaSets: Rules = { replicaSets: { strings: 'replicaSets[*]', isLong: true } };
+
 export const consumers: Rules = { consumerGroups: { consumerGroups: true } };
 
 const elections: Rules = {
@@ -82,7 +86,7 @@ export const kafka: System = {
     consumers: { kafka: 'consumers', parse: 'json', intervalMs: 30_000, timeoutMs: 10_000, ofCluster: true },
   },
   liveness: 'member',
-  fields: { member, members, partitions, elections, consumers },
+  fields: { member, members, partitions: { ...partitions, ...replicaSets }, elections, consumers },
   groups: 'partition',
   termKind: 'epoch',
   leadership: 'controllers',

@@ -86,16 +86,24 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
     return true;
   };
 
-  const partitionsOf = ({ name, partitions: listed }: DescribedTopic): object[] => {
-    const configured = minInSync.get(name ?? '')?.value ?? null;
-    return listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => ({
-      id: `${name}-${partitionIndex}`,
-      leader: leaderId === NOBODY ? null : leaderId,
-      replicas: replicaNodes.length,
-      inSync: isrNodes.length,
-      // Kafka never requires more replicas than there are.
-      minInSync: configured === null ? null : Math.min(configured, replicaNodes.length),
-    }));
+  const listOf = (topics: readonly DescribedTopic[]): object => {
+    const replicaSets = new Set<string>();
+    const partitions = topics.flatMap(({ name, partitions: listed }) => {
+      const configured = minInSync.get(name ?? '')?.value ?? null;
+      return listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => {
+        // Kafka never requires more replicas than there are.
+        const needed = configured === null ? null : Math.min(configured, replicaNodes.length);
+        replicaSets.add([needed ?? '?', ...isrNodes.toSorted((a, b) => a - b)].join(' '));
+        return {
+          id: `${name}-${partitionIndex}`,
+          leader: leaderId === NOBODY ? null : leaderId,
+          replicas: replicaNodes.length,
+          inSync: isrNodes.length,
+          minInSync: needed,
+        };
+      });
+    });
+    return { partitions, replicaSets: [...replicaSets] };
   };
 
   const describe = describeRepeatedly(library);
@@ -114,7 +122,7 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
     await eachTopic(library, call, [], take, describe);
     const before = latest?.pages ?? [];
     if (latest === null || pages.length !== before.length || pages.some((page, i) => page !== before[i]))
-      latest = { pages, value: { partitions: pages.flat().flatMap(partitionsOf) } };
+      latest = { pages, value: listOf(pages.flat()) };
     return latest.value;
   };
 };

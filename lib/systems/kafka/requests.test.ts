@@ -106,6 +106,11 @@ test('every other node reports whom it follows, as far as it knows and we may as
     ...['candidate', null, 10],
     ...[null, null],
   ]);
+  assert.deepEqual(
+    await reported({ ...follower, follows: null, deniesCluster: true }),
+    ['follower', null, null, null, null],
+    'a denial doesn’t mean that it has no leader',
+  );
   assert.deepEqual(await reported({ role: 'controller' }), [
     ...[null, null, null, null],
     'it denies Describe on Cluster',
@@ -155,6 +160,7 @@ const TOPICS: KafkaState = {
   },
   minInSync: { orders: '2' },
 };
+const REPLICA_SETS = ['2 1 2 3', '2 2', '? 2'];
 const PARTITIONS = [
   { id: 'orders-0', leader: 1, replicas: 3, inSync: 3, minInSync: 2 },
   { id: 'orders-1', leader: null, replicas: 3, inSync: 1, minInSync: 2 },
@@ -166,7 +172,10 @@ test('lists the partitions of all topics, however many responses that takes, and
   const prober = proberOf(node.port, 'partitions');
   for (let round = 0; round < 3; round += 1) {
     const { body } = await answerOf(prober);
-    assert.deepEqual(JSON.parse(Buffer.from(body ?? []).toString()), { partitions: PARTITIONS });
+    assert.deepEqual(JSON.parse(Buffer.from(body ?? []).toString()), {
+      partitions: PARTITIONS,
+      replicaSets: REPLICA_SETS,
+    });
   }
   assert.equal(node.settingsReads(), 2, 'one for each response with new topics');
 });
@@ -178,8 +187,19 @@ test('a request about the whole cluster goes to a broker, whichever address is c
     const { body } = await answerOf(proberOf(controller.port, 'partitions', others));
     return JSON.parse(Buffer.from(body ?? []).toString());
   };
-  assert.deepEqual(await found([broker.port]), { partitions: PARTITIONS });
+  assert.deepEqual(await found([broker.port]), { partitions: PARTITIONS, replicaSets: REPLICA_SETS });
   assert.deepEqual(await found([]), {}, 'controllers know no partitions');
+});
+
+test('brokers that the seed has listed are asked when it is gone, also after a change of the active controller', async () => {
+  const other = await startKafkaNode(TOPICS);
+  const seed = await startKafkaNode({ ...TOPICS, brokers: [{ id: 2, host: '127.0.0.1', port: other.port }] });
+  const controller = await startKafkaNode({ role: 'controller', quorum: NOT_LEADER });
+  const ask = (): Promise<ProbeAnswer> => answerOf(proberOf(controller.port, 'partitions', [seed.port]));
+  await ask();
+  seed.stopListening();
+  assert.equal((await ask()).outcome, 'ok');
+  assert.equal(other.settingsReads(), 2);
 });
 
 test('a stopped node refuses connections, and one that closes them isn’t a Kafka node', async () => {

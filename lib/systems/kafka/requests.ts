@@ -12,6 +12,8 @@ export interface KafkaReader {
   read(request: KafkaRequest): Promise<object>;
   /** The addresses of all brokers that are in service; null if the node isn't a broker. */
   brokers(): Promise<readonly string[] | null>;
+  /** The addresses of the voters, as the active controller lists them. */
+  controllers(): Promise<readonly string[]>;
 }
 
 /** The log of the controllers' quorum (KIP-595). */
@@ -81,6 +83,43 @@ const callOver =
     }
   };
 
+/** Kafka logs every request that it denies, so a denial stands for this many calls. */
+const DENIAL_CALLS = 60;
+
+const rarelyIfDenied = <T extends { readonly errorCode: number }>(
+  request: () => Promise<T>,
+): (() => Promise<T>) => {
+  let last: T | null = null;
+  let calls = 0;
+  return async () => {
+    calls += 1;
+    return last?.errorCode === DENIED && calls % DENIAL_CALLS !== 0 ? last : (last = await request());
+  };
+};
+
+/** A fetch from the outdated epoch 0 is refused with the current leader and epoch. It needs the permission ClusterAction. */
+const fetchOutdated = (library: Library, call: Call) => {
+  const partition = {
+    partition: 0,
+    currentLeaderEpoch: 0,
+    fetchOffset: 0n,
+    lastFetchedEpoch: 0,
+    partitionMaxBytes: 1,
+  };
+  return call(
+    library.fetchV13.api,
+    0,
+    0,
+    1,
+    0,
+    0,
+    -1,
+    [{ topicId: LOG.id, partitions: [partition] }],
+    [],
+    '',
+  );
+};
+
 /** Sends requests to other nodes, over connections that are held while they work. */
 const createCalls = (library: Library, connect: (address: string) => Promise<Connection>) => {
   const held = new Map<string, Promise<Connection>>();
@@ -120,19 +159,20 @@ export const createKafkaReader = (
   const call = callOver(library, connection);
   const callTo = createCalls(library, connect);
   const versions = () => call(library.apiVersionsV3.api, 'quorate', '1');
-  const controllers = () => call(library.describeClusterV1.api, false, CONTROLLERS);
+  /** Controllers require the permission Alter for this. */
+  const controllers = rarelyIfDenied(() => call(library.describeClusterV1.api, false, CONTROLLERS));
   const brokers = () => call(describeBrokers(library));
 
   /** Who responds; the same for the life of a connection. */
-  let known: { readonly isBroker: boolean; readonly clusterId: string } | null = null;
+  let known: { readonly isBroker: boolean; readonly clusterId: string | null } | null = null;
   let hasQuorum = true;
   const identify = async () => {
     const { apiKeys } = await versions();
     const isBroker = apiKeys.some(({ apiKey }) => apiKey === METADATA_API);
     hasQuorum = !isBroker || apiKeys.some(({ apiKey }) => apiKey === QUORUM_API);
-    if (!hasQuorum) return (known = { isBroker, clusterId: '' });
+    if (!hasQuorum) return (known = { isBroker, clusterId: null });
     const { clusterId } = await (isBroker ? brokers() : controllers());
-    return (known = { isBroker, clusterId });
+    return (known = { isBroker, clusterId: clusterId === '' ? null : clusterId });
   };
 
   /** The view of the quorum's leader. Other controllers refuse, and brokers forward the request to the leader. */
@@ -144,23 +184,13 @@ export const createKafkaReader = (
     return { error: errorCode === 0 ? (log?.errorCode ?? 0) : errorCode, log, nodes };
   };
 
-  /**
-   * The leader and epoch that a controller knows. A fetch from the outdated epoch 0 is refused with both, and returns
-   * no records. It needs the permission ClusterAction; without it, there is only the leader.
-   */
-  const followed = async () => {
-    const partition = {
-      partition: 0,
-      currentLeaderEpoch: 0,
-      fetchOffset: 0n,
-      lastFetchedEpoch: 0,
-      partitionMaxBytes: 1,
-    };
-    const topics = [{ topicId: LOG.id, partitions: [partition] }];
-    const { responses } = await call(library.fetchV13.api, 0, 0, 1, 0, 0, -1, topics, [], '');
-    const leader = responses[0]?.partitions[0]?.currentLeader;
+  const outdated = rarelyIfDenied(() => fetchOutdated(library, call));
+  /** The leader and epoch that a controller knows, as far as we may ask. */
+  const followed = async (): Promise<object> => {
+    const leader = (await outdated()).responses[0]?.partitions[0]?.currentLeader;
     if (leader !== undefined) return leader;
-    return { leaderId: (await controllers()).controllerId, leaderEpoch: null };
+    const { errorCode, controllerId } = await controllers();
+    return errorCode === 0 ? { leaderId: controllerId, leaderEpoch: null } : {};
   };
 
   const member = async (): Promise<object> => {
@@ -254,6 +284,7 @@ export const createKafkaReader = (
       known ??= await identify();
       return hasQuorum ? requests[request]() : NO_QUORUM;
     },
+    controllers: async () => (await quorum()).nodes.flatMap(({ listeners }) => listeners.map(addressOf)),
     brokers: async () => {
       const { isBroker } = known ?? (await identify());
       if (!isBroker || !hasQuorum) return null;

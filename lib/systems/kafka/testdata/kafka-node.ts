@@ -37,6 +37,8 @@ export interface KafkaState {
   readonly brokers?: readonly Place[];
   readonly controllers?: readonly Place[];
   readonly controllerId?: number;
+  /** As a controller does for a user without the permission Alter. */
+  readonly deniesCluster?: true;
   /** An error code, or the log as its leader sees it. */
   readonly quorum?:
     | number
@@ -93,12 +95,12 @@ const apiVersions: Respond = ({ role, hasQuorum = true, appliedOffset = 0 }) =>
     .appendUnsignedVarInt(8)
     .appendInt64(BigInt(appliedOffset));
 
-const cluster: Respond = ({ brokers = [], controllers = [], controllerId = -1 }, request, version) => {
+const cluster: Respond = ({ brokers = [], controllers = [], controllerId = -1, deniesCluster }, request, version) => {
   request.readBoolean();
   const type = request.readInt8();
   return Writer.create()
     .appendInt32(0)
-    .appendInt16(0)
+    .appendInt16(deniesCluster === true ? DENIED : 0)
     .appendString(null)
     .appendInt8(type)
     .appendString('c')
@@ -401,6 +403,7 @@ export const startKafkaNode = async (initial: KafkaState) => {
     become: (next: KafkaState): void => {
       state = next;
     },
+    stopListening: (): void => void server.close(),
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,
   };

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { simulate } from '../testdata/simulate.ts';
+
+import { kafka } from './kafka.ts';
+
+/** The verdict on the controllers n1 to n3 and the brokers n4 to n6, seconds after some were killed. */
+const verdict = (replicaSets: readonly string[], ...killed: string[]): string => {
+  const moments = simulate(kafka, {
+    port: 9092,
+    members: 6,
+    endMs: 7000,
+    killed: Object.fromEntries(killed.map((member) => [member, 0])),
+    respond: (member, target) => {
+      assert.ok(target.kind === 'kafka');
+      const role = member === 'n1' ? 'leader' : 'controller';
+      const own = member > 'n3' ? { role: 'broker' } : { role, leaderId: 'n1', leaderEpoch: 1 };
+      return { body: JSON.stringify(target.request === 'member' ? own : { replicaSets }) };
+    },
+  });
+  const { level, quorum, sentence, why } = moments.at(-1)?.cluster.status ?? assert.fail();
+  const { lack, writes, limit } = sentence.params;
+  const detail = lack ?? writes ?? limit ?? why?.params.assumes ?? '';
+  return `${level} ${quorum?.margin.pessimistic} ${sentence.code.replace('verdict.', '')} ${detail}`.trim();
+};
+
+const BROKERS = '2 n4 n5 n6';
+
+test('the margin is that of the weakest partition, if the controllers leave more', () => {
+  assert.equal(verdict([BROKERS]), 'healthy 1 healthy');
+  assert.equal(verdict([BROKERS, '2 n4 n5']), 'at-risk 0 no-spare partition');
+  assert.equal(verdict([BROKERS, '1 n4']), 'at-risk 0 no-spare partition');
+  assert.equal(verdict(['2 n4 n5 unmonitored']), 'healthy 1 healthy');
+});
+
+test('a broker that is down isn’t spare, although it is still listed as in sync', () => {
+  assert.equal(verdict([BROKERS], 'n4'), 'at-risk 0 awaits');
+});
+
+test('the verdict says what it can’t read', () => {
+  assert.equal(verdict(['? n4 n5']), 'healthy 1 healthy insync');
+  assert.equal(verdict([]), 'healthy 1 healthy partitions');
+});
+
+test('without a majority of controllers, only partitions whose replicas are all up still work', () => {
+  assert.equal(verdict([BROKERS], 'n2', 'n3'), 'at-risk -1 quorum-lost controllers');
+  assert.equal(verdict([BROKERS, '1 n1 n2'], 'n2', 'n3'), 'at-risk -1 refuses some');
+  assert.equal(verdict([BROKERS], 'n2', 'n3', 'n4'), 'lost -1 refuses all');
+  assert.equal(verdict([], 'n2', 'n3'), 'at-risk -1 quorum-lost metadata');
+});

@@ -66,28 +66,38 @@ const numbers: Rules = {
   quorate_zookeeper_learners: numberOf('learners'),
   quorate_zookeeper_synced_followers: numberOf('synced_followers'),
   quorate_zookeeper_synced_observers: numberOf('synced_observers'),
+  followerCount: { field: 'quorate_zookeeper_synced_followers' },
   quorate_zookeeper_open_file_descriptors: numberOf('open_file_descriptor_count'),
   quorate_zookeeper_max_file_descriptors: numberOf('max_file_descriptor_count'),
 };
 
+const HOST = '(\\[.+?\\]|[^:]+):\\d+';
+const NO_WILDCARD = '(?!0\\.0\\.0\\.0:|\\[?(?:0:){3})';
 /** Used where a member's client address isn't configured, as that of the responding member always is. */
 const hostAt = (strings: string): Rule => ({
   strings,
-  match: '^(\\[.+?\\]|[^:]+):\\d+',
+  match: `^(?!.*;${NO_WILDCARD}.+:\\d+$)${HOST}`,
   as: 'http://$1:{clientPorts}',
 });
-/** Any address that isn't a wildcard. */
-const CLIENT = '(?!0\\.0\\.0\\.0:|\\[?(?:0:){3})(.+:\\d+)$';
+const CLIENT = `${NO_WILDCARD}(.+:\\d+)$`;
 
 /** Response to `conf`: all members, and the groups and weights of the voters. */
 const membership: Rules = {
-  clientPorts: { strings: 'clientPort' },
+  // A port that is switched off is -1.
+  clientPorts: { strings: 'clientPort', match: '^(\\d+)$' },
+  securePorts: { strings: 'secureClientPort', match: '^(\\d+)$' },
   members: {
     members: 'server[entries]',
     fields: {
       id: { json: 'key' },
       isLearner: { json: 'value', map: { '~.*:observer(;.*)?': true }, mapDefault: false },
-      urls: [{ strings: 'value', match: `;${CLIENT}`, as: 'http://$1' }, hostAt('value')],
+      urls: {
+        lists: [
+          { strings: 'value', match: `;${CLIENT}`, as: 'http://$1' },
+          hostAt('value'),
+          { strings: 'value', match: `^${HOST}`, as: 'https://$1:{securePorts}' },
+        ],
+      },
     },
   },
 };

@@ -11,7 +11,7 @@ export const TRIED: Readonly<Record<string, string | null>> = {
   elasticsearch: 'OpenSearch 3.5, Elasticsearch 9.2',
   etcd: 'etcd 3.4, 3.6',
   galera: 'MariaDB 10.11',
-  kafka: 'Kafka 4.1',
+  kafka: 'Kafka 4.1, 4.4',
   'kafka-exporter': null,
   'kafka-jmx': 'Kafka 4.1',
   'kubernetes-controllers': 'Kubernetes 1.34',
@@ -28,7 +28,7 @@ export const TRIED: Readonly<Record<string, string | null>> = {
   serf: 'Serf 0.8',
   tikv: null,
   vault: 'Vault 1.21, 2.0',
-  zookeeper: 'ZooKeeper 3.8',
+  zookeeper: 'ZooKeeper 3.8, 3.9',
 };
 
 /** Null for plain nodes and generic protocols. */

@@ -1,0 +1,66 @@
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+
+import { restoreFolders } from '../java/folder-backup.ts';
+import { createJavaClient, java, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
+import { WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+const JARS = process.env.ZOOKEEPER_JARS ?? '/no/zookeeper/jars';
+const CLASSES = `${JARS}/*`;
+const SUPERUSER = `super:${createHash('sha1').update('super:super').digest('base64')}`;
+const idOf = ({ name }: Member): string => name.slice(1);
+const clientOf = ({ address }: Member): string => `${address}:2281`;
+const serverOf = (member: Member): string => `server.${idOf(member)}=${member.address}:2888:3888`;
+
+export const secured: Secured = (secrets) => {
+  const client = createJavaClient('ZooKeeperClient', CLASSES, secrets);
+  const ask = (command: string, at: readonly Member[], ...args: string[]): Promise<void> =>
+    client(command, at.map(clientOf).join(), String(WRITE_MS), ...args);
+  const write = (running: readonly Member[]): Promise<void> => ask('write', running);
+  return {
+    id: 'zookeeper',
+    needs: { ...NEEDS_JAVA, [JARS]: 'the dependencies of bench/java/zookeeper.xml in ZOOKEEPER_JARS' },
+    version: [...java(CLASSES), 'org.apache.zookeeper.version.VersionInfoMain'],
+    size: 3,
+    programs: async (member, all) => {
+      const data = `${member.folder}/data`;
+      const lines = [
+        `dataDir=${data}`,
+        'tickTime=2000',
+        'initLimit=10',
+        'syncLimit=5',
+        'reconfigEnabled=true',
+        'admin.enableServer=false',
+        '4lw.commands.whitelist=srvr,conf,mntr',
+        'secureClientPort=2281',
+        'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
+        `ssl.keyStore.location=${await writeKeyStore(secrets, member.folder)}`,
+        'ssl.clientAuth=none',
+        `DigestAuthenticationProvider.superDigest=${SUPERUSER}`,
+        ...all.map(serverOf),
+      ];
+      // From then on, ZooKeeper keeps the file itself.
+      if (!existsSync(data)) {
+        await mkdir(data);
+        await writeFile(`${data}/myid`, idOf(member));
+        await writeFile(`${data}/zoo.cfg`, lines.join('\n'));
+      }
+      return [[...java(CLASSES), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', `${data}/zoo.cfg`]];
+    },
+    join: write,
+    cluster: (all) => ({
+      seeds: all.slice(0, 1).map(clientOf),
+      scheme: 'https',
+      tls_config: { ca_file: secrets.ca },
+    }),
+    write,
+    membership: {
+      add: (member, others) => ask('add', others, serverOf(member)),
+      remove: (member, others) => ask('remove', others, idOf(member)),
+    },
+    restore: restoreFolders(write),
+  };
+};

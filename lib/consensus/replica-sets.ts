@@ -24,13 +24,17 @@ interface Loss {
 
 /** What the replicas in sync say about writes. */
 export interface Replicas {
-  /** Members that are down, but were in sync at the last report. */
+  /** Whether a report is due, so that nothing shows that the partitions work. */
+  readonly isUnread: boolean;
+  /** Members that are down or restarting, but were in sync at the last report. */
   readonly awaited: readonly NodeId[];
   /** Which partitions accept no writes until a controller acts; null: unknown. */
   readonly blocked: 'none' | 'some' | 'all' | null;
 }
 
 const MAX_LOSSES = 100;
+/** A controller drops a replica at most this long after its restart: an election, and a session timeout of 9 s. */
+const DROPPED_MS: Ms = 15_000;
 
 const reportOf = (texts: readonly string[]) => {
   const sets = texts.map((text): ReplicaSet => {
@@ -65,35 +69,48 @@ const reportOf = (texts: readonly string[]) => {
  * Follows the field `replicaSets`, and lowers the margin of the controllers to what the partitions leave.
  * @param monitored other replicas count as up while they are in sync
  * @param currentMs how long a report holds
+ * @param areReported whether the system has the field
  */
 export const createReplicaSets = (
   resolve: (id: string) => NodeId,
   monitored: ReadonlySet<NodeId>,
   currentMs: Ms,
+  areReported: boolean,
 ) => {
   let report: ReturnType<typeof reportOf> | null = null;
-  let reportedAt: Ms = 0;
+  let reportedAt: Ms = -Infinity;
+  /** When members were last down, until a report reflects that. */
+  const downAt = new Map<NodeId, Ms>();
   return {
     take: ({ fields: { replicaSets }, observedAt }: Reading): void => {
       if (replicaSets === undefined) return;
       reportedAt = observedAt;
       if (replicaSets !== report?.texts)
         report = isStrings(replicaSets) && replicaSets.length > 0 ? reportOf(replicaSets) : null;
+      const inSync = new Set(report?.ids.map(resolve));
+      for (const [node, at] of downAt)
+        if (!inSync.has(node) || observedAt - at >= DROPPED_MS) downAt.delete(node);
     },
     limit: (writes: Writes, stateOf: (node: NodeId) => NodeState, now: Ms): Writes => {
       const { quorum, rules } = writes;
+      for (const node of monitored)
+        if (stateOf(node) === 'down' && (report?.ids.some((id) => resolve(id) === node) ?? true))
+          downAt.set(node, now);
+      const hasNone = !areReported || (report === null && reportedAt > -Infinity);
       if (report === null || now - reportedAt > currentMs)
         return {
           ...writes,
           rules: { ...rules, assumes: 'partitions' },
-          replicas: { awaited: [], blocked: null },
+          replicas: { isUnread: !hasNone, awaited: [], blocked: null },
         };
       const { ids, texts, isAssumed, without } = report;
       const where = (isGone: (node: NodeId) => boolean): string[] =>
         ids.filter((id) => monitored.has(resolve(id)) && isGone(resolve(id)));
       const down = where((node) => stateOf(node) === 'down');
       const { spare, blocked } = without(down);
-      const atWorst = without(where((node) => !['up', 'recovering'].includes(stateOf(node))));
+      const atWorst = without(
+        where((node) => downAt.has(node) || !['up', 'recovering'].includes(stateOf(node))),
+      );
       const { optimistic, pessimistic } = quorum.margin;
       return {
         ...writes,
@@ -107,7 +124,8 @@ export const createReplicaSets = (
           },
         },
         replicas: {
-          awaited: down.map(resolve),
+          isUnread: false,
+          awaited: where((node) => downAt.has(node)).map(resolve),
           blocked: blocked === 0 ? 'none' : blocked < texts.length ? 'some' : 'all',
         },
       };
@@ -116,20 +134,32 @@ export const createReplicaSets = (
 };
 
 /** Sentences that say that the cluster works. */
-const WORKING = ['degraded', 'at-risk', 'maybe-at-risk', 'no-spare'].map((name) => `verdict.${name}`);
+const WORKING = ['healthy', 'by-design', 'degraded', 'at-risk', 'maybe-at-risk', 'no-spare'].map(
+  (name) => `verdict.${name}`,
+);
 
 /** Withdraws "works" unless the partitions show it. Without controllers, their metadata no longer changes. */
 export const withReplicas = (status: ClusterStatus, { replicas, quorum }: Writes): ClusterStatus => {
-  if (replicas === undefined || replicas.blocked === 'none') return status;
-  const { name, sentence } = status;
-  const { awaited, blocked } = replicas;
+  if (replicas === undefined) return status;
+  const { name, level, sentence } = status;
+  const { isUnread, awaited, blocked } = replicas;
+  if (WORKING.includes(sentence.code) && isUnread)
+    return {
+      ...status,
+      level: level === 'healthy' ? 'unknown' : level,
+      sentence: message('verdict.no-broker', { name }),
+    };
   if (WORKING.includes(sentence.code) && awaited.length > 0)
-    return { ...status, sentence: message('verdict.awaits', { name, nodes: awaited.join(', ') }) };
-  if (sentence.code !== 'verdict.quorum-lost') return status;
+    return {
+      ...status,
+      level: level === 'healthy' ? 'degraded' : level,
+      sentence: message('verdict.awaits', { name, nodes: awaited.join(', ') }),
+    };
+  if (sentence.code !== 'verdict.quorum-lost' || blocked === 'none') return status;
   const { alive, voters, quorumSize } = quorum;
   return {
     ...status,
-    level: blocked === 'all' ? 'lost' : status.level,
+    level: blocked === 'all' ? 'lost' : level,
     sentence:
       blocked === null
         ? message('verdict.quorum-lost', {

@@ -64,6 +64,8 @@ export interface ViewOptions {
   readonly areGroupsWhole?: boolean;
   /** How long reports about replication groups count as current. */
   readonly groupsMs?: Ms;
+  /** Whether members report which replicas are in sync. */
+  readonly hasReplicaSets?: boolean;
   /** Absent: entries. */
   readonly logUnit?: LogUnit;
   /** Whether log indexes begin again in every term. */
@@ -225,11 +227,11 @@ const replicationOf = ({ groups, areGroupsWhole, staleMs }: ViewOptions, resolve
     : createReplicationGroups(groups, Math.max(...Object.values(staleMs)), resolve, areGroupsWhole);
 
 const replicaSetsOf = (
-  { leadership, groups, members, groupsMs = Infinity }: ViewOptions,
+  { leadership, groups, members, groupsMs = Infinity, hasReplicaSets = false }: ViewOptions,
   resolve: (id: string) => NodeId,
 ) =>
   leadership === 'controllers' && groups === 'partition'
-    ? createReplicaSets(resolve, new Set(members.map(({ node }) => node)), groupsMs)
+    ? createReplicaSets(resolve, new Set(members.map(({ node }) => node)), groupsMs, hasReplicaSets)
     : null;
 
 /** Older reports say nothing about what has happened since. */

@@ -436,6 +436,7 @@ export interface MessageParams {
   'verdict.maybe-at-risk': { name: string | null; low: number; high: number };
   'verdict.no-sentinel': { name: string | null };
   'verdict.known-voters': { name: string | null; alive: number; voters: number; quorumSize: number };
+  'verdict.no-broker': { name: string | null };
   'verdict.awaits': { name: string | null; nodes: string | null };
   'verdict.no-spare': { name: string | null; limit: string };
   'verdict.refuses': { name: string | null; writes: string; reason: string };

@@ -18,6 +18,16 @@ const UNAUTHORIZED = 401;
 /** Codes of the library's own errors; all others are those of Node. */
 const LIBRARY_CODE = /^PLT_KFK_/;
 
+/** A node's own words for a refusal. The library only names the request. */
+const reasonIn = (cause: object): string[] => {
+  const response = 'response' in cause ? cause.response : null;
+  const reason =
+    typeof response === 'object' && response !== null && 'errorMessage' in response
+      ? response.errorMessage
+      : null;
+  return typeof reason === 'string' && reason !== '' ? [reason] : [];
+};
+
 const describe = (error: unknown) => {
   const causes = causesOf(error);
   const system = causes.findLast((cause) => 'code' in cause && !LIBRARY_CODE.test(String(cause.code)));
@@ -28,7 +38,7 @@ const describe = (error: unknown) => {
   return {
     outcome:
       rejects || (responds && system === undefined) ? ('http-status' as const) : classify(system ?? error),
-    error: messageOf(causes.at(-1) ?? error),
+    error: causes.flatMap(reasonIn)[0] ?? messageOf(causes.at(-1) ?? error),
     status: rejects ? UNAUTHORIZED : null,
   };
 };

@@ -6,7 +6,7 @@ import { simulate } from '../testdata/simulate.ts';
 import { kafka } from './kafka.ts';
 
 /** The verdict on the controllers n1 to n3 and the brokers n4 to n6, seconds after some were killed. */
-const verdict = (replicaSets: readonly string[], ...killed: string[]): string => {
+const verdict = (replicaSets: readonly string[] | null, ...killed: string[]): string => {
   const moments = simulate(kafka, {
     port: 9092,
     members: 6,
@@ -14,6 +14,7 @@ const verdict = (replicaSets: readonly string[], ...killed: string[]): string =>
     killed: Object.fromEntries(killed.map((member) => [member, 0])),
     respond: (member, target) => {
       assert.ok(target.kind === 'kafka');
+      if (replicaSets === null && target.request !== 'member') return { outcome: 'refused' };
       const role = member === 'n1' ? 'leader' : 'controller';
       const own = member > 'n3' ? { role: 'broker' } : { role, leaderId: 'n1', leaderEpoch: 1 };
       return { body: JSON.stringify(target.request === 'member' ? own : { replicaSets }) };
@@ -40,6 +41,7 @@ test('a broker that is down isn’t spare, although it is still listed as in syn
 
 test('the verdict says what it can’t read', () => {
   assert.equal(verdict(['? n4 n5']), 'healthy 1 healthy insync');
+  assert.equal(verdict(null), 'unknown 1 no-broker partitions');
   assert.equal(verdict([]), 'healthy 1 healthy partitions');
 });
 
@@ -48,4 +50,24 @@ test('without a majority of controllers, only partitions whose replicas are all 
   assert.equal(verdict([BROKERS, '1 n1 n2'], 'n2', 'n3'), 'at-risk -1 refuses some');
   assert.equal(verdict([BROKERS], 'n2', 'n3', 'n4'), 'lost -1 refuses all');
   assert.equal(verdict([], 'n2', 'n3'), 'at-risk -1 quorum-lost metadata');
+});
+
+test('a node that responds again isn’t in sync just because it is still listed', () => {
+  const moments = simulate(kafka, {
+    port: 9092,
+    members: 3,
+    endMs: 45_000,
+    respond: (member, target, tMs) => {
+      if (member === 'n3' && tMs >= 0 && tMs < 15_000) return { outcome: 'refused' };
+      const role = member === 'n1' ? 'leader' : 'controller';
+      const isOwn = target.kind === 'kafka' && target.request === 'member';
+      return {
+        body: JSON.stringify(
+          isOwn ? { role, leaderId: 'n1', leaderEpoch: 1 } : { replicaSets: ['2 n1 n2 n3'] },
+        ),
+      };
+    },
+  });
+  const codeAt = (ms: number) => moments.findLast(({ tMs }) => tMs <= ms)?.cluster.status.sentence.code;
+  assert.deepEqual([28_000, 45_000].map(codeAt), ['verdict.awaits', 'verdict.healthy']);
 });

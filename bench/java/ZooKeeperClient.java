@@ -1,3 +1,5 @@
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -10,7 +12,9 @@ class ZooKeeperClient {
       config.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
       config.setProperty("zookeeper.ssl.trustStore.location", ca[0]);
       config.setProperty("zookeeper.request.timeout", args[1]);
-      try (var client = new ZooKeeperAdmin(args[0], 30_000, event -> {}, config)) {
+      var connected = new CompletableFuture<Object>();
+      try (var client = new ZooKeeperAdmin(args[0], 30_000, connected::complete, config)) {
+        connected.get(Long.parseLong(args[1]), TimeUnit.MILLISECONDS);
         client.addAuthInfo("digest", "super:super".getBytes());
         switch (command) {
           case "write" -> client.setData("/", new byte[1], -1);

@@ -13,7 +13,9 @@ const CLASSES = `${JARS}/*`;
 const SUPERUSER = `super:${createHash('sha1').update('super:super').digest('base64')}`;
 const idOf = ({ name }: Member): string => name.slice(1);
 const clientOf = ({ address }: Member): string => `${address}:2281`;
-const serverOf = (member: Member): string => `server.${idOf(member)}=${member.address}:2888:3888`;
+/** `reconfig` requires a plain client port, too. */
+const serverOf = (member: Member): string =>
+  `server.${idOf(member)}=${member.address}:2888:3888;${member.address}:2181`;
 
 export const secured: Secured = (secrets) => {
   const client = createJavaClient('ZooKeeperClient', CLASSES, secrets);
@@ -36,6 +38,7 @@ export const secured: Secured = (secrets) => {
         'admin.enableServer=false',
         '4lw.commands.whitelist=srvr,conf,mntr',
         'secureClientPort=2281',
+        `secureClientPortAddress=${member.address}`,
         'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
         `ssl.keyStore.location=${await writeKeyStore(secrets, member.folder)}`,
         'ssl.clientAuth=none',

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
+
 import { simulate } from '../testdata/simulate.ts';
 
 import { kafka } from './kafka.ts';
@@ -53,21 +55,23 @@ test('without a majority of controllers, only partitions whose replicas are all 
 });
 
 test('a node that responds again isn’t in sync just because it is still listed', () => {
-  const moments = simulate(kafka, {
-    port: 9092,
-    members: 3,
-    endMs: 45_000,
-    respond: (member, target, tMs) => {
-      if (member === 'n3' && tMs >= 0 && tMs < 15_000) return { outcome: 'refused' };
-      const role = member === 'n1' ? 'leader' : 'controller';
-      const isOwn = target.kind === 'kafka' && target.request === 'member';
-      return {
-        body: JSON.stringify(
-          isOwn ? { role, leaderId: 'n1', leaderEpoch: 1 } : { replicaSets: ['2 n1 n2 n3'] },
-        ),
+  const members = [1, 2, 3].map((i) => ({ node: `n${i}`, address: `10.77.0.${i}:9093` }));
+  const moments = replayWatch({
+    config: JSON.stringify({ clusters: [{ name: 'events', system: 'kafka', members }] }),
+    endMs: 35_000,
+    killed: [{ host: '10.77.0.3', at: 0 }],
+    respond: (target, tMs) => {
+      assert.ok(target.kind === 'kafka');
+      const isDown = target.host === '10.77.0.3' && tMs >= 0 && tMs < 5000;
+      const own = {
+        role: target.host === '10.77.0.1' ? 'leader' : 'controller',
+        leaderId: 'n1',
+        leaderEpoch: 1,
       };
+      const body = JSON.stringify(target.request === 'member' ? own : { replicaSets: ['2 n1 n2 n3'] });
+      return { afterMs: 1, status: null, outcome: isDown ? 'refused' : 'ok', body: isDown ? null : body };
     },
   });
   const codeAt = (ms: number) => moments.findLast(({ tMs }) => tMs <= ms)?.cluster.status.sentence.code;
-  assert.deepEqual([28_000, 45_000].map(codeAt), ['verdict.awaits', 'verdict.healthy']);
+  assert.deepEqual([18_000, 35_000].map(codeAt), ['verdict.awaits', 'verdict.healthy']);
 });

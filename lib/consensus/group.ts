@@ -376,6 +376,7 @@ const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus
     peerSilenceMs: adapter.peerSilenceMs,
     groups: adapter.groups,
     areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
+    ofCluster: Object.keys(adapter.endpoints).filter((name) => adapter.endpoints[name]?.ofCluster === true),
     hasReplicaSets: endpointsWith(adapter, 'replicaSets').length > 0,
     groupsMs: Math.max(0, ...groupEndpoints(adapter).map(currentMs)),
     logUnit: adapter.logUnit ?? 'entry',

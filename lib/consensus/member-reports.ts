@@ -61,6 +61,7 @@ export const createMemberReports = (
   {
     staleMs,
     slowestMs,
+    ofCluster,
     members,
     termKind,
     leadership,
@@ -68,11 +69,18 @@ export const createMemberReports = (
     restored,
   }: Pick<
     ViewOptions,
-    'staleMs' | 'slowestMs' | 'members' | 'termKind' | 'leadership' | 'indexPerTerm' | 'restored'
+    | 'staleMs'
+    | 'slowestMs'
+    | 'ofCluster'
+    | 'members'
+    | 'termKind'
+    | 'leadership'
+    | 'indexPerTerm'
+    | 'restored'
   >,
   leader: () => { readonly node: NodeId; readonly term: Term | null } | null,
 ): MemberReports => {
-  const readings = createReadings(staleMs, slowestMs);
+  const readings = createReadings(staleMs, slowestMs, ofCluster);
   const aliases = createAliases(members);
   let eligible = { ...NO_STATEMENTS, groupId: restored?.lineage?.groupId ?? null };
   /** What each member last reported, whether it had named the same leader before, and since when it has its role. */

@@ -52,3 +52,12 @@ test('an error lasts until the same endpoint responds again; only a refusal is s
   readings.take(readingOf('metrics', 500));
   assert.deepEqual([readings.error('a'), readings.error('b')], [null, null]);
 });
+
+test('a denied request about the whole cluster is forgotten once another member is asked', () => {
+  const readings = createReadings({ own: 1000, all: 1000 }, 1000, ['all']);
+  const asked = { endpoint: 'all', sentAt: 0, observedAt: 1, fields: {} };
+  readings.take({ ...asked, node: 'a', error: 'wrong password', isDenied: true });
+  assert.equal(readings.denial('a'), 'wrong password');
+  readings.take({ ...asked, node: 'b', error: null, isDenied: false });
+  assert.equal(readings.denial('a'), null);
+});

@@ -12,8 +12,13 @@ const isOther = (before: Reading | undefined, { fields }: Reading): boolean =>
  * The latest response of each endpoint of each member.
  * @param staleMs how long a response counts as current, by endpoint in order of priority
  * @param thawedMs the longest that a member's own status takes
+ * @param ofCluster endpoints at which one member is asked at a time
  */
-export const createReadings = (staleMs: Readonly<Record<string, Ms>>, thawedMs: Ms = THAWED_MS) => {
+export const createReadings = (
+  staleMs: Readonly<Record<string, Ms>>,
+  thawedMs: Ms = THAWED_MS,
+  ofCluster: readonly string[] = [],
+) => {
   const order = Object.keys(staleMs);
   const good = new Map<NodeId, Map<string, Reading>>();
   const bad = new Map<NodeId, Map<string, Reading>>();
@@ -30,6 +35,9 @@ export const createReadings = (staleMs: Readonly<Record<string, Ms>>, thawedMs: 
   return {
     /** @returns whether the reading is valid and current */
     take: (reading: Reading): boolean => {
+      // The member that was asked before gets no chance to take its error back.
+      if (ofCluster.includes(reading.endpoint))
+        for (const errors of bad.values()) errors.delete(reading.endpoint);
       if (reading.error !== null) {
         put(bad, reading);
         return false;

@@ -64,6 +64,8 @@ export interface ViewOptions {
   readonly areGroupsWhole?: boolean;
   /** How long reports about replication groups count as current. */
   readonly groupsMs?: Ms;
+  /** Endpoints at which one member is asked at a time. */
+  readonly ofCluster?: readonly string[];
   /** Whether members report which replicas are in sync. */
   readonly hasReplicaSets?: boolean;
   /** Absent: entries. */

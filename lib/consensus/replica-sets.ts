@@ -100,7 +100,7 @@ export const createReplicaSets = (
       if (report === null || now - reportedAt > currentMs)
         return {
           ...writes,
-          rules: { ...rules, assumes: 'partitions' },
+          rules: { ...rules, assumes: rules.assumes ?? 'partitions' },
           replicas: { isUnread: !hasNone, awaited: [], blocked: null },
         };
       const { ids, texts, isAssumed, without } = report;

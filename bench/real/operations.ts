@@ -60,6 +60,7 @@ const stopOneByOne = async (operator: Operator): Promise<void> => {
     promised = Math.max(promised, stopped.length + (operator.verdicts.at(-1)?.margin ?? 0));
     await operator.kill(member);
     stopped.push(member);
+    await pause(operator.system.failoverMs ?? 0);
     if (!(await operator.settle())) break;
   }
   await interrupt(operator);

@@ -1,72 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
-import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
-import path from 'node:path';
-
+import { ETCD, NEEDS, PATRONI, prepare, settingsOf } from '../real/patroni.ts';
 import type { Member, RealSystem, Said } from '../real/system.ts';
 
-const [ETCD, PATRONI, POSTGRESQL] = ['/usr/bin/etcd', '/usr/bin/patroni', '/usr/lib/postgresql'];
-const CHOWN = '/bin/chown';
-/** PostgreSQL doesn't run as root. */
-const AS_POSTGRES =
-  process.getuid?.() === 0
-    ? ['setpriv', '--reuid=postgres', '--regid=postgres', '--init-groups', 'env', 'HOME=/tmp']
-    : [];
-
-/**
- * Runs a program among processes of its own, whose first one collects those that have ended. Otherwise Patroni would wait
- * for a PostgreSQL that it has stopped.
- */
-const WITH_INIT = [
-  'unshare',
-  '--pid',
-  '--fork',
-  '--kill-child',
-  '--mount-proc',
-  'sh',
-  '-c',
-  '"$@" & wait $!',
-  'sh',
-];
-
 const peer = ({ address }: Member): string => `http://${address}:2380`;
-
-/** Runs the newest installed PostgreSQL. All values are defaults, except for faster failovers. */
-const settingsOf = ({ name, address, folder }: Member, all: readonly Member[]): object => ({
-  scope: 'db',
-  name,
-  restapi: { listen: `${address}:8008`, connect_address: `${address}:8008` },
-  etcd3: { hosts: all.map((member) => `${member.address}:2379`) },
-  bootstrap: {
-    dcs: {
-      ttl: 20,
-      loop_wait: 5,
-      retry_timeout: 5,
-      postgresql: {
-        use_pg_rewind: true,
-        // A replica that can't follow the new primary copies it again.
-        remove_data_directory_on_diverged_timelines: true,
-        remove_data_directory_on_rewind_failure: true,
-        parameters: { max_connections: 30, shared_buffers: '16MB', wal_log_hints: 'on' },
-      },
-    },
-    initdb: [{ encoding: 'UTF8' }, 'data-checksums'],
-    pg_hba: ['local all all trust', 'host replication all 0.0.0.0/0 trust', 'host all all 0.0.0.0/0 trust'],
-  },
-  postgresql: {
-    listen: `${address}:5432`,
-    connect_address: `${address}:5432`,
-    data_dir: `${folder}/db/data`,
-    bin_dir: path.join(POSTGRESQL, readdirSync(POSTGRESQL).toSorted().at(-1) ?? '', 'bin'),
-    pgpass: `${folder}/db/pgpass`,
-    authentication: {
-      replication: { username: 'replicator', password: 'r' },
-      superuser: { username: 'postgres', password: 's' },
-      rewind: { username: 'rewinder', password: 'w' },
-    },
-    parameters: { unix_socket_directories: `${folder}/db` },
-  },
-});
 
 /** Without its majority, the store doesn't answer, which mustn't hold up what the member itself says. */
 const STORE_MS = 200;
@@ -84,18 +19,12 @@ const leaderOf = (said: ReadonlyMap<string, Said>): string | null => {
 /** Each member runs its own part of the configuration store. */
 export const system: RealSystem = {
   id: 'patroni',
-  needs: { [ETCD]: 'etcd-server', [PATRONI]: 'patroni', [POSTGRESQL]: 'postgresql' },
+  needs: NEEDS,
   version: [PATRONI, '--version'],
   members: ['pg1', 'pg2', 'pg3'],
   programs: async (member, all) => {
     const { name, address, folder } = member;
-    await chmod(path.dirname(folder), 0o755);
-    await writeFile(`${folder}/patroni.json`, JSON.stringify(settingsOf(member, all)), { mode: 0o644 });
-    await mkdir(`${folder}/db`, { recursive: true });
-    if (AS_POSTGRES.length > 0) execFileSync(CHOWN, ['postgres', `${folder}/db`]);
-    // They contain the id of a killed process, which another one may have now.
-    for (const lock of ['data/postmaster.pid', '.s.PGSQL.5432.lock'])
-      await rm(`${folder}/db/${lock}`, { force: true });
+    const stores = all.map((each) => `${each.address}:2379`);
     return [
       [
         ETCD,
@@ -109,7 +38,7 @@ export const system: RealSystem = {
         '--pre-vote',
         '--log-level=error',
       ],
-      [...WITH_INIT, ...AS_POSTGRES, PATRONI, `${folder}/patroni.json`],
+      await prepare(member, settingsOf(member, stores)),
     ];
   },
   cluster: (all) => ({ seeds: all.slice(-1).map(({ address }) => `${address}:8008`) }),

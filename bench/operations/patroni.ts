@@ -1,0 +1,106 @@
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+
+import { binFolder, ETCD, NEEDS, PATRONI, prepare, settingsOf } from '../real/patroni.ts';
+import { run, WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+const [CURL, ETCDCTL] = ['/usr/bin/curl', '/usr/bin/etcdctl'];
+
+/** Runs the configuration store beside the members' hosts, until this process ends. @returns its address */
+const startStore = ({ address }: Member, folder: string): string => {
+  const host = address.replace(/\d+$/, '254');
+  const flags = [
+    `--data-dir=${folder}/store`,
+    `--listen-client-urls=http://${host}:2379`,
+    `--advertise-client-urls=http://${host}:2379`,
+    `--listen-peer-urls=http://${host}:2380`,
+  ];
+  spawn('setpriv', ['--pdeathsig=KILL', ETCD, ...flags], { stdio: 'ignore' }).unref();
+  return `${host}:2379`;
+};
+
+/** PostgreSQL wants TLS and a password, and the REST API a client certificate. */
+export const secured: Secured = ({ folder, ca, cert, key }) => {
+  const clientCert = `${folder}/client.pem`;
+  let store: string | undefined;
+  const primaryOf = (at: readonly Member[]): string =>
+    `host=${at.map(({ address }) => address).join()} user=postgres password=s sslmode=verify-ca sslrootcert=${ca} target_session_attrs=read-write`;
+  const psql = (at: readonly Member[], sql: string): Promise<string> =>
+    run([`${binFolder()}/psql`, '-X', '-c', sql, primaryOf(at)], WRITE_MS);
+  /** PostgreSQL must own its key. */
+  const install = async (member: Member) => {
+    const files = { certfile: `${member.folder}/db/cert.pem`, keyfile: `${member.folder}/db/key.pem` };
+    await mkdir(`${member.folder}/db`, { recursive: true });
+    await writeFile(files.certfile, await readFile(cert));
+    await writeFile(files.keyfile, await readFile(key), { mode: 0o600 });
+    return files;
+  };
+  return {
+    id: 'patroni',
+    needs: { ...NEEDS, [CURL]: 'curl', [ETCDCTL]: 'etcd-client' },
+    version: [PATRONI, '--version'],
+    size: 3,
+    failoverMs: 20_000, // `ttl`, which can't be shorter
+    programs: async (member) => {
+      store ??= startStore(member, folder);
+      if (!existsSync(clientCert)) await copyFile(cert, clientCert);
+      const files = await install(member);
+      const { restapi, postgresql, ...plain } = settingsOf(member, [store]);
+      const settings = {
+        ...plain,
+        restapi: { ...restapi, ...files, cafile: ca, verify_client: 'required' },
+        ctl: { ...files, cacert: ca },
+        postgresql: {
+          ...postgresql,
+          basebackup: { checkpoint: 'fast' },
+          pg_hba: ['hostssl all,replication all all scram-sha-256'],
+          parameters: {
+            ...postgresql.parameters,
+            ssl: 'on',
+            ssl_cert_file: files.certfile,
+            ssl_key_file: files.keyfile,
+          },
+        },
+      };
+      return [await prepare(member, settings)];
+    },
+    join: (all) => psql(all, 'CREATE TABLE IF NOT EXISTS orders (at timestamptz)'),
+    cluster: ([seed]) => ({
+      seeds: [`${seed?.address}:8008`],
+      scheme: 'https',
+      tls_config: { ca_file: ca, cert_file: clientCert, key_file: key },
+    }),
+    write: (running) => psql(running, 'INSERT INTO orders VALUES (now())'),
+    reloadCertificate: async (member) => {
+      await install(member);
+      // Its certificate may have expired.
+      const options = `--fail --insecure --noproxy * --cert ${clientCert} --key ${key} -X POST`;
+      await run([CURL, ...options.split(' '), `https://${member.address}:8008/reload`]);
+    },
+    // A member registers itself, and its entry expires when it stops.
+    membership: { add: async () => undefined, remove: async () => undefined },
+    restore: async (all, whileStopped) => {
+      const backup = `${folder}/backup`;
+      await run([
+        `${binFolder()}/pg_basebackup`,
+        '--checkpoint=fast',
+        '--no-sync',
+        '-D',
+        backup,
+        '-d',
+        primaryOf(all),
+      ]);
+      await whileStopped(async () => {
+        await run([ETCDCTL, `--endpoints=${store}`, 'del', '--prefix', '/service/db/']);
+        for (const member of all) {
+          await rm(`${member.folder}/db/data`, { recursive: true });
+          await run(['cp', '-a', backup, `${member.folder}/db/data`]);
+          await writeFile(`${member.folder}/db/data/standby.signal`, '');
+        }
+      });
+    },
+  };
+};

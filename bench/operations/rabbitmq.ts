@@ -1,0 +1,151 @@
+import assert from 'node:assert/strict';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
+
+import { connect } from 'amqplib';
+
+import { eventually } from '../../e2e/product.ts';
+import { run, WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+/** Where RabbitMQ 4 and Erlang are installed, as by conda-forge's `rabbitmq-server`. */
+const PREFIX = process.env.RABBITMQ ?? '/usr/local';
+const SERVER = `${PREFIX}/lib/rabbitmq/sbin/rabbitmq-server`;
+const ERLANG = `${PREFIX}/lib/erlang/bin`;
+const CURL = '/usr/bin/curl';
+const COOKIE = 'quorate';
+const START_MS = 300_000;
+
+const nameOf = ({ address }: Member): string => `rabbit@${address}`;
+
+/** Calls a function in a node, as `rabbitmqctl` does, but without starting an Erlang VM. */
+const call = (at: Member | undefined, line: string): Promise<string> =>
+  run([`${ERLANG}/erl_call`, '-address', `${at?.address}:25672`, '-c', COOKIE, '-R', '-a', line]);
+
+/** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */
+export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
+  const manage = ([at]: readonly Member[], method: string, path: string, body?: unknown): Promise<string> =>
+    run([
+      CURL,
+      ...`--fail-with-body --noproxy * --cacert ${ca} --user admin:admin -X ${method}`.split(' '),
+      ...(body === undefined ? [] : ['--json', JSON.stringify(body)]),
+      `https://${at?.address}:15671/api/${path}`,
+    ]);
+  const awaitAll = (all: readonly Member[]): Promise<unknown> =>
+    eventually(
+      'all nodes serve',
+      async () => {
+        await pause(1000);
+        const serving = await call(all[0], 'rabbit_nodes list_serving []');
+        return all.every((member) => serving.includes(nameOf(member)));
+      },
+      START_MS,
+    );
+  const publish = async ({ address }: Member): Promise<void> => {
+    const client = await connect(`amqps://admin:admin@${address}`, {
+      ca: [await readFile(ca)],
+      signal: AbortSignal.timeout(WRITE_MS),
+    });
+    client.on('error', () => undefined); // the pending call fails, too
+    const channel = await client.createConfirmChannel();
+    await new Promise((resolve, reject) => {
+      // A message that reaches no queue is returned, and then confirmed.
+      channel.on('error', reject).on('return', reject);
+      channel.sendToQueue('orders', Buffer.from('order'), { mandatory: true }, (error: unknown) =>
+        error === null ? resolve(null) : reject(error),
+      );
+    });
+    void client.close().catch(() => undefined);
+  };
+  return {
+    id: 'rabbitmq',
+    needs: { [SERVER]: 'RabbitMQ 4 in RABBITMQ', [CURL]: 'curl' },
+    version: ['find', `${PREFIX}/lib/rabbitmq/plugins`, '-name', 'rabbit-*', '-printf', '%f'],
+    size: 3,
+    programs: async (member, all) => {
+      const { address, folder } = member;
+      const lines = [
+        'default_user = admin',
+        'default_pass = admin',
+        'listeners.tcp = none',
+        `listeners.ssl.1 = ${address}:5671`,
+        `distribution.listener.interface = ${address}`,
+        'management.ssl.port = 15671',
+        'prometheus.ssl.port = 15691',
+        ...['management', 'prometheus'].map((plugin) => `${plugin}.ssl.ip = ${address}`),
+        ...['ssl_options', 'management.ssl', 'prometheus.ssl'].flatMap((part) => [
+          `${part}.cacertfile = ${ca}`,
+          `${part}.certfile = ${cert}`,
+          `${part}.keyfile = ${key}`,
+        ]),
+        'cluster_formation.peer_discovery_backend = classic_config',
+        ...all.map((each, i) => `cluster_formation.classic_config.nodes.${i + 1} = ${nameOf(each)}`),
+      ];
+      await writeFile(`${folder}/rabbitmq.conf`, `${lines.join('\n')}\n`);
+      await writeFile(`${folder}/enabled_plugins`, '[rabbitmq_management,rabbitmq_prometheus].');
+      await writeFile(`${folder}/.erlang.cookie`, COOKIE, { mode: 0o600 });
+      const environment = {
+        HOME: folder,
+        PATH: `${ERLANG}:${process.env.PATH}`,
+        ERL_EPMD_ADDRESS: address,
+        ERL_FLAGS: '+S 1 +sbwt none +sbwtdcpu none +sbwtdio none',
+        ERL_MAX_PORTS: '4096',
+        RABBITMQ_SCHEDULER_BIND_TYPE: 'u',
+        RABBITMQ_USE_LONGNAME: 'true',
+        RABBITMQ_NODENAME: nameOf(member),
+        RABBITMQ_MNESIA_BASE: `${folder}/data`,
+        RABBITMQ_LOG_BASE: folder,
+        RABBITMQ_CONFIG_FILE: `${folder}/rabbitmq`,
+        RABBITMQ_ENABLED_PLUGINS_FILE: `${folder}/enabled_plugins`,
+      };
+      return [['/usr/bin/env', ...Object.entries(environment).map((pair) => pair.join('=')), 'sh', SERVER]];
+    },
+    join: async (all) => {
+      await awaitAll(all);
+      await manage(all, 'PUT', 'queues/%2F/orders', {
+        durable: true,
+        arguments: { 'x-queue-type': 'quorum' },
+      });
+    },
+    cluster: ([seed]) => ({
+      seeds: [`${seed?.address}:15691`],
+      scheme: 'https',
+      tls_config: { ca_file: ca },
+      basic_auth: { username: 'quorate', password_file: passwordFile },
+    }),
+    write: (running) =>
+      running.reduce<Promise<void>>(
+        (before, member) => before.catch(() => publish(member)),
+        Promise.reject(new Error('no node runs')),
+      ),
+    setPassword: async (password, all) => {
+      await manage(all, 'PUT', 'users/quorate', { password, tags: 'monitoring' });
+      await manage(all, 'PUT', 'permissions/%2F/quorate', { configure: '^$', write: '^$', read: '^$' });
+    },
+    reloadCertificate: (member) => call(member, 'ssl clear_pem_cache []'),
+    membership: {
+      add: async () => undefined, // it finds the others by its configuration
+      admit: async (member, others) => {
+        await awaitAll([...others, member]);
+        await manage(others, 'POST', 'queues/quorum/%2F/orders/replicas/add', { node: nameOf(member) });
+      },
+      remove: async (member, [other]) => {
+        await call(other, `rabbit_quorum_queue shrink_all ['${nameOf(member)}']`);
+        await call(member, 'rabbit stop []').catch(() => undefined); // it may be down already
+        assert.match(
+          await call(other, `rabbit_db_cluster forget_member ['${nameOf(member)}', false]`),
+          /^ok$|not_a_cluster_node/,
+        );
+      },
+    },
+    restore: async (all, whileStopped) => {
+      const definitions: unknown = JSON.parse(await manage(all, 'GET', 'definitions'));
+      await whileStopped(() =>
+        Promise.all(all.map(({ folder }) => rm(`${folder}/data`, { recursive: true }))),
+      );
+      await awaitAll(all);
+      await manage(all, 'POST', 'definitions', definitions);
+    },
+  };
+};

@@ -115,6 +115,8 @@ export type Endpoint = (
 ) & {
   /** Absent: the port of the member's address. */
   readonly port?: number;
+  /** Replaces `port` if the member's address has one of these ports. */
+  readonly portBy?: Readonly<Record<number, number>>;
   /** `resp`: replies of Redis; `properties`: lines of `key=value`. */
   readonly parse: 'json' | 'metrics' | 'text' | 'resp' | 'properties' | 'none' | MetricsReader;
   readonly intervalMs: Ms;
@@ -174,7 +176,8 @@ export const requestTo = (
   known: Fields = {},
 ): { readonly url: string; readonly target: ProbeTarget } | null => {
   const host = hostOf(address);
-  const port = endpoint.port ?? portOf(address, scheme === 'https' ? 443 : 80);
+  const own = portOf(address, scheme === 'https' ? 443 : 80);
+  const port = endpoint.portBy?.[own] ?? endpoint.port ?? own;
   const place = endpoint.port === undefined ? address : `${host.includes(':') ? `[${host}]` : host}:${port}`;
   if ('send' in endpoint) {
     const text = fillIn(endpoint.send, (name) => wordOf(known[name]));

@@ -200,7 +200,7 @@ const readingOf = (
             adapter.endpoints[endpoint]?.ofLeader !== true)),
     };
   const { body } = answer;
-  const known = { ...reported, cluster: spec.job, httpStatus: answer.status };
+  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url };
   const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
   // A refusal also depends on earlier responses.
   const isRepeatable = 'groups' in rules && !('refusal' in rules);

@@ -98,7 +98,12 @@ const read = async (question: SeedQuery, adapter: Adapter, name: string, known: 
   if (body === null) return failed(strange);
   const tooLong = listError(rules, body);
   if (tooLong !== null) return failed(tooLong);
-  const given = { ...known, cluster: question.cluster ?? null, httpStatus: answer.status };
+  const given = {
+    ...known,
+    cluster: question.cluster ?? null,
+    httpStatus: answer.status,
+    url: question.origin,
+  };
   const fields = evaluateAll(rules, body, question.origin, given);
   const { denial } = fields;
   return {

@@ -5,7 +5,8 @@ import type { System } from '../system.ts';
 import { rules } from './rules.ts';
 
 const METRICS_PORT = 15_692;
-const API_PORT = 15_672;
+const TLS_METRICS_PORT = 15_691;
+const API = { port: 15_672, portBy: { [TLS_METRICS_PORT]: 15_671 }, needsLogin: true } as const;
 const CONNECTED = 3;
 /** Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more. Until then, the API hangs. */
 const HANGS_MS = 75_000;
@@ -14,6 +15,7 @@ const HANGS_MS = 75_000;
 const NODES_ONLY = { '~rabbitmqcli.*': null };
 const peer = { metric: 'erlang_vm_dist_node_state', label: 'peer', map: NODES_ONLY } as const;
 const self = { metric: 'rabbitmq_identity_info', label: 'rabbitmq_node' } as const;
+const port = { field: 'url', capture: `:(${TLS_METRICS_PORT})(?:/|$)`, default: METRICS_PORT } as const;
 
 /** What a node knows itself, and which other nodes it is connected to. A node that is down disappears from the latter. */
 const metrics: Rules = {
@@ -58,11 +60,11 @@ const metrics: Rules = {
     lists: [
       {
         members: { metric: 'rabbitmq_identity_info', by: ['rabbitmq_node'] },
-        fields: { id: self, name: self, urls: { host: self, port: { const: METRICS_PORT } } },
+        fields: { id: self, name: self, urls: { host: self, port } },
       },
       {
         members: { metric: 'erlang_vm_dist_node_state', by: ['peer'] },
-        fields: { id: peer, name: peer, urls: { host: peer, port: { const: METRICS_PORT } } },
+        fields: { id: peer, name: peer, urls: { host: peer, port } },
       },
     ],
   },
@@ -101,8 +103,7 @@ export const rabbitmq: System = {
     alive: { path: '/metrics/detailed', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },
     nodes: {
       path: '/api/nodes?columns=name,partitions',
-      port: API_PORT,
-      needsLogin: true,
+      ...API,
       parse: 'json',
       intervalMs: 10_000,
       timeoutMs: HANGS_MS,
@@ -110,8 +111,7 @@ export const rabbitmq: System = {
     },
     queues: {
       path: '/api/queues?disable_stats=true&enable_queue_totals=true&columns=vhost,name,type,leader,members,online',
-      port: API_PORT,
-      needsLogin: true,
+      ...API,
       parse: 'json',
       intervalMs: 10_000,
       timeoutMs: 5000,

@@ -119,6 +119,7 @@ export const OPERATIONS: readonly Operation[] = [
     run: async (operator) => {
       for (const spare of operator.all.slice(-1)) await step(operator, spare);
       await operator.restartQuorate();
+      await pause(operator.system.failoverMs ?? 0);
       await operator.settle();
       // Quorate may not have seen that the member still worked when it left.
       if (step === remove) await operator.acceptSize();

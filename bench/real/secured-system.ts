@@ -8,7 +8,7 @@ import type { Member, RealSystem } from './system.ts';
 export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
   /** How many members it starts with. */
   readonly size: number;
-  /** How long it waits by design before it replaces a leader. Only after that have writes stopped for good. */
+  /** How long it waits by design before it gives up on a member. Only after that have writes stopped for good. */
   readonly failoverMs?: number;
   /** The keys of the cluster in Quorate's configuration, as its page in `docs/systems` gives them. */
   readonly cluster: (all: readonly Member[]) => object;

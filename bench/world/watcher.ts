@@ -87,7 +87,8 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       for (const { cause } of effects.failures) throw cause;
       series.push(...effects.series);
       for (const event of effects.events) options.onEvent?.(event);
-      for (const { cluster, members, missing } of effects.listed) seeds.follow(cluster, members, missing);
+      for (const { cluster, members, missing, dropped } of effects.listed)
+        seeds.follow(cluster, members, missing, dropped);
       if (effects.probes !== null) probes.sync(effects.probes);
       for (const { key, afterMs, fresh } of effects.requests)
         if (afterMs === 0) probes.now(key, fresh);

@@ -7,7 +7,11 @@ import type { ClusterDto } from '#lib/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 /** Names the members that a cluster lacks, and offers to go on without them. */
-export const MissingMembers = ({ cluster: { id, missingMembers } }: { cluster: ClusterDto }) => {
+export const MissingMembers = ({
+  cluster: { id, missingMembers, droppedMembers },
+}: {
+  cluster: ClusterDto;
+}) => {
   const t = useTranslations();
   const { isPast } = useInstant();
   const mayAccept = useRights().mayChange([id]);
@@ -15,7 +19,9 @@ export const MissingMembers = ({ cluster: { id, missingMembers } }: { cluster: C
     void request('post /api/clusters/{cluster}/accept-size', { cluster: id }).catch(showFailure);
   return (
     <p className="col-start-2 mt-2 flex flex-wrap items-center gap-3">
-      {t('why.missing', { nodes: missingMembers.join(', ') })}
+      {missingMembers.length > 0
+        ? t('why.missing', { nodes: missingMembers.join(', ') })
+        : t('consensus.dropped', { nodes: droppedMembers.join(', ') })}
       {mayAccept && !isPast && <Button onClick={accept}>{t('consensus.accept-size')}</Button>}
     </p>
   );

@@ -115,7 +115,9 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       {refusal !== null && (
         <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>
       )}
-      {cluster.missingMembers.length > 0 && <MissingMembers cluster={cluster} />}
+      {cluster.missingMembers.length + cluster.droppedMembers.length > 0 && (
+        <MissingMembers cluster={cluster} />
+      )}
     </Lead>
   );
 };

@@ -236,6 +236,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
       };
     }),
     peers: cluster.peers.map((peer) => ({ ...peer, observedAt: isoOrNull(peer.observedAt) })),
+    droppedMembers: [...(status.dropped ?? [])],
     missingMembers: [...(status.size?.missing ?? [])],
     splitLeaders: [...(status.splitLeaders ?? [])],
     brokenLinks: cluster.status.brokenLinks.map((cut) => ({ ...cut })),

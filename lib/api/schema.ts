@@ -282,6 +282,8 @@ export const ClusterSchema = ClusterRowSchema.extend({
   brokenLinks: z.array(z.object({ from: z.string(), to: z.string(), by: z.enum(['member', 'monitor']) })),
   /** Voters that were removed after a failure, and not replaced. */
   missingMembers: z.array(z.string()),
+  /** Members that are down and no longer listed, in a system where a removal looks like a failure. */
+  droppedMembers: z.array(z.string()),
   /** The leaders of its parts, if several accept writes. */
   splitLeaders: z.array(z.string()),
   /** Partitions, queues or streams with replicas of their own. Null: there are none, or the time is past. */

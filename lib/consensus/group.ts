@@ -16,6 +16,7 @@ import { createConsumerGroups } from './consumer-groups.ts';
 import type { ConsumerGroup, ConsumerGroups, ConsumerGroupsSummary } from './consumer-groups.ts';
 import { createDepartures } from './departures.ts';
 import type { Departures } from './departures.ts';
+import { withDropped } from './dropped.ts';
 import { createFormerLeaders } from './former-leaders.ts';
 import type { MemberLog } from './former-leaders.ts';
 import type { Headings } from './headings.ts';
@@ -486,6 +487,11 @@ export const createGroup = (
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
       snapshot = { ...snapshot, status: withWrites(snapshot.status, snapshot.writes, snapshot.groups) };
+      if (adapter.forgets === true)
+        snapshot = {
+          ...snapshot,
+          status: withDropped(snapshot.status, plan.members, snapshot.evidence.fresh, view.known, liveness),
+        };
       const unread = unreadableIn(snapshot.status, liveness);
       unreadable = unread.length;
       const known = identity?.follow(snapshot.status, snapshot.evidence, liveness, mono);

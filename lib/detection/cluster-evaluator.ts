@@ -78,16 +78,21 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   };
 
   return {
-    /** Stops expecting the missing members of a cluster, if it has any. */
+    /** Stops expecting the missing or dropped members of a cluster, if it has any. */
     acceptSize: (cluster: string, actor: string | null): void => {
       const group = registry.groups.get(cluster);
-      const nodes = group?.memory.identity?.acceptSize().join(', ') ?? '';
+      const gone = group?.status()?.dropped ?? [];
+      const nodes = [...(group?.memory.identity?.acceptSize() ?? []), ...gone].join(', ');
       if (group === undefined || nodes === '') return;
       const title = message('cluster.resized', { cluster, nodes });
       output.emit(
         [{ kind: 'cluster.resized', severity: 'info', cluster, node: null, title, detail: { nodes } }],
         actor,
       );
+      const dropped = group.plan.members.flatMap(({ node, names }) => (gone.includes(node) ? names : []));
+      const members = group.listed();
+      if (dropped.length > 0 && members !== null)
+        output.effects().listed.push({ cluster, members, missing: [], dropped });
       followed.delete(group);
       registry.changed.add(group);
     },

@@ -103,6 +103,8 @@ export interface Effects {
     readonly members: readonly MemberSeen[];
     /** The addresses of members that are no longer listed, but still expected. */
     readonly missing: readonly string[];
+    /** The ids of members that an operator has given up. */
+    readonly dropped?: readonly string[];
   }[];
   /** Heartbeats of this step that were rejected. */
   readonly rejected: readonly Rejected[];

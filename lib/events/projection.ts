@@ -115,6 +115,8 @@ export const ClusterStatusSchema = z.object({
   size: z
     .object({ expected: z.number(), voters: z.array(z.string()), missing: z.array(z.string()) })
     .optional(),
+  /** Members that are down and no longer listed, where a removal looks like a failure. */
+  dropped: z.array(z.string()).optional(),
   /** The leaders of its parts, while several accept writes. */
   splitLeaders: z.array(z.string()).optional(),
 });

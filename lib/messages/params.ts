@@ -298,6 +298,7 @@ export interface MessageParams {
   'consensus.disagree': { nodes: string | null; count: number };
   'consensus.silent': { nodes: string | null; count: number };
   'consensus.since': { time: string | null; forMs: number | null };
+  'consensus.dropped': { nodes: string | null };
   'consensus.accept-size': NoParams;
   'consensus.since-found': { time: string | null };
   'consensus.before': { node: string | null; term: string | null; time: string | null };

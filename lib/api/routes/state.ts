@@ -68,7 +68,7 @@ export const stateRoutes = [
     handle: ({ params, query }) => readReplicationGroups(params.cluster, query),
   }),
   route('post /api/clusters/{cluster}/accept-size', {
-    summary: 'Accept a cluster without its missing members; changes nothing if there are none',
+    summary: 'Accept a cluster without its missing or dropped members; changes nothing if there are none',
     clusterScope: async ({ params }) => [params.cluster],
     handle: async ({ params, lang }) => {
       const { id } = await readCluster(params.cluster, { lang, at: null });

@@ -48,9 +48,15 @@ export interface Seeds {
   /**
    * Updates the members of a cluster from its own member list.
    * @param missing the addresses of members that stay although they aren't listed
+   * @param dropped the ids of members to forget, unless they are listed
    * @returns whether there is something new to save
    */
-  follow(cluster: string, members: readonly MemberSeen[], missing?: readonly string[]): boolean;
+  follow(
+    cluster: string,
+    members: readonly MemberSeen[],
+    missing?: readonly string[],
+    dropped?: readonly string[],
+  ): boolean;
   /** Discovered systems and members survive our own restart. */
   restore(saved: Readonly<Record<string, string>>): void;
   save(): Readonly<Record<string, string>>;
@@ -91,9 +97,13 @@ const listed = (
   { found, addresses }: Open,
   adapter: Adapter | null,
   members: readonly MemberSeen[],
+  dropped: readonly string[] = [],
 ): NonNullable<Found['members']> => {
   const now = addresses.of(members);
-  const gone = found?.members?.filter(({ id }) => members.every((member) => member.id !== id)) ?? [];
+  const gone =
+    found?.members?.filter(
+      ({ id }) => !dropped.includes(id) && members.every((member) => member.id !== id),
+    ) ?? [];
   return adapter?.forgets !== true || gone.length === 0
     ? now
     : [...now, ...gone].sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -314,7 +324,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       }
     },
     isReady: () => [...open.values()].every((entry) => entry.wasContacted),
-    follow: (name, members, missing = []) => {
+    follow: (name, members, missing = [], dropped = []) => {
       const entry = open.get(name);
       if (entry?.found?.members == null) return false;
       entry.followedAt = clock.mono();
@@ -330,7 +340,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       const adapter = systemOf(entry.found.system ?? '');
       put(entry, {
         ...entry.found,
-        members: withUnlisted(listed(entry, adapter, members), known, isMissing),
+        members: withUnlisted(listed(entry, adapter, members, dropped), known, isMissing),
       });
       const isNew = !entry.isSaved;
       entry.isSaved = true;

@@ -122,9 +122,9 @@ export const createWatch = (
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
       else probes.soon(key, afterMs, fresh);
-    for (const { cluster, members, missing } of effects.listed)
+    for (const { cluster, members, missing, dropped } of effects.listed)
       contain(cluster, () => {
-        if (seeds.follow(cluster, members, missing)) void keepLearned();
+        if (seeds.follow(cluster, members, missing, dropped)) void keepLearned();
       });
     return effects;
   };

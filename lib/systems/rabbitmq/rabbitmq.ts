@@ -71,7 +71,11 @@ const metrics: Rules = {
 };
 
 /** After a network partition, nodes may be connected again, but keep different data until some of them restart. */
-const nodes: Rules = { alarms: { json: '[*].partitions[0]', map: { '~.*': 'network partition' } } };
+const nodes: Rules = {
+  alarms: { json: '[*].partitions[0]', map: { '~.*': 'network partition' } },
+  // Also those that are down, until `forget_cluster_node`.
+  registered: { strings: '[*].name' },
+};
 
 /** `leader` keeps its value if a queue has lost its majority, but then too few of its replicas are `online`. */
 const queues: Rules = {

@@ -42,6 +42,8 @@ export interface Adapter {
   readonly peerSilenceMs: Ms;
   /** What it calls its replication groups; absent: it has none. */
   readonly groups?: GroupUnit;
+  /** Each group needs its own majority, which limits the margin. `held`: a member reports only those that it holds. */
+  readonly groupMajorities?: 'listed' | 'held';
   /** Absent: entries. */
   readonly logUnit?: LogUnit;
   /** Log indexes begin again in every term. */

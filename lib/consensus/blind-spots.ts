@@ -5,22 +5,31 @@ import type { Ms } from '#lib/model/time.ts';
 
 /** Longer than an election or a pause hides the leader. */
 const LEADER_UNREAD_MS: Ms = 10_000;
+/** Longer than it takes to ask every member. */
+const SHARED_UNREAD_MS: Ms = 15_000;
 
 /**
  * Withdraws good news while something that it rests on can't be read, although the members are up.
  * @param needed the endpoints that report on the data of the whole cluster, and how long their readings are current
+ * @param shared those at which every member does, so that one response is enough
  */
-export const createBlindSpots = (needed: ReadonlyMap<string, Ms>) => {
+export const createBlindSpots = (needed: ReadonlyMap<string, Ms>, shared: readonly string[] = []) => {
   const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isRepeated: boolean }>();
   let wasRead = false;
   let leaderUnreadSince: Ms | null = null;
+  let failing: { readonly since: Ms; readonly until: Ms; readonly error: string } | null = null;
   const errorAt = (now: Ms): string | null => {
     for (const [endpoint, { error, observedAt, isRepeated }] of last)
       if (error !== null && isRepeated && now - observedAt <= (needed.get(endpoint) ?? 0)) return error;
-    return null;
+    return failing !== null && failing.until - failing.since >= SHARED_UNREAD_MS ? failing.error : null;
   };
   return {
     take: ({ endpoint, error, observedAt }: Reading): void => {
+      if (shared.includes(endpoint))
+        failing =
+          error === null
+            ? null
+            : { since: failing?.since ?? observedAt, until: observedAt, error: failing?.error ?? error };
       if (!needed.has(endpoint)) return;
       wasRead ||= error === null;
       last.set(endpoint, { error, observedAt, isRepeated: last.get(endpoint)?.error != null });

@@ -26,6 +26,8 @@ export interface GroupQuorumInput {
   readonly unconfirmed: readonly Pick<BrokenLink, 'from' | 'to'>[];
   readonly stateOf: (node: NodeId) => NodeState;
   readonly rules: WriteRules;
+  /** How many replicas the weakest replication group can lose; absent: groups don't limit the margin. */
+  readonly groupsSpare?: number | undefined;
 }
 
 /** Whether a group accepts writes, and how far it is from stopping. */

@@ -347,6 +347,10 @@ const dataEndpoints = (adapter: Adapter): ReadonlyMap<string, Ms> =>
       .map(([name, endpoint]) => [name, currentMs(endpoint)]),
   );
 
+/** The endpoints at which any member reports on the data. */
+const sharedEndpoints = (adapter: Adapter): readonly string[] =>
+  adapter.groupMajorities === undefined ? [] : endpointsWith(adapter, 'groups');
+
 /** What a member is called in a plan. Before it had a name, it went by its id. */
 export const nameIn = ({ members }: ClusterPlan, node: NodeId): NodeId =>
   (members.find((member) => member.node === node) ?? members.find(({ names }) => names.includes(node)))
@@ -376,6 +380,7 @@ const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus
     slowestMs: status?.isSlow === true ? status.timeoutMs : undefined,
     peerSilenceMs: adapter.peerSilenceMs,
     groups: adapter.groups,
+    groupMajorities: adapter.groupMajorities,
     areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
     groupsMs: Math.max(0, ...groupEndpoints(adapter).map(currentMs)),
     logUnit: adapter.logUnit ?? 'entry',
@@ -406,7 +411,7 @@ export const createGroup = (
   const view = createView(plan, adapter, remembered);
   const memory =
     before?.plan.adapter === adapter ? before.memory : createMemory(plan.id, adapter, remembered);
-  const blindSpots = createBlindSpots(dataEndpoints(adapter));
+  const blindSpots = createBlindSpots(dataEndpoints(adapter), sharedEndpoints(adapter));
   const { consumers, elections, departures, metrics, identity, leaderChanges } = memory;
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');

@@ -81,6 +81,10 @@ export const groupEvents = (
 /** All replication groups of a cluster. They stay in the thread that reads them; others get a summary, and pages. */
 export interface ReplicationGroups {
   take(reading: Reading): void;
+  /** Keeps the groups of members that are down as without a leader, unless another member reports them. */
+  lose(isDown: (node: NodeId) => boolean): void;
+  /** How many more replicas the weakest group can lose. Those with fewer than three never could, and are left out. */
+  spare(): number;
   /** Null: none were reported yet. */
   summary(): GroupsSummary | null;
   page(query: GroupsQuery): GroupsPage | null;
@@ -111,6 +115,8 @@ interface Report {
   /** Null: it lists the groups. */
   readonly counts: GroupCounts | null;
   readonly share: GroupShare | null;
+  /** Its member has gone down since. */
+  readonly isLost?: true;
 }
 
 /** Counts from a member that knows only of the groups that it leads how many replicas they have. */
@@ -184,7 +190,9 @@ const merged = (reports: readonly Report[], resolve: (id: string) => NodeId): Re
     string,
     { readonly group: ReplicationGroup; readonly isOwn: boolean; readonly at: Ms }
   >();
-  for (const { node, groups, at } of reports.toSorted((a, b) => a.at - b.at))
+  for (const { node, groups, at } of reports.toSorted(
+    (a, b) => Number(b.isLost ?? 0) - Number(a.isLost ?? 0) || a.at - b.at,
+  ))
     for (const seen of groups) {
       const leader = seen.leader === null ? null : resolve(seen.leader);
       const isOwn = leader === node;
@@ -228,7 +236,7 @@ export const createReplicationGroups = (
   const newest = (): Ms => Math.max(...[...reports.values()].map(({ at }) => at));
   const current = (): readonly Report[] => {
     const since = newest() - staleMs;
-    return [...reports.values()].filter(({ at }) => at >= since);
+    return [...reports.values()].filter(({ at, isLost }) => isLost ?? at >= since);
   };
   const groups = (): readonly ReplicationGroup[] => {
     if (all !== null) return all;
@@ -247,13 +255,37 @@ export const createReplicationGroups = (
     return counts.length === 0 ? sharesOf(current()) : sumOf(counts);
   };
   const count = (counts: (group: ReplicationGroup) => boolean): number => groups().filter(counts).length;
+  /** A group that a member has ceased to report was deleted or moved, which those that are down don't know. */
+  const strike = (before: readonly GroupSeen[], after: readonly GroupSeen[]): void => {
+    const idsOf = (list: readonly GroupSeen[]): Set<string> => new Set(list.map(({ id }) => id));
+    for (const [node, report] of reports) {
+      if (report.isLost !== true) continue;
+      const gone = idsOf(before).difference(idsOf(after));
+      reports.set(node, { ...report, groups: report.groups.filter(({ id }) => !gone.has(id)) });
+    }
+  };
   return {
+    lose: (isDown) => {
+      for (const [node, report] of reports) {
+        if (report.isLost === true || !isDown(node)) continue;
+        const groups = report.groups.map((group) => ({ ...group, leader: null, inSync: 0 }));
+        reports.set(node, { ...report, groups, isLost: true });
+        [all, source, summary] = [null, null, null];
+      }
+    },
+    spare: () =>
+      groups().reduce(
+        (least, { replicas, inSync, minInSync }) =>
+          replicas < 3 || minInSync === null ? least : Math.min(least, Math.max(0, inSync - minInSync)),
+        Infinity,
+      ),
     take: ({ node, fields, observedAt: at }) => {
       const { groups, groupsTotal, groupsInCluster } = fields;
       // Otherwise, this was read from another endpoint.
       if (groups === undefined && groupsTotal === undefined && groupsInCluster === undefined) return;
       const share = groupsInCluster === undefined ? null : shareIn(fields);
       const listed = isGroups(groups) ? groups : [];
+      strike(reports.get(node)?.groups ?? [], listed);
       reports.set(node, { node, at, groups: listed, counts: countsIn(fields), share });
       if (isKnown(listed, at)) {
         if (summary !== null) summary = { ...summary, observedAt: at };

@@ -75,7 +75,7 @@ export type Rule = Convert &
     | { readonly const: string | number | boolean }
     | { readonly field: string }
     /** For what other rules can't express. `before` is what the member had reported until this response. Must not throw. */
-    | { readonly derive: (fields: Scope['fields'], before: Scope['fields']) => FieldValue }
+    | { readonly derive: (fields: Scope['fields'], before: Scope['fields'], body: Body) => FieldValue }
     /** Several values, separated by spaces; null if one is missing. */
     | { readonly join: readonly Rule[] }
     /** An address as `host:port`. */
@@ -510,7 +510,7 @@ const source = (rule: Rule, scope: Scope): FieldValue => {
   if ('self' in rule) return scope.self;
   if ('const' in rule) return rule.const;
   if ('field' in rule) return scope.fields[rule.field] ?? null;
-  if ('derive' in rule) return rule.derive(scope.fields, scope.before ?? {});
+  if ('derive' in rule) return rule.derive(scope.fields, scope.before ?? {}, scope.body);
   if ('peers' in rule) return peersOf(rule, scope);
   if ('members' in rule) return membersOf(rule, scope);
   if ('groups' in rule) return groupsOf(rule, scope);

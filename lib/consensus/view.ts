@@ -8,6 +8,7 @@ import { sameTerm } from '#lib/model/term.ts';
 import type { Term } from '#lib/model/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Adapter } from './adapter.ts';
 import type { Leadership } from './claims.ts';
 import { joiningIn, mutualLinks } from './component.ts';
 import { headingsOf } from './headings.ts';
@@ -59,6 +60,7 @@ export interface ViewOptions {
   /** How long a member may keep reporting a stopped peer as up. */
   readonly peerSilenceMs: Ms;
   readonly groups?: GroupUnit | undefined;
+  readonly groupMajorities?: Adapter['groupMajorities'] | undefined;
   /** Whether each member counts the replication groups of the whole cluster. */
   readonly areGroupsWhole?: boolean;
   /** How long reports about replication groups count as current. */
@@ -305,7 +307,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         isAlive,
         last: tenure.leader(),
       });
+      if (options.groupMajorities === 'held') replication?.lose((node) => stateOf(node) === 'down');
+      const groups = currentGroups(replication?.summary() ?? null, now, options);
       const writes = quorumOf({
+        groupsSpare:
+          groups === null || options.groupMajorities === undefined ? undefined : replication?.spare(),
         rules,
         roster,
         dissent,
@@ -328,7 +334,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const withheld = ids.filter((node) => liveness(node).withheld);
       const brokenLinks = [...broken, ...withheld.map(hiddenFromUs)];
       const alarms = [...new Set(fresh.flatMap((statement) => statement.alarms))].sort();
-      const groups = currentGroups(replication?.summary() ?? null, now, options);
       const unmonitored = Math.max(0, ...fresh.map(({ size }) => (size ?? 0) - ids.length));
       const leaderless = tenure.isLeaderlessFor(2 * options.electionTimeoutMs, now);
       const verdict = judge({

@@ -16,7 +16,7 @@ interface Limit {
 export interface LimitedQuorum {
   readonly quorum: QuorumStatus;
   /** What leaves no member to spare, although the votes would; null: nothing. */
-  readonly limit: Limit['kind'] | null;
+  readonly limit: Limit['kind'] | 'groups' | null;
 }
 
 const limitsOf = (
@@ -60,12 +60,13 @@ export const withLimits = (
   zones: ReadonlyMap<NodeId, string | null>,
 ): LimitedQuorum => {
   const limits = limitsOf(quorum, input);
+  const { groupsSpare = Infinity } = input;
   const mayLive = (node: NodeId): boolean => input.stateOf(node) !== 'down';
   const isUp = (node: NodeId): boolean => ['up', 'recovering'].includes(input.stateOf(node));
   const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): number =>
     nodes.filter(counts).length - needed;
   const lowered = (margin: number, counts: (node: NodeId) => boolean): number =>
-    Math.min(margin, ...limits.map((limit) => Math.max(0, spareOf(limit, counts))));
+    Math.min(margin, groupsSpare, ...limits.map((limit) => Math.max(0, spareOf(limit, counts))));
   const { optimistic, pessimistic } = quorum.margin;
   return {
     quorum: {
@@ -78,6 +79,10 @@ export const withLimits = (
           limits.some((limit) => spareOf(limit, (node) => mayLive(node) && zones.get(node) !== zone) < 0),
       })),
     },
-    limit: optimistic > 0 ? (limits.find((limit) => spareOf(limit, mayLive) <= 0)?.kind ?? null) : null,
+    limit:
+      optimistic > 0
+        ? (limits.find((limit) => spareOf(limit, mayLive) <= 0)?.kind ??
+          (groupsSpare === 0 ? 'groups' : null))
+        : null,
   };
 };

@@ -86,6 +86,19 @@ const refusalByGroups = (groups: GroupsSummary | null): Refusal | null =>
     ? { reason: 'insync', writes: 'some' }
     : null;
 
+/** Streams that have a leader go on without the meta group, so its loss doesn't stop all writes. */
+const withStreams = (status: ClusterStatus, groups: GroupsSummary | null): ClusterStatus => {
+  const { sentence, quorum } = status;
+  if (groups?.unit !== 'stream' || groups.belowMinIsr === groups.total || quorum === null) return status;
+  if (sentence.code !== 'verdict.quorum-lost' && sentence.code !== 'verdict.no-leader') return status;
+  const rule = 'metadata';
+  return {
+    ...status,
+    quorum: { ...quorum, rule },
+    sentence: { ...sentence, params: { ...sentence.params, rule, lack: rule } },
+  };
+};
+
 /** Corrects a verdict that follows from leader and votes by the system's own rules. Leaves `since` to the caller. */
 export const withWrites = (
   status: ClusterStatus,
@@ -95,6 +108,6 @@ export const withWrites = (
   const all = { ...writes, refusal: writes.refusal ?? refusalByGroups(groups) };
   return [withMajority, withLimit, withUnlisted, withAssumption, withRefusal].reduce(
     (before, step) => step(before, all),
-    status,
+    withStreams(status, groups),
   );
 };

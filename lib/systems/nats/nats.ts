@@ -3,9 +3,7 @@ import type { Rules } from '#lib/consensus/rules.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
-
-/** Followers respond to the leader every second, and elect another after four to nine without it. */
-const SILENT_MS = 4000;
+import { SILENT_MS, streamsIn } from './streams.ts';
 
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
 const alone: Rules = {
@@ -125,6 +123,7 @@ export const nats: System = {
     raftz: { path: '/raftz?group=_meta_', ...STATUS },
     meta: { path: '/varz', ...STATUS, insteadOf: 'raftz' },
     routez: { path: '/routez', parse: 'json', intervalMs: 5000, timeoutMs: 1000, okStatus: [200] },
+    jsz: { path: '/jsz?streams=true', parse: 'json', intervalMs: 3000, timeoutMs: 2500, okStatus: [200] },
     healthz: { path: '/healthz', parse: 'json', intervalMs: 10_000, timeoutMs: 2500, okStatus: [200, 503] },
   },
   liveness: 'varz',
@@ -133,12 +132,15 @@ export const nats: System = {
     meta,
     varz,
     routez,
+    jsz: { groups: { derive: (_fields, _before, body) => streamsIn(body) } },
     // Also 503 while one replica of a stream or consumer is behind.
     healthz: {
       health: { json: 'status', map: { ok: 'up' }, mapDefault: 'degraded' },
       quorate_nats_healthy: { json: 'status', map: { ok: 1 }, mapDefault: 0 },
     },
   },
+  groups: 'stream',
+  groupMajorities: 'held',
   termKind: 'term',
   leadership: 'named',
   electionTimeoutMs: 5000,

@@ -125,6 +125,7 @@ export const rabbitmq: System = {
   liveness: 'alive',
   fields: { metrics, nodes, queues },
   groups: 'queue',
+  groupMajorities: 'listed',
   termKind: 'term',
   leadership: 'none',
   forgets: true,

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+
+import { majorityOf } from '#lib/consensus/quorum.ts';
+import type { Body } from '#lib/consensus/rules.ts';
+import type { GroupSeen } from '#lib/model/reading.ts';
+
+/** Followers respond to the leader every second, and elect another after four to nine without it. */
+export const SILENT_MS = 4000;
+
+const Replica = z.object({
+  name: z.string(),
+  offline: z.boolean().default(false),
+  /** Nanoseconds since it was last heard; zero: never. */
+  active: z.number().default(0),
+  /** It has no vote yet, or none any more. */
+  pending: z.boolean().default(false),
+});
+const Cluster = z.object({ leader: z.string().optional(), replicas: z.array(Replica).default([]) });
+const Stream = z.object({ name: z.string(), cluster: Cluster.optional() });
+const Jsz = z.object({
+  account_details: z.array(z.object({ name: z.string(), stream_detail: z.array(Stream).default([]) })),
+});
+
+/** `current` stays true for ten seconds after a failure, and is false whenever a write is under way. */
+const isHeard = ({ offline, active }: z.infer<typeof Replica>): boolean =>
+  !offline && active > 0 && active < SILENT_MS * 1e6;
+
+/** A server is among the replicas that it lists only while it knows no leader. A follower hears only the leader. */
+const groupOf = (id: string, { leader, replicas: all }: z.infer<typeof Cluster>): GroupSeen => {
+  const listed = all.filter(({ pending }) => !pending);
+  const replicas = Math.max(1, listed.length + (leader === undefined ? 0 : 1));
+  const group = { id, replicas, minInSync: majorityOf(replicas) };
+  const followed = all.find(({ name }) => name === leader);
+  if (leader === undefined || (followed !== undefined && !isHeard(followed)))
+    return { ...group, leader: null, inSync: 0 };
+  const others = listed.filter(followed === undefined ? isHeard : ({ offline }) => !offline);
+  return { ...group, leader, inSync: 1 + others.length };
+};
+
+/** The streams that a server holds, from `/jsz?streams=true`; null if it lists no accounts. */
+export const streamsIn = (body: Body): GroupSeen[] | null =>
+  Jsz.safeParse(body.kind === 'json' ? body.value : null).data?.account_details.flatMap((account) =>
+    account.stream_detail.flatMap(({ name, cluster }) =>
+      cluster === undefined ? [] : groupOf(`${account.name} ${name}`, cluster),
+    ),
+  ) ?? null;

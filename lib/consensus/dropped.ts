@@ -6,7 +6,7 @@ import type { Statement } from './statement.ts';
 import type { ClusterView, ViewMember } from './view.ts';
 
 /**
- * Names the members that are down and that the others no longer list. In a system that forgets failed members, only an
+ * Names the members that don't respond and that the others no longer list. In a system that forgets failed members, only an
  * operator knows whether they were removed for good.
  */
 export const withDropped = (
@@ -26,6 +26,8 @@ export const withDropped = (
   const dropped = members
     // Configured members have no names from a list, and stay until they are deleted.
     .filter(({ names }) => names.length > 0 && !names.some((name) => registered.includes(name)))
-    .flatMap(({ node }) => (liveness(node).state === 'down' && !listed.includes(node) ? node : []));
+    .flatMap(({ node }) =>
+      ['down', 'unknown'].includes(liveness(node).state) && !listed.includes(node) ? node : [],
+    );
   return dropped.length === 0 ? status : { ...status, dropped };
 };

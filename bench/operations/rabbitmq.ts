@@ -101,6 +101,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       };
       return [['/usr/bin/env', ...Object.entries(environment).map((pair) => pair.join('=')), 'sh', SERVER]];
     },
+    awaitStarted: awaitAll,
     join: async (all) => {
       await awaitAll(all);
       await manage(all, 'PUT', 'queues/%2F/orders', {

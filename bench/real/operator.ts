@@ -158,6 +158,7 @@ export class Operator {
 
   /** Waits until writes succeed and Quorate says that all is well. @throws Error with what it says instead */
   async awaitHealthy(): Promise<void> {
+    await this.system.awaitStarted?.([...this.#running]);
     const from = Date.now();
     await eventually('writes succeed', () =>
       this.writes.some((write) => write.isAccepted && write.from > from),

@@ -12,6 +12,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly failoverMs?: number;
   /** The keys of the cluster in Quorate's configuration, as its page in `docs/systems` gives them. */
   readonly cluster: (all: readonly Member[]) => object;
+  /** Waits until members that take long to start have done so. */
+  readonly awaitStarted?: (all: readonly Member[]) => Promise<unknown>;
   /** Writes with the system's own client, over a new connection. Rejects if that fails. */
   readonly write: (running: readonly Member[]) => Promise<unknown>;
   /** Gives Quorate's user this password, and no other. Absent: Quorate needs none. */

@@ -416,6 +416,8 @@ export const createGroup = (
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');
   const responded = new Set<NodeId>();
+  /** Members that have yet to be asked for the replication groups that only they report. */
+  const unasked = new Set(adapter.groupMajorities === 'held' ? plan.members.map(({ node }) => node) : []);
   const bodies = createRepeatedBodies<Read>(plan.members.length);
   /** What each endpoint last returned about the leader, by probe. */
   const claims = new Map<string, string>();
@@ -452,6 +454,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
+      if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
       for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
         isLater ||
@@ -483,7 +486,8 @@ export const createGroup = (
     },
     peersHear: (node, at, silentMs, refuses) =>
       !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs),
-    isReady: (at) => responded.size >= plan.members.length || at - madeAt >= FIRST_SNAPSHOT_MS,
+    isReady: (at) =>
+      (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness) => {
       snapshot = view.evaluate(mono, liveness, wall);
       if (!hasQuorum)

@@ -68,6 +68,9 @@ export const withLimits = (
   const lowered = (margin: number, counts: (node: NodeId) => boolean): number =>
     Math.min(margin, groupsSpare, ...limits.map((limit) => Math.max(0, spareOf(limit, counts))));
   const { optimistic, pessimistic } = quorum.margin;
+  const ofGroups = groupsSpare === 0 ? 'groups' : null;
+  // Votes that only manage the cluster say nothing about writes.
+  const hasVotes = optimistic > 0 || (optimistic === 0 && quorum.rule === 'metadata' && ofGroups !== null);
   return {
     quorum: {
       ...quorum,
@@ -79,10 +82,6 @@ export const withLimits = (
           limits.some((limit) => spareOf(limit, (node) => mayLive(node) && zones.get(node) !== zone) < 0),
       })),
     },
-    limit:
-      optimistic > 0
-        ? (limits.find((limit) => spareOf(limit, mayLive) <= 0)?.kind ??
-          (groupsSpare === 0 ? 'groups' : null))
-        : null,
+    limit: hasVotes ? (limits.find((limit) => spareOf(limit, mayLive) <= 0)?.kind ?? ofGroups) : null,
   };
 };

@@ -67,7 +67,9 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       };
       return [await prepare(member, settings)];
     },
-    join: (all) => psql(all, 'CREATE TABLE IF NOT EXISTS orders (at timestamptz)'),
+    join: async (all) => {
+      await psql(all, 'CREATE TABLE IF NOT EXISTS orders (at timestamptz)');
+    },
     cluster: ([seed]) => ({
       seeds: [`${seed?.address}:8008`],
       scheme: 'https',

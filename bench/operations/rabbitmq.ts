@@ -43,10 +43,8 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       START_MS,
     );
   const publish = async ({ address }: Member): Promise<void> => {
-    const client = await connect(`amqps://admin:admin@${address}`, {
-      ca: [await readFile(ca)],
-      signal: AbortSignal.timeout(WRITE_MS),
-    });
+    const socket = { ca: [await readFile(ca)], signal: AbortSignal.timeout(WRITE_MS) };
+    const client = await connect(`amqps://admin:admin@${address}`, socket);
     client.on('error', () => undefined); // the pending call fails, too
     const channel = await client.createConfirmChannel();
     await new Promise((resolve, reject) => {
@@ -129,7 +127,8 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       add: async () => undefined, // it finds the others by its configuration
       admit: async (member, others) => {
         await awaitAll([...others, member]);
-        await manage(others, 'POST', 'queues/quorum/%2F/orders/replicas/add', { node: nameOf(member) });
+        const grow = `rabbit_quorum_queue grow ['${nameOf(member)}', ".*", ".*", all]`;
+        assert.doesNotMatch(await call(others[0], grow), /error|badrpc/);
       },
       remove: async (member, [other]) => {
         await call(other, `rabbit_quorum_queue shrink_all ['${nameOf(member)}']`);

@@ -102,7 +102,8 @@ export const rabbitmq: System = {
   rules,
   protocol: 'none',
   endpoints: {
-    metrics: { path: '/metrics', parse: 'metrics', intervalMs: 5000, timeoutMs: 3000, okStatus: [200] },
+    // With five seconds, a request now and then meets the node closing the idle connection.
+    metrics: { path: '/metrics', parse: 'metrics', intervalMs: 4000, timeoutMs: 3000, okStatus: [200] },
     // Without any metrics, since none are selected.
     alive: { path: '/metrics/detailed', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },
     nodes: {

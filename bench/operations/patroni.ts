@@ -7,7 +7,7 @@ import { run, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
-const [CURL, ETCDCTL] = ['/usr/bin/curl', '/usr/bin/etcdctl'];
+const [CURL, ETCDCTL, SETPRIV] = ['/usr/bin/curl', '/usr/bin/etcdctl', '/usr/bin/setpriv'];
 
 /** Runs the configuration store beside the members' hosts, until this process ends. @returns its address */
 const startStore = ({ address }: Member, folder: string): string => {
@@ -18,7 +18,7 @@ const startStore = ({ address }: Member, folder: string): string => {
     `--advertise-client-urls=http://${host}:2379`,
     `--listen-peer-urls=http://${host}:2380`,
   ];
-  spawn('setpriv', ['--pdeathsig=KILL', ETCD, ...flags], { stdio: 'ignore' }).unref();
+  spawn(SETPRIV, ['--pdeathsig=KILL', ETCD, ...flags], { stdio: 'ignore' }).unref();
   return `${host}:2379`;
 };
 
@@ -40,7 +40,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
   };
   return {
     id: 'patroni',
-    needs: { ...NEEDS, [CURL]: 'curl', [ETCDCTL]: 'etcd-client' },
+    needs: { ...NEEDS, [CURL]: 'curl', [ETCDCTL]: 'etcd-client', [SETPRIV]: 'util-linux' },
     version: [PATRONI, '--version'],
     size: 3,
     failoverMs: 20_000, // `ttl`, which can't be shorter

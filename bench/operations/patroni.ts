@@ -43,7 +43,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
     needs: { ...NEEDS, [CURL]: 'curl', [ETCDCTL]: 'etcd-client', [SETPRIV]: 'util-linux' },
     version: [PATRONI, '--version'],
     size: 3,
-    failoverMs: 20_000, // `ttl`, which can't be shorter
+    failoverMs: 30_000, // the shortest `ttl`, and two loops
     programs: async (member) => {
       store ??= startStore(member, folder);
       if (!existsSync(clientCert)) await copyFile(cert, clientCert);

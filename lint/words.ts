@@ -28,7 +28,13 @@ const IN_NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(MOST|LEAST)$/, 'MAX, MIN'],
 ];
 /** Names given by libraries and Node. */
-const FOREIGN = new Set(['BroadcastChannel', 'MessageChannel', 'diagnostics_channel', 'channel']);
+const FOREIGN = new Set([
+  'BroadcastChannel',
+  'MessageChannel',
+  'createConfirmChannel',
+  'diagnostics_channel',
+  'channel',
+]);
 
 export interface FoundWord {
   readonly line: number;

@@ -2,6 +2,7 @@ import type { Rules } from '#lib/consensus/rules.ts';
 
 import type { System } from '../system.ts';
 
+import { nodesAmong } from './members.ts';
 import { rules } from './rules.ts';
 
 const METRICS_PORT = 15_692;
@@ -56,7 +57,7 @@ const metrics: Rules = {
       up: { metric: 'erlang_vm_dist_node_state', map: { [CONNECTED]: true }, mapDefault: false },
     },
   },
-  members: {
+  connected: {
     lists: [
       {
         members: { metric: 'rabbitmq_identity_info', by: ['rabbitmq_node'] },
@@ -68,6 +69,7 @@ const metrics: Rules = {
       },
     ],
   },
+  members: { derive: nodesAmong },
 };
 
 /** After a network partition, nodes may be connected again, but keep different data until some of them restart. */

@@ -13,7 +13,8 @@ for (const [metrics, api] of [
   ['15692', '15672'],
 ])
   void test(`a node at port ${metrics} has its peers there, and its API at ${api}`, () => {
-    const body = 'erlang_vm_dist_node_state{peer="rabbit@b"} 3\n';
+    const body =
+      'rabbitmq_identity_info{rabbitmq_node="rabbit@c"} 1\nerlang_vm_dist_node_state{peer="rabbit@b"} 3\n';
     const { members } = fieldsIn(rabbitmq, 'metrics', body, { url: `https://a:${metrics}/metrics` });
     assert.ok(isMembers(members));
     assert.equal(new URL(members[0]?.urls[0] ?? '').host, `b:${metrics}`);

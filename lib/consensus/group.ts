@@ -16,6 +16,7 @@ import { createConsumerGroups } from './consumer-groups.ts';
 import type { ConsumerGroup, ConsumerGroups, ConsumerGroupsSummary } from './consumer-groups.ts';
 import { createDepartures } from './departures.ts';
 import type { Departures } from './departures.ts';
+import { withDropped } from './dropped.ts';
 import { createFormerLeaders } from './former-leaders.ts';
 import type { MemberLog } from './former-leaders.ts';
 import type { Headings } from './headings.ts';
@@ -200,7 +201,7 @@ const readingOf = (
             adapter.endpoints[endpoint]?.ofLeader !== true)),
     };
   const { body } = answer;
-  const known = { ...reported, cluster: spec.job, httpStatus: answer.status };
+  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url };
   const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
   // A refusal also depends on earlier responses.
   const isRepeatable = 'groups' in rules && !('refusal' in rules);
@@ -346,6 +347,10 @@ const dataEndpoints = (adapter: Adapter): ReadonlyMap<string, Ms> =>
       .map(([name, endpoint]) => [name, currentMs(endpoint)]),
   );
 
+/** The endpoints at which any member reports on the data. */
+const sharedEndpoints = (adapter: Adapter): readonly string[] =>
+  adapter.groupMajorities === undefined ? [] : endpointsWith(adapter, 'groups');
+
 /** What a member is called in a plan. Before it had a name, it went by its id. */
 export const nameIn = ({ members }: ClusterPlan, node: NodeId): NodeId =>
   (members.find((member) => member.node === node) ?? members.find(({ names }) => names.includes(node)))
@@ -375,6 +380,7 @@ const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus
     slowestMs: status?.isSlow === true ? status.timeoutMs : undefined,
     peerSilenceMs: adapter.peerSilenceMs,
     groups: adapter.groups,
+    groupMajorities: adapter.groupMajorities,
     areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
     ofCluster: Object.keys(adapter.endpoints).filter((name) => adapter.endpoints[name]?.ofCluster === true),
     hasReplicaSets: endpointsWith(adapter, 'replicaSets').length > 0,
@@ -407,11 +413,13 @@ export const createGroup = (
   const view = createView(plan, adapter, remembered);
   const memory =
     before?.plan.adapter === adapter ? before.memory : createMemory(plan.id, adapter, remembered);
-  const blindSpots = createBlindSpots(dataEndpoints(adapter));
+  const blindSpots = createBlindSpots(dataEndpoints(adapter), sharedEndpoints(adapter));
   const { consumers, elections, departures, metrics, identity, leaderChanges } = memory;
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');
   const responded = new Set<NodeId>();
+  /** Members that have yet to be asked for the replication groups that only they report. */
+  const unasked = new Set(adapter.groupMajorities === 'held' ? plan.members.map(({ node }) => node) : []);
   const bodies = createRepeatedBodies<Read>(plan.members.length);
   /** What each endpoint last returned about the leader, by probe. */
   const claims = new Map<string, string>();
@@ -448,6 +456,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
+      if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
       for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
         isLater ||
@@ -479,7 +488,8 @@ export const createGroup = (
     },
     peersHear: (node, at, silentMs, refuses) =>
       !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs),
-    isReady: (at) => responded.size >= plan.members.length || at - madeAt >= FIRST_SNAPSHOT_MS,
+    isReady: (at) =>
+      (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness) => {
       snapshot = view.evaluate(mono, liveness, wall);
       if (!hasQuorum)
@@ -488,6 +498,11 @@ export const createGroup = (
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
       snapshot = { ...snapshot, status: withWrites(snapshot.status, snapshot.writes, snapshot.groups) };
+      if (adapter.forgets === true)
+        snapshot = {
+          ...snapshot,
+          status: withDropped(snapshot.status, plan.members, snapshot.evidence.fresh, view.known, liveness),
+        };
       const unread = unreadableIn(snapshot.status, liveness);
       unreadable = unread.length;
       const known = identity?.follow(snapshot.status, snapshot.evidence, liveness, mono);

@@ -2,10 +2,12 @@ import type { Rules } from '#lib/consensus/rules.ts';
 
 import type { System } from '../system.ts';
 
+import { nodesAmong } from './members.ts';
 import { rules } from './rules.ts';
 
 const METRICS_PORT = 15_692;
-const API_PORT = 15_672;
+const TLS_METRICS_PORT = 15_691;
+const API = { port: 15_672, portBy: { [TLS_METRICS_PORT]: 15_671 }, needsLogin: true } as const;
 const CONNECTED = 3;
 /** Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more. Until then, the API hangs. */
 const HANGS_MS = 75_000;
@@ -14,6 +16,7 @@ const HANGS_MS = 75_000;
 const NODES_ONLY = { '~rabbitmqcli.*': null };
 const peer = { metric: 'erlang_vm_dist_node_state', label: 'peer', map: NODES_ONLY } as const;
 const self = { metric: 'rabbitmq_identity_info', label: 'rabbitmq_node' } as const;
+const port = { field: 'url', capture: `:(${TLS_METRICS_PORT})(?:/|$)`, default: METRICS_PORT } as const;
 
 /** What a node knows itself, and which other nodes it is connected to. A node that is down disappears from the latter. */
 const metrics: Rules = {
@@ -54,22 +57,27 @@ const metrics: Rules = {
       up: { metric: 'erlang_vm_dist_node_state', map: { [CONNECTED]: true }, mapDefault: false },
     },
   },
-  members: {
+  connected: {
     lists: [
       {
         members: { metric: 'rabbitmq_identity_info', by: ['rabbitmq_node'] },
-        fields: { id: self, name: self, urls: { host: self, port: { const: METRICS_PORT } } },
+        fields: { id: self, name: self, urls: { host: self, port } },
       },
       {
         members: { metric: 'erlang_vm_dist_node_state', by: ['peer'] },
-        fields: { id: peer, name: peer, urls: { host: peer, port: { const: METRICS_PORT } } },
+        fields: { id: peer, name: peer, urls: { host: peer, port } },
       },
     ],
   },
+  members: { derive: nodesAmong },
 };
 
 /** After a network partition, nodes may be connected again, but keep different data until some of them restart. */
-const nodes: Rules = { alarms: { json: '[*].partitions[0]', map: { '~.*': 'network partition' } } };
+const nodes: Rules = {
+  alarms: { json: '[*].partitions[0]', map: { '~.*': 'network partition' } },
+  // Also those that are down, until `forget_cluster_node`.
+  registered: { strings: '[*].name' },
+};
 
 /** `leader` keeps its value if a queue has lost its majority, but then too few of its replicas are `online`. */
 const queues: Rules = {
@@ -96,13 +104,13 @@ export const rabbitmq: System = {
   rules,
   protocol: 'none',
   endpoints: {
-    metrics: { path: '/metrics', parse: 'metrics', intervalMs: 5000, timeoutMs: 3000, okStatus: [200] },
+    // With five seconds, a request now and then meets the node closing the idle connection.
+    metrics: { path: '/metrics', parse: 'metrics', intervalMs: 4000, timeoutMs: 3000, okStatus: [200] },
     // Without any metrics, since none are selected.
     alive: { path: '/metrics/detailed', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },
     nodes: {
       path: '/api/nodes?columns=name,partitions',
-      port: API_PORT,
-      needsLogin: true,
+      ...API,
       parse: 'json',
       intervalMs: 10_000,
       timeoutMs: HANGS_MS,
@@ -110,8 +118,7 @@ export const rabbitmq: System = {
     },
     queues: {
       path: '/api/queues?disable_stats=true&enable_queue_totals=true&columns=vhost,name,type,leader,members,online',
-      port: API_PORT,
-      needsLogin: true,
+      ...API,
       parse: 'json',
       intervalMs: 10_000,
       timeoutMs: 5000,
@@ -121,6 +128,7 @@ export const rabbitmq: System = {
   liveness: 'alive',
   fields: { metrics, nodes, queues },
   groups: 'queue',
+  groupMajorities: 'listed',
   termKind: 'term',
   leadership: 'none',
   forgets: true,

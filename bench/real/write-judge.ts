@@ -22,7 +22,8 @@ export interface Verdict {
 /** Whether a verdict says that writes are accepted; null: it leaves that open. */
 const claimOf = ({ level, sentence }: Verdict): boolean | null => {
   if (/can’t accept writes|refuses writes/.test(sentence)) return false;
-  return level === 'healthy' || /\bworking\b|still works|voters left|can’t tolerate another/.test(sentence)
+  return level === 'healthy' ||
+    /\bworking\b|still works|voters left|can’t (?:tolerate|lose) another/.test(sentence)
     ? true
     : null;
 };

@@ -127,13 +127,11 @@ export const plainGroup = (
 ): ClusterStatus => {
   const judged = judgeGroup(name, members, before, now);
   // Open ports don't show that a cluster has a leader.
-  const {
-    level,
-    sentence,
-    why = reasonOf(members),
-  }: Judgement = system === 'auto' && judged.level === 'healthy'
-    ? { level: 'unknown', sentence: message('verdict.undetected', { name }) }
-    : judged;
+  const shown: Judgement =
+    system === 'auto' && judged.level === 'healthy'
+      ? { level: 'unknown', sentence: message('verdict.undetected', { name }) }
+      : judged;
+  const { level, sentence, why = reasonOf(members) } = shown;
   return {
     id: name,
     name,

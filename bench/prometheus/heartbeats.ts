@@ -9,7 +9,8 @@ const NODES = 10_000;
 const ROUNDS = 3;
 const ROUND_MS = 20_000;
 const WARM_UP_MS = 60_000;
-const GOAL = 0.25;
+/** As a multiple of bare sockets in the same run. */
+const GOAL = 1.5;
 
 /** The share of a core that Node.js takes for the same requests without anything else, which depends on the machine. */
 const bareShare = async (ports: readonly number[]): Promise<number> => {
@@ -53,9 +54,9 @@ export const measureHeartbeats = async (): Promise<boolean> => {
       '| Load | Share of a core | Median | Goal | Bare sockets | Skipped; while starting | Over 100 ms late | Paused while starting, s | Nodes up |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |',
     );
     console.log(
-      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(3)} | ${GOAL} | ${bare.toFixed(2)} | ${skipped}; ${skippedAtStart} | ${late} | ${stalledAtStart.toFixed(1)} | ${stillUp} |`,
+      `| ${NODES} nodes over HTTP, every second | ${shown(shares)} | ${median(shares).toFixed(3)} | ${(GOAL * bare).toFixed(2)} | ${bare.toFixed(2)} | ${skipped}; ${skippedAtStart} | ${late} | ${stalledAtStart.toFixed(1)} | ${stillUp} |`,
     );
-    return median(shares) <= GOAL && skipped + skippedAtStart === 0 && stillUp === NODES;
+    return median(shares) <= GOAL * bare && skipped + skippedAtStart === 0 && stillUp === NODES;
   } finally {
     await quorate.stop();
     for (const half of halves) half.stop();

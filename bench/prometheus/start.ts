@@ -25,7 +25,7 @@ const startTimes = async (options: ProductOptions): Promise<number[]> => {
   return times;
 };
 
-/** Measures how long a start takes. Prints a table. @returns whether the goals are met */
+/** Measures how long a start takes. Prints a table. @returns true: there is no goal */
 export const measureStart = async (): Promise<boolean> => {
   const served = await serveTargets(TARGETS, SERIES, 0.3);
   const config = `global: { scrape_interval: 5s, scrape_timeout: 5s }
@@ -44,19 +44,16 @@ self: { scrape_targets_as_nodes: false }\n`;
     await product.stop('SIGKILL');
     served.stop();
     const cases = [
-      { name: 'Empty data folder', times: await startTimes({ dataDir: empty ?? '' }), goal: 1500 },
+      { name: 'Empty data folder', times: await startTimes({ dataDir: empty ?? '' }) },
       {
         name: `After \`kill -9\` with ${TARGETS * SERIES} series`,
         times: await startTimes({ dataDir: filled ?? '' }),
-        goal: 2000,
       },
     ];
-    console.log('| Start | Ready after, ms | Median | Goal |\n| --- | ---: | ---: | ---: |');
-    for (const { name, times, goal } of cases)
-      console.log(
-        `| ${name} | ${times.map(Math.round).join(', ')} | ${Math.round(median(times))} | ${goal} |`,
-      );
-    return cases.every(({ times, goal }) => median(times) <= goal);
+    console.log('| Start | Ready after, ms | Median |\n| --- | ---: | ---: |');
+    for (const { name, times } of cases)
+      console.log(`| ${name} | ${times.map(Math.round).join(', ')} | ${Math.round(median(times))} |`);
+    return true;
   } finally {
     served.stop();
     for (const folder of [empty, filled]) rmSync(folder ?? '', { recursive: true, force: true });

@@ -6,7 +6,6 @@ import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
-import { RequestWriter } from '#lib/runtime/network/request-writer.ts';
 import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
@@ -156,7 +155,8 @@ class Exchange extends Landing implements Flight {
  * Probes a plain HTTP endpoint. Most nodes of a large fleet are monitored like this. Each of their objects has left the
  * processor's cache by the next probe, so a prober is one object instead of several closures.
  */
-class PlainProber extends RequestWriter implements Prober {
+class PlainProber implements Prober {
+  #socket: Socket | null = null;
   #current: Exchange | null = null;
   /** Null: the last probe didn't time out. */
   #confirmation: ReturnType<typeof createConfirmation> | null = null;
@@ -164,6 +164,7 @@ class PlainProber extends RequestWriter implements Prober {
   /** Takes over once the endpoint has redirected us. */
   #following: Prober | null = null;
   readonly #clock: Clock;
+  readonly #request: Buffer;
   readonly #expected: readonly number[];
   readonly #target: HttpTarget;
   readonly #options: ProberOptions;
@@ -172,7 +173,7 @@ class PlainProber extends RequestWriter implements Prober {
 
   constructor(target: HttpTarget, options: ProberOptions) {
     const url = new URL(target.url);
-    super(requestOf(target, url));
+    this.#request = requestOf(target, url);
     this.#clock = options.clock;
     this.#expected = target.status;
     this.#target = target;
@@ -186,8 +187,8 @@ class PlainProber extends RequestWriter implements Prober {
     if (fresh) this.#drop();
     const exchange = new Exchange(this, this.#clock, done);
     this.#current = exchange;
-    if (this.socket === null) this.hold(this.#open());
-    this.write();
+    this.#socket ??= this.#open();
+    this.#socket.write(this.#request);
     return exchange;
   }
 
@@ -236,8 +237,8 @@ class PlainProber extends RequestWriter implements Prober {
   }
 
   #closed(from: Socket, error: Error | null): void {
-    if (this.socket !== from) return;
-    this.release();
+    if (this.#socket !== from) return;
+    this.#socket = null;
     const exchange = this.#current;
     if (exchange === null) {
       if (!this.#isClosed) this.#options.onReset();
@@ -289,8 +290,8 @@ class PlainProber extends RequestWriter implements Prober {
   }
 
   #drop(): void {
-    this.socket?.destroy();
-    this.release();
+    this.#socket?.destroy();
+    this.#socket = null;
   }
 }
 

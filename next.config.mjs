@@ -10,9 +10,7 @@ export default {
   reactStrictMode: true,
   typedRoutes: true,
   typescript: { ignoreBuildErrors: true }, // `npm run types` checks them: who only wants to run it need not wait for that
-  serverExternalPackages: ['@platformatic/kafka', '@resvg/resvg-js', 'snappy', 'ws'], // contain or look for native modules, which can't be bundled
   experimental: { preloadEntriesOnStart: false }, // loading all pages first would delay the monitor itself
   images: { unoptimized: true }, // the optimizer would ask our own routes in anybody's name, past `proxy.ts`
-  output: process.env.STANDALONE ? 'standalone' : undefined,
   headers: () => [{ source: '/_next/:rest(static|image):more(.*)', headers: UNFRAMED }],
 };

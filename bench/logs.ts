@@ -12,7 +12,7 @@ import { createReads } from '#lib/logs/service/reads.ts';
 import { createReceiver } from '#lib/logs/service/receiver.ts';
 import { LogStore } from '#lib/logs/service/store.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { limitBacktracking } from '#lib/runtime/limit-backtracking.ts';
+import { limitBacktracking } from '#lib/runtime/testdata/limit-backtracking.ts';
 
 import { SYSTEMS, writeCorpus } from './logs/corpus.ts';
 import type { CorpusLine } from './logs/corpus.ts';

@@ -1,46 +1,51 @@
-import { spawn } from 'node:child_process';
-import { glob, stat } from 'node:fs/promises';
+import { spawnSync } from 'node:child_process';
+import { globSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-const root = path.join(import.meta.dirname, '..');
+import { builtCommit, COMMIT_FILE, DIST, ROOT } from '#lib/runtime/installation.ts';
+
+import { writeNotices } from './build/notices.ts';
+import { buildPages } from './build/pages.ts';
+import { buildServer } from './build/server.ts';
+
 const SOURCES = [
-  'app/**',
-  'components/**',
-  'lib/**',
-  'demo/**',
-  'public/**',
-  '*.ts',
+  '{app,bin,components,demo,lib,public}/**',
+  '{proxy,tailwind.config}.ts',
   '*.mjs',
-  'package-lock.json',
+  'package*.json',
 ];
 
-/** Runs a project command and shows its output. @returns its exit code */
-export const run = (args: readonly string[], signal?: AbortSignal): Promise<number> =>
-  new Promise((resolve) => {
-    const child = spawn(process.execPath, [...args], {
-      cwd: root,
-      stdio: 'inherit',
-      env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1' },
-      ...(signal === undefined ? {} : { signal }),
-    });
-    child.once('error', () => resolve(1));
-    child.once('exit', (code) => resolve(code ?? 1));
-  });
-
-const changedAt = async (file: string): Promise<number> =>
-  (await stat(path.join(root, file)).catch(() => null))?.mtimeMs ?? 0;
-
-/** Whether the build is newer than all its sources. */
-const isBuilt = async (): Promise<boolean> => {
-  const built = await changedAt('.next/BUILD_ID');
-  if (built === 0) return false;
-  for await (const file of glob(SOURCES, { cwd: root })) if ((await changedAt(file)) > built) return false;
-  return true;
+/** `QUORATE_COMMIT` is for builds without the repository, as in a container. */
+const currentCommit = (): string => {
+  const git = spawnSync('git', ['rev-parse', '--short=8', 'HEAD'], { cwd: ROOT, encoding: 'utf8' });
+  return process.env.QUORATE_COMMIT ?? (git.status === 0 ? git.stdout.trim() : 'unknown');
 };
 
-/** Builds if the sources have changed since the last build. @returns whether there is a current build */
-export const ensureBuild = async (): Promise<boolean> => {
-  if (await isBuilt()) return true;
-  console.log('Building …');
-  return (await run(['node_modules/next/dist/bin/next', 'build'])) === 0;
+/** Makes `dist`, which is what both a checkout and the package run. */
+const build = async (): Promise<void> => {
+  console.error('Building …');
+  rmSync(DIST, { recursive: true, force: true });
+  await buildServer();
+  buildPages();
+  writeNotices();
+  writeFileSync(COMMIT_FILE, `${currentCommit()}\n`);
 };
+
+const changedAt = (file: string): number => statSync(path.resolve(ROOT, file)).mtimeMs;
+
+const isCurrent = (): boolean => {
+  if (builtCommit() !== currentCommit()) return false;
+  const builtAt = changedAt(COMMIT_FILE);
+  return globSync(SOURCES, { cwd: ROOT }).every((file) => changedAt(file) <= builtAt);
+};
+
+/** Builds if the sources have changed since the last build. @throws Error if that fails */
+export const ensureBuild = async (): Promise<void> => {
+  if (!isCurrent()) await build();
+};
+
+if (import.meta.main) {
+  // `--server` takes seconds, and keeps the pages of the last build.
+  if (process.argv.includes('--server')) await buildServer();
+  else await (process.argv.includes('--if-changed') ? ensureBuild() : build());
+}

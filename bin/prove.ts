@@ -87,7 +87,7 @@ if (proof === undefined) {
   console.error(`npm run prove -- <${Object.keys(PROOFS).join('|')}>`);
   process.exit(2);
 }
-if (proof.isUnbuilt !== true && !(await ensureBuild())) process.exit(1);
+if (proof.isUnbuilt !== true) await ensureBuild();
 if (proof.needsKafka === true) process.env.KAFKA_JARS ??= downloadKafka();
 const child = spawn(process.execPath, [...proof.args, ...process.argv.slice(3)], {
   cwd: root,

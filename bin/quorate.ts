@@ -9,10 +9,12 @@ import {
   PERMANENT_FEATURES,
   PROMQL_FEATURES,
 } from '#lib/query/promql/features.ts';
+import { builtCommit, DIST, VERSION } from '#lib/runtime/installation.ts';
+import { NODE_FLAGS } from '#lib/runtime/node-flags.ts';
+
+import { become } from './become.js';
 
 // Each command imports what it needs, because `serve` should start quickly.
-
-const root = path.join(import.meta.dirname, '..');
 
 const DEFAULT_URL = 'http://127.0.0.1:9320';
 const USAGE = `quorate [serve]              start the dashboard
@@ -36,7 +38,7 @@ quorate demo list|heal|stop    the sample cluster's processes and faults; heal a
 quorate demo fault KIND NODE [PEER] [both|to|from] [VALUE]
                                kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full
                                kill, stop, restart … a process, or cut a link (PEER may be monitor)
-quorate version
+quorate version              also --version
   --url URL                    the running dashboard; ${DEFAULT_URL}. If it has accounts, set QUORATE_TOKEN to an API token`;
 
 const fail = (message: string, code = 1): never => {
@@ -54,17 +56,8 @@ const GLIBC_MEMORY = {
   MALLOC_MMAP_THRESHOLD_: String(2 * 1024 * 1024),
   MALLOC_TRIM_THRESHOLD_: String(64 * 1024 * 1024),
 };
-/**
- * In MB. By default, V8 lets the main thread allocate 128 MB of new objects before it collects them. The other
- * threads set their own limits.
- */
-const NEW_OBJECTS = '--max-semi-space-size=16';
-/** Waking other threads takes longer than most collections of new objects. */
-const COLLECTION = '--no-parallel-scavenge';
-/** Node would warn about `measureMemory` (`lib/runtime/large-heap.ts`), which users can do nothing about. */
-const WARNINGS = '--disable-warning=ExperimentalWarning';
 /** Node keeps the compiled code of packages such as Next.js here, so that they load faster. Without write access, it does without. */
-const COMPILED = path.join(root, '.next/cache/compiled');
+const COMPILED = path.join(DIST, 'cache');
 
 const serve = (options: {
   listen: string;
@@ -84,7 +77,7 @@ const serve = (options: {
   const parts = /^(.*):(\d{1,5})$/.exec(options.listen);
   if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
     return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
-  const [, host, port] = parts;
+  if (builtCommit() === null) fail('it isn’t built yet; run "npm run build"');
   const env = {
     ...GLIBC_MEMORY,
     NODE_COMPILE_CACHE: COMPILED,
@@ -101,22 +94,7 @@ const serve = (options: {
     QUORATE_ADMIN_API: options.adminApi ? '1' : '0',
     QUORATE_LIFECYCLE: options.lifecycle ? '1' : '0',
   };
-  process.chdir(root);
-  // Replaces this process, so that signals reach the server directly and no wrapper process is left behind.
-  process.execve?.(
-    process.execPath,
-    [
-      process.execPath,
-      NEW_OBJECTS,
-      COLLECTION,
-      WARNINGS,
-      `--require=${path.join(root, 'bin/compiled-code.cjs')}`,
-      path.join(root, 'bin/server.cjs'),
-      host,
-      port,
-    ],
-    env,
-  );
+  become(process.execPath, [...NODE_FLAGS, path.join(DIST, 'server.js')], env);
 };
 
 /** @returns the pattern if it is a regular expression; otherwise, the process ends */
@@ -177,10 +155,11 @@ const main = async (): Promise<number> => {
       'web.cors.origin': { type: 'string', default: '' },
       'web.enable-admin-api': { type: 'boolean', default: false },
       'web.enable-lifecycle': { type: 'boolean', default: true },
-      help: { type: 'boolean', default: false },
+      version: { type: 'boolean', default: false },
+      help: { type: 'boolean', short: 'h', default: false },
     },
   });
-  const [command = 'serve', ...rest] = positionals;
+  const [command = 'serve', ...rest] = values.version ? ['version'] : positionals;
   const features = values['enable-feature'].flatMap((names) => names.split(','));
   const known: readonly string[] = [
     ...PROMQL_FEATURES,
@@ -229,7 +208,7 @@ const main = async (): Promise<number> => {
       return (await import('./backup.ts'))[command](rest[0], place);
     }
     case 'version':
-      console.log('quorate 0.1.0');
+      console.log(`quorate ${VERSION} (${builtCommit() ?? 'not built'})`);
       return 0;
     case 'status':
     case 'demo':

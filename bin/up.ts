@@ -20,7 +20,7 @@ const nextFreePort = async (): Promise<number> => {
   throw new Error(`no free port from ${FIRST_PORT} to ${FIRST_PORT + 99}`);
 };
 
-if (!(await ensureBuild())) process.exit(1);
+await ensureBuild();
 const port = await nextFreePort();
 const url = `http://127.0.0.1:${port}`;
 console.log('Starting the dashboard and the sample cluster …');

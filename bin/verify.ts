@@ -176,7 +176,7 @@ const runTests = async (files: readonly string[], how: string, options: RunOptio
 };
 
 /** Runs while tests wait for other programs, which many do. */
-const built = check('build', [bin('next/dist/bin/next'), 'build'], { isBackground: true });
+const built = check('build', ['bin/build.ts'], { isBackground: true });
 
 console.log('\n— unit tests');
 const cores = availableParallelism(); // the default of `--test-concurrency` leaves one free

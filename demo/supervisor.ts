@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { entryFile } from '#lib/runtime/installation.ts';
 import type { DemoDescription, DemoMember, FaultCommand } from '#demo/description.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
@@ -76,7 +77,7 @@ export interface SampleClusterOptions {
   readonly telemetryToken?: string;
   /** Stops the cluster when aborted. */
   readonly signal: AbortSignal;
-  /** The project root, which contains `demo/`. Defaults to the working directory. */
+  /** A folder with other programs in its `demo/`, for tests. */
   readonly root?: string;
 }
 
@@ -376,13 +377,11 @@ class Supervisor implements SampleCluster {
               electionMs: ELECTION_MS,
             }),
           };
+    const { root } = this.#options;
+    const source = seat.group === 'services' ? 'demo/service.ts' : 'demo/member.ts';
     return new Child({
       node: seat.node,
-      file: path.join(
-        this.#options.root ?? process.cwd(),
-        'demo',
-        seat.group === 'services' ? 'service.ts' : 'member.ts',
-      ),
+      file: root === undefined ? entryFile(source) : path.join(root, source),
       env: {
         ...env,
         QUORATE_DEMO_TOKEN: this.#token,

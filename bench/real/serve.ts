@@ -32,4 +32,4 @@ createServer((request, response) => {
     response.writeHead(answer.status, Object.fromEntries(answer.headers)).end(await answer.text());
   });
 }).listen(Number(port), hostname);
-await boot();
+await boot(() => process.exit(1));

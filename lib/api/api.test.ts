@@ -33,7 +33,7 @@ let origin = '';
 
 before(async () => {
   process.env.QUORATE_ADMIN_API = '1';
-  superviseHttpServer();
+  superviseHttpServer(server);
   setEngine(engine);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -1,6 +1,6 @@
 import 'server-only';
 
-import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 import { renderAsync } from '@resvg/resvg-js';
 
@@ -15,13 +15,10 @@ import type { EmbedDto } from './schema-embed.ts';
 /** Image pixels per CSS pixel, for sharp text on dense screens. */
 const SCALE = 2;
 
-/** Quorate runs in its own folder. The font of the pages is in a format that resvg can't read. */
+/** The font of the pages is in a format that resvg can't read. */
 const fontFiles = (): string[] =>
   ['400Regular', '600SemiBold'].map((weight) =>
-    path.join(
-      /* turbopackIgnore: true */ process.cwd(),
-      `node_modules/@expo-google-fonts/inter/${weight}/Inter_${weight}.ttf`,
-    ),
+    fileURLToPath(import.meta.resolve(`@expo-google-fonts/inter/${weight}/Inter_${weight}.ttf`)),
   );
 
 /** Draws outside of the main thread. Finding the server's fonts is slow, so they are used only if needed. */

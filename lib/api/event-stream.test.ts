@@ -13,13 +13,12 @@ import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { openEventStream } from './event-stream.ts';
 import type { EventStream } from './event-stream.ts';
 
-superviseHttpServer();
-
 /** Starts a server that streams responses like Next, and connects a client to it. */
 const openStream = async (
   t: TestContext,
 ): Promise<{ client: Socket; stream: EventStream; ended: Promise<void> }> => {
   const server = createServer();
+  superviseHttpServer(server);
   t.after(() => server.close().closeAllConnections());
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

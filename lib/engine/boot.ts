@@ -1,5 +1,4 @@
 import { hostname } from 'node:os';
-import path from 'node:path';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { openAuditLog } from '#lib/accounts/audit-log.ts';
@@ -28,15 +27,14 @@ import { openPushWarnings } from '#lib/config/open-pushes.ts';
 import { openDashboards } from '#lib/dashboards/service/dashboards.ts';
 import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
-import { tuneGarbageCollection } from '#lib/runtime/garbage-collection.ts';
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
+import { resolveDataFolder, VERSION } from '#lib/runtime/installation.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { openDataFolder } from '#lib/storage/folder/data-folder.ts';
 import { createSampleHost, withSample } from '#demo/host.ts';
 import { createRuleSandbox } from '#lib/alerting/service/sandbox.ts';
 import { createBackups } from './backups.ts';
-import { engineOrNull, setEngine } from './handle.ts';
+import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
 import { threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
@@ -55,34 +53,26 @@ const REQUEST_MS = 6000;
 /** How long submitted rules may wait for earlier requests. */
 const REQUEST_WAIT_MS = 2500;
 
-const VERSION = '0.1.0';
-const LISTEN = process.env.QUORATE_LISTEN ?? '127.0.0.1:9320';
+export const LISTEN = process.env.QUORATE_LISTEN ?? '127.0.0.1:9320';
 const START = { listen: LISTEN, isInsecure: process.env.QUORATE_INSECURE === '1' };
 /** Makes files that we and our child processes create private to their owner, because they contain passwords. */
 const UMASK = 0o077;
 
 /** Exits with a readable message instead of a stack trace. */
-const fail = (message: string): never => {
+export const fail = (message: string): never => {
   console.error(`quorate: ${message}`);
   process.exit(1);
 };
 
-/** Replaces this process with a new one of the same command. Its ID stays, so a supervisor notices nothing. */
-const restartProcess = (): void => {
-  process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)]);
-  fail('start Quorate again to finish the restore');
-};
-
 /**
  * Starts the engine: reads the configuration, locks the data folder, starts the threads and publishes the engine to
- * all handlers. `instrumentation.ts` calls this once per process.
+ * all handlers.
+ * @param restartProcess is called when the engine has stopped for a restore
  */
-export const boot = async (): Promise<void> => {
-  if (engineOrNull() !== null) return;
+export const boot = async (restartProcess: () => void): Promise<void> => {
   // If the reader of our output has exited, every write fails. Without a listener, logging that error would fail
   // again.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  superviseHttpServer();
   applyFlags();
   process.umask(UMASK);
   const file = process.env.QUORATE_CONFIG ?? null;
@@ -90,19 +80,16 @@ export const boot = async (): Promise<void> => {
   if (!first.ok) return fail(`invalid configuration:\n${first.problems.map(problemText).join('\n')}`);
   const open = accountsProblem(first.config, START);
   if (open !== null) return fail(open);
-  const folder = path.resolve(
-    /* turbopackIgnore: true */ process.env.QUORATE_DATA ?? first.config.storage.path ?? 'data',
-  );
+  const folder = process.env.QUORATE_DATA ?? first.config.storage.path ?? 'data';
   for (const warning of first.warnings) console.warn(`quorate: ${problemText(warning)}`);
   for (const warning of unsignedWarnings(first.config, START)) console.warn(`quorate: ${warning}`);
   const proxied = proxyWarning(first.config, START);
   for (const warning of [...openPushWarnings(first.config, LISTEN), ...(proxied === null ? [] : [proxied])])
     console.warn(`quorate: ${warning}`);
-  const running = await startEngine(folder, file, first).catch(
+  const running = await Promise.try(() => startEngine(resolveDataFolder(folder), file, first)).catch(
     (cause: unknown) => fail(`it could not start: ${messageOf(cause)}`), // a half-started server would fail every request
   );
   lowerPriority(PAGES_NICE);
-  void running.started.then(tuneGarbageCollection);
 
   let isStopping = false;
   let end = (): void => process.exit(0);

@@ -1,5 +1,4 @@
 import { systemClock } from '#lib/runtime/clock.ts';
-import { limitBacktracking } from '#lib/runtime/limit-backtracking.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
@@ -10,10 +9,6 @@ import type { SenderCheck, TelemetryOptions } from './telemetry.ts';
 const NICE = 5;
 
 lowerPriority(NICE);
-// After `bin/compiled-code.cjs` has kept this thread's code, which V8 wouldn't accept at the next start with other flags.
-setImmediate(() => {
-  limitBacktracking();
-  runThread<TelemetryOptions, SenderCheck>((options, _signal, main) =>
-    createTelemetry(options, systemClock, main),
-  );
-});
+runThread<TelemetryOptions, SenderCheck>((options, _signal, main) =>
+  createTelemetry(options, systemClock, main),
+);

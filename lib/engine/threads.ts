@@ -10,7 +10,6 @@ import { createHost } from '#lib/runtime/host.ts';
 import type { HostedThread, HostOptions, ThreadSpec, ThreadStatus } from '#lib/runtime/host.ts';
 import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
-import { startMemoryReturn } from '#lib/runtime/memory-return.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
 import type { FolderOwner } from '#lib/storage/database-keeper.ts';
@@ -57,7 +56,6 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   const { folder, monitor, ownUrl, config, discovered, signal } = options;
   const loopCounters = createLoopCounters();
   const ownVitals = startLoopHeartbeat(loopCounters, 'main', signal);
-  startMemoryReturn(signal);
   const bootId = randomUUID().slice(0, 8);
   const host = createHost({ loopCounters, onRestart: options.onRestart, onLatency: options.onLatency });
   const start = <Options>(spec: ThreadSpec<Options>, peers: readonly ThreadName[]): Promise<HostedThread> =>

@@ -47,12 +47,8 @@ export const compareOpenFiles = (wanted: number): void => {
     report(`the targets need about ${wanted} connections, and not all can stay open`, wanted);
 };
 
-const limited = new WeakSet<Server>();
-
 /** Makes a server refuse connections beyond `most`, and those that would use up the reserve. */
 export const limitConnections = (server: Server, most: number): void => {
-  if (limited.has(server)) return;
-  limited.add(server);
   server.maxConnections = most;
   server.on('drop', () => limitReached('connections', `a port refuses clients, because it has ${most}`));
   let own = 0;

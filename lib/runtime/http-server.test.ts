@@ -5,12 +5,10 @@ import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { test } from 'node:test';
 
-import { currentResponse, respondFirst, superviseHttpServer } from './http-server.ts';
+import { currentResponse, superviseHttpServer } from './http-server.ts';
 
 /** More than the buffers of a connection hold. */
 const LARGE = Buffer.alloc(64 * 1024 * 1024, '.');
-
-superviseHttpServer(200);
 
 test('disconnects a client that does not read its response, but not a quiet stream with its own limit', async (t) => {
   const cut = Promise.withResolvers<void>();
@@ -24,6 +22,7 @@ test('disconnects a client that does not read its response, but not a quiet stre
     response.write('hello');
     void cut.promise.then(() => response.end(', still here'));
   });
+  superviseHttpServer(server, 200);
   t.after(() => server.close().closeAllConnections());
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -38,22 +37,4 @@ test('disconnects a client that does not read its response, but not a quiet stre
   open('/large').pause();
   await cut.promise;
   assert.match((await stream.toArray()).join(''), /still here/);
-});
-
-test('a function responds first to its requests, from the first one on, and leaves the others', async (t) => {
-  respondFirst((request, response) => {
-    if (request.url !== '/ours') return false;
-    response.end('ours');
-    return true;
-  });
-  const server = createServer((_request, response) => response.end('theirs'));
-  t.after(() => server.close().closeAllConnections());
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const read = async (path: string): Promise<string> =>
-    (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`)).text();
-  assert.deepEqual(
-    [await read('/ours'), await read('/other'), await read('/ours')],
-    ['ours', 'theirs', 'ours'],
-  );
 });

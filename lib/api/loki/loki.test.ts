@@ -137,8 +137,10 @@ test('`tail` sends the last lines and then new ones over a WebSocket, or says wh
         : tailRoute.run(request, {})
       : (range?.run(request, {}) ?? Response.error()),
   );
-  acceptWebSockets(isTail, accept);
-  const server = createServer((_request, response) => response.end('page')).listen(0, '127.0.0.1');
+  const server = createServer({ shouldUpgradeCallback: isTail }, (_request, response) =>
+    response.end('page'),
+  ).listen(0, '127.0.0.1');
+  acceptWebSockets(server, isTail, accept);
   t.after(() => server.close().closeAllConnections());
   await once(server, 'listening');
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;

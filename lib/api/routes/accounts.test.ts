@@ -14,8 +14,8 @@ import { startQuorate } from '../testdata/quorate.ts';
 const PASSWORD = 'correct horse battery';
 
 const quorate = await startQuorate({ config: 'auth: { accounts: true }\n' });
-superviseHttpServer();
 const server = createServer((incoming, outgoing) => void respondToApi(incoming, outgoing));
+superviseHttpServer(server);
 await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 after(async () => {
   server.closeAllConnections();

@@ -30,8 +30,8 @@ const start = async (data: string) => {
   return started;
 };
 let running = await start(folder);
-superviseHttpServer();
 const server = await serve((request, response) => void respondToApi(request, response));
+superviseHttpServer(server.server);
 const url = `http://${server.address}`;
 after(async () => {
   await server.stop();

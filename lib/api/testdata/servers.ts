@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import type { RequestListener } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 
 /** What the engine under test monitors and notifies: HTTP servers on free loopback ports. */
 
@@ -10,13 +10,14 @@ export interface Served {
 }
 
 /** @param port a free one if absent */
-export const serve = (listener: RequestListener, port = 0): Promise<Served> =>
+export const serve = (listener: RequestListener, port = 0): Promise<Served & { readonly server: Server }> =>
   new Promise((resolve, reject) => {
     const server = createServer(listener);
     server.once('error', reject);
     server.listen(port, '127.0.0.1', () => {
       const bound = server.address();
       resolve({
+        server,
         address: `127.0.0.1:${typeof bound === 'object' && bound !== null ? bound.port : 0}`,
         stop: () =>
           new Promise((closed) => {

@@ -58,7 +58,7 @@ const withoutCase = (pattern: string): string =>
 
 /** V8's own flag for the linear algorithm. */
 const LINEAR: string = 'l';
-/** Whether `limitBacktracking` was called, which is only needed where users’ patterns run. */
+/** Whether Node.js was started with `REGEXP_FLAGS`, as the server is. */
 const hasLinear = (): boolean => {
   try {
     return new RegExp('', LINEAR).flags !== '';

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { limitBacktracking } from '#lib/runtime/limit-backtracking.ts';
+import { limitBacktracking } from '#lib/runtime/testdata/limit-backtracking.ts';
 
 import { searchQuery } from '../search-text.ts';
 

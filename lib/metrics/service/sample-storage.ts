@@ -3,7 +3,6 @@ import { statfs } from 'node:fs/promises';
 import type { Config } from '#lib/config/config.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
-import { collectLargeHeap } from '#lib/runtime/large-heap.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
 import type { StorePeer } from '#lib/storage/store.ts';
@@ -103,7 +102,7 @@ export const createSampleStorage = (
         await commitSamples().catch(() => undefined); // samples are kept
         await retain();
       };
-      await Promise.all([sealBlocks(signal), repeat(COMMIT_MS, signal, commit), collectLargeHeap(signal)]);
+      await Promise.all([sealBlocks(signal), repeat(COMMIT_MS, signal, commit)]);
     },
   };
 };

@@ -27,10 +27,10 @@ export const assertRoom = async (folder: string, bytes: number): Promise<void> =
 
 /** Data is replaced by renaming it, which only works within one mount. Two mounts may be of the same file system. */
 const assertMovable = (folder: string): void => {
-  const outside = path.join(/* turbopackIgnore: true */ folder, '.movable');
+  const outside = path.join(folder, '.movable');
   for (const name of JOURNALLED_FOLDERS) {
-    const inner = path.join(/* turbopackIgnore: true */ folder, name);
-    if (!existsSync(/* turbopackIgnore: true */ inner)) continue;
+    const inner = path.join(folder, name);
+    if (!existsSync(inner)) continue;
     const inside = path.join(inner, '.movable');
     writeFileSync(outside, '');
     try {
@@ -50,8 +50,7 @@ const assertMovable = (folder: string): void => {
 /** Opens the databases that Quorate can't start without. */
 const checkDatabases = async (folder: string): Promise<void> => {
   for (const name of ['state.db', 'head.db'])
-    if (!existsSync(path.join(/* turbopackIgnore: true */ folder, name)))
-      throw new Error(`it has no ${name}`);
+    if (!existsSync(path.join(folder, name))) throw new Error(`it has no ${name}`);
   assertKnownFormat(folder);
   await (await openStateWriter(folder)).close();
   const head = new DatabaseSync(path.join(folder, 'head.db'));

@@ -85,7 +85,7 @@ export const openSpanFolder = async (
   // A new segment must not meet the index of a lost one.
   let last = Math.max(0, ...names.map((name) => Number.parseInt(name, 10) || 0));
   const fileOf = (number: number, type: 'spans' | 'journal'): string =>
-    path.join(/* turbopackIgnore: true */ folder, `${String(number).padStart(10, '0')}.${type}`);
+    path.join(folder, `${String(number).padStart(10, '0')}.${type}`);
   const newSegment = (): GrowingSegment => createSegment(fileOf(++last, 'spans'));
 
   const full: Segment[] = [];

@@ -1,0 +1,38 @@
+import { build } from 'esbuild';
+
+import { DIST, ROOT } from '#lib/runtime/installation.ts';
+
+import manifest from '../../package.json' with { type: 'json' };
+
+/** Each process and thread. Their file names must differ. */
+const ENTRY_POINTS = [
+  'bin/quorate.ts',
+  'bin/server.ts',
+  'demo/member.ts',
+  'demo/service.ts',
+  'lib/engine/*-thread.ts',
+  'lib/alerting/**/*-thread.ts',
+];
+
+/** Bundles all but the pages into `dist`. Only `dependencies` stay outside: they have native code. */
+export const buildServer = async (): Promise<void> => {
+  await build({
+    absWorkingDir: ROOT,
+    entryPoints: ENTRY_POINTS,
+    entryNames: '[name]',
+    outdir: DIST,
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node24',
+    conditions: ['react-server'],
+    external: ['next', ...Object.keys(manifest.dependencies)],
+    // Each thread keeps the text of its code in memory. Names stay, for stack traces.
+    minifyWhitespace: true,
+    lineLimit: 200,
+    legalComments: 'none', // see `notices.ts`
+    // For libraries in CommonJS.
+    banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);" },
+  });
+};

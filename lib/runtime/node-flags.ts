@@ -1,0 +1,23 @@
+/** A user's pattern could take seconds for one line, so V8 changes to its linear algorithm after some thousand backtracks. */
+export const REGEXP_FLAGS: readonly string[] = [
+  '--enable-experimental-regexp-engine',
+  '--enable-experimental-regexp-engine-on-excessive-backtracks',
+  '--regexp-backtracks-before-fallback=5000',
+];
+
+/** What Node.js is started with for the server. No flag changes after that. */
+export const NODE_FLAGS: readonly string[] = [
+  // In MB. By default, the main thread allocates 128 MB of new objects before it collects them.
+  '--max-semi-space-size=16',
+  // Waking other threads takes longer than most collections of new objects.
+  '--no-parallel-scavenge',
+  // By default, a large heap grows to four times its live size before it is collected.
+  '--heap-growing-percent=100',
+  // After one large query, V8 would allocate the objects of all later ones as if they lived long.
+  '--no-allocation-site-pretenuring',
+  // Otherwise, every 64 MB of buffers start a collection of the whole heap. Later versions may not know this flag.
+  ...(process.versions.node.startsWith('24.') ? ['--external-memory-accounted-in-global-limit'] : []),
+  // Some versions warn about `node:sqlite`, which users can do nothing about.
+  '--disable-warning=ExperimentalWarning',
+  ...REGEXP_FLAGS,
+];

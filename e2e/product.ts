@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -80,6 +80,8 @@ export interface ProductOptions {
   readonly port?: number;
   /** Node's arguments before the options; absent: the production build. */
   readonly command?: readonly string[];
+  /** Runs an installed package, which must find `dataDir` by itself. */
+  readonly installed?: { readonly node: string; readonly spawn: Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'> };
 }
 
 /** Starts the product as a user would, on a free loopback port, and waits until it is ready. */
@@ -87,7 +89,8 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
   const dataDir = options.dataDir ?? (await mkdtemp(path.join(tmpdir(), 'quorate-')));
   const port = options.port ?? (await freePort());
   const { command = ['bin/quorate.ts', 'serve'] } = options;
-  const args = [...command, '--listen', `127.0.0.1:${port}`, '--data', dataDir];
+  const args = [...command, '--listen', `127.0.0.1:${port}`];
+  if (options.installed === undefined) args.push('--data', dataDir);
   if (options.demo === true) args.push('--demo');
   const file = options.isConfigApart === true ? `${dataDir}.yml` : path.join(dataDir, 'quorate.yml');
   if (options.config !== undefined) {
@@ -95,8 +98,9 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
     args.push('--config', file);
   }
   if (options.history !== undefined) await writeHistory(dataDir, options.history);
-  const child = spawn(process.execPath, args, {
+  const child = spawn(options.installed?.node ?? process.execPath, args, {
     cwd: root,
+    ...options.installed?.spawn,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off', ...options.env },
   });

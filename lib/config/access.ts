@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { flag } from '#lib/model/scalar.ts';
@@ -81,6 +82,8 @@ export interface AccessReader {
   /** The text of a file; null if it can't be read, which is reported. */
   file(name: string, at: Path): string | null;
   report(at: Path, message: string): void;
+  /** A reader for the settings in another file, which shares the list of files. */
+  within(file: string, report: AccessReader['report']): AccessReader;
   /** Adds files that another reader has read. */
   follow(more: readonly string[]): void;
   readonly files: readonly string[];
@@ -95,14 +98,14 @@ export interface AccessReader {
 export const createAccessReader = (
   file: string | null,
   report: (at: Path, message: string) => void,
+  files: string[] = [],
 ): AccessReader => {
   const folder = file === null ? process.cwd() : path.dirname(path.resolve(file));
-  const files: string[] = [];
   const readAt = (name: string, at: Path, what: string): string | null => {
     const full = path.resolve(folder, name);
     files.push(full);
     try {
-      return readFileSync(full, 'utf8');
+      return decodeText(readFileSync(full));
     } catch (cause) {
       report(at, `${what} cannot be read: ${messageOf(cause)}`);
       return null;
@@ -163,6 +166,7 @@ export const createAccessReader = (
   return {
     files,
     folder,
+    within: (other, reportThere) => createAccessReader(other, reportThere, files),
     follow: (more) => void files.push(...more),
     report,
     file: (name, at) => readAt(name, at, name),

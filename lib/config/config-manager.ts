@@ -11,6 +11,7 @@ import type { Config } from './config.ts';
 import { problemText } from './config.ts';
 
 import type { MemberConfig, TargetGroup } from '#lib/detection/config.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { withDiscoveredMembers } from '#lib/discovery/discovered-members.ts';
 import { createDiscoveries } from '#lib/discovery/discoveries.ts';
@@ -54,7 +55,7 @@ export interface ConfigManager {
 export const readConfig = async (file: string | null): Promise<Loaded> => {
   if (file === null) return loadConfig('', null);
   try {
-    return loadConfig(await readFile(file, 'utf8'), file);
+    return loadConfig(decodeText(await readFile(file)), file);
   } catch (cause) {
     const message = `cannot be read: ${messageOf(cause)}`;
     return { ok: false, problems: [{ file, line: 1, column: 1, message }], files: [] };
@@ -159,13 +160,14 @@ export const createConfigManager = async ({
     await discover(loaded.config);
     onChange();
     watchAll();
-    if (file !== null)
+    const name = file ?? files[0]; // there may be only an alertmanager.yml
+    if (name !== undefined)
       record({
         kind: 'config.loaded',
         severity: 'info',
         node: null,
-        title: message('config.loaded', { file }),
-        detail: { file },
+        title: message('config.loaded', { file: name }),
+        detail: { file: name },
         actor: null,
       });
   };
@@ -191,8 +193,8 @@ export const createConfigManager = async ({
     };
   };
   const watchAll = (): void => {
-    if (!isFollowing || file === null) return;
-    const named = [path.resolve(file), ...loaded.files, ...files];
+    if (!isFollowing) return;
+    const named = [...(file === null ? [] : [path.resolve(file)]), ...loaded.files, ...files];
     if (JSON.stringify(named) === watched) return;
     watched = JSON.stringify(named);
     // Changes made since the files were read may still be on their way to the previous watchers.

@@ -17,7 +17,7 @@ import { authConfig } from './auth-keys.ts';
 import type { Config, ConfigProblem } from './config.ts';
 import { discoveriesOf } from './discovery-keys.ts';
 import { externalLabels } from './external-labels.ts';
-import { notifyConfig } from './notify.ts';
+import { isAlertmanagerConfig, notifyOf } from './notify-source.ts';
 import { otlpKeys, otlpSettings } from './otlp-keys.ts';
 import { pullConfig, pullKeys } from './pull-keys.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
@@ -191,8 +191,13 @@ const heartbeatJobs = (root: Root, reading: Reading): Config['heartbeats'] =>
     };
   });
 
-const assemble = (root: Root, file: string | null, reading: Reading): Config => {
-  const { problems, warnings, places, access, hosts } = reading;
+const assemble = (
+  root: Root,
+  file: string | null,
+  alertmanagerFile: string | null,
+  reading: Reading,
+): Config => {
+  const { problems, warnings, places, access } = reading;
   const detection = root.detection ?? detectionKeys.parse({});
   const global = root.global ?? globalKeys.parse({});
   if ((global.scrape_timeout ?? 0) > global.scrape_interval)
@@ -222,17 +227,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
     ruleFiles: root.rule_files ?? [],
     objectives: root.objectives ?? [],
     alerting: alertingConfig(root.alerting, reading),
-    notify:
-      root.notify == null
-        ? null
-        : notifyConfig(root.notify, {
-            access,
-            problem: (path, message) => problems.push(places(path, message)),
-            warn: (path, message) => warnings.push(places(path, message)),
-            fault: (path, message) => warnings.push({ ...places(path, message), failsCheck: true }),
-            invalid: (issue) => problems.push(...issueProblems(issue, places)),
-            connects: (at, { hostname }) => hosts.push({ at, host: hostname.replace(/^\[|\]$/g, '') }),
-          }),
+    notify: notifyOf(root, alertmanagerFile, reading),
     watchdogs: watchdogsOf(root.watchdogs ?? [], access),
     scrapes,
     clusters: clusterConfigs(root, reading),
@@ -307,9 +302,28 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
   return config;
 };
 
-const configIn = (document: Document, lines: LineCounter, file: string | null, text = ''): Loaded => {
+export interface LoadOptions {
+  /** An `alertmanager.yml`; by default, the one that `--alertmanager.config.file` names. */
+  readonly alertmanagerFile?: string | null;
+}
+
+const configIn = (
+  document: Document,
+  lines: LineCounter,
+  file: string | null,
+  text: string,
+  { alertmanagerFile = process.env.QUORATE_ALERTMANAGER_CONFIG || null }: LoadOptions,
+): Loaded => {
   const reading = createReading(document, lines, file);
   const { problems, warnings, places, access, hosts } = reading;
+  if (isAlertmanagerConfig(document)) {
+    const remedy = 'name it by --alertmanager.config.file, or by alertmanager_config_file in quorate.yml';
+    return {
+      ok: false,
+      problems: [places([], `this is a configuration of Alertmanager; ${remedy}`)],
+      files: [],
+    };
+  }
   const parsed = rootKeys.safeParse(document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
   if (!parsed.success)
     return {
@@ -317,11 +331,12 @@ const configIn = (document: Document, lines: LineCounter, file: string | null, t
       problems: parsed.error.issues.flatMap((issue) => issueProblems(issue, places)),
       files: [],
     };
-  const config = assemble(parsed.data, file, reading);
+  const config = assemble(parsed.data, file, alertmanagerFile, reading);
   const unblocked = unblockedSubnets(config.unblockedAddresses);
-  for (const { at, host } of [...hostsOf(parsed.data), ...hosts]) {
+  const monitored = hostsOf(parsed.data).map((host) => ({ ...host, places }));
+  for (const { at, host, places: inFile } of [...monitored, ...hosts]) {
     const blocked = blockedText(host, host, unblocked);
-    if (blocked !== null) warnings.push(places(at, blocked));
+    if (blocked !== null) warnings.push(inFile(at, blocked));
   }
   const { files } = access;
   if (config.embed.allowUnsigned && config.auth.accounts === true)
@@ -336,11 +351,13 @@ const configIn = (document: Document, lines: LineCounter, file: string | null, t
  * An unknown key, an invalid value or a duplicate name rejects the whole file, with line and column.
  * @param file its name in messages; null if no file was given
  */
-export const loadConfig = (text: string, file: string | null): Loaded => {
+export const loadConfig = (text: string, file: string | null, options: LoadOptions = {}): Loaded => {
   const parsed = parseConfig(text, file);
-  return parsed.ok ? configIn(parsed.document, parsed.lines, file, text) : { ...parsed, files: [] };
+  return parsed.ok ? configIn(parsed.document, parsed.lines, file, text, options) : { ...parsed, files: [] };
 };
 
 /** Like `loadConfig`, for settings that never were a text. Parsing one would take about five times as long. */
 export const loadSettings = (settings: object, file: string): Loaded =>
-  configIn(new Document(settings, { aliasDuplicateObjects: false }), new LineCounter(), file);
+  configIn(new Document(settings, { aliasDuplicateObjects: false }), new LineCounter(), file, '', {
+    alertmanagerFile: null,
+  });

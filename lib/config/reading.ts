@@ -16,7 +16,7 @@ import { INERT } from './schema.ts';
 export const NO_FILE = 'configuration';
 
 /** Locates a path in the text: its key, or its nearest ancestor if the key is missing. */
-const createPlaces =
+export const createPlaces =
   (document: Document, lines: LineCounter, file: string) =>
   (path: Path, message: string): ConfigProblem => {
     const { line, col } = lines.linePos(offsetOf(document, path));
@@ -116,8 +116,8 @@ export interface Reading {
   readonly warnings: ConfigProblem[];
   readonly places: Places;
   readonly access: AccessReader;
-  /** The hosts of receivers. */
-  readonly hosts: PlacedHost[];
+  /** The hosts of receivers, which may be in another file. */
+  readonly hosts: (PlacedHost & { readonly places: Places })[];
 }
 
 /** @param file null if there is none; other files are relative to its folder */

@@ -248,6 +248,11 @@ export const rootKeys = z.strictObject({
   remote_read: remoteReadKeys.nullish(),
   otlp: otlpKeys.nullish(),
   notify: notifyKeys.nullish(),
+  alertmanager_config_file: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('An alertmanager.yml to use in place of notify, relative to this file'),
   watchdogs: watchdogKeys.nullish(),
   self: z
     .strictObject({

@@ -1,0 +1,105 @@
+// Each command imports what it needs when it runs, because `serve` should start quickly.
+import path from 'node:path';
+
+import { builtCommit, VERSION } from '#lib/runtime/installation.ts';
+
+import { fail } from './fail.ts';
+import { DEFAULT_URL } from './options.ts';
+import type { Options, OPTIONS } from './options.ts';
+
+export interface Command {
+  /** For each way to call it: its arguments, and what it does. */
+  readonly usage: Readonly<Record<string, string>>;
+  readonly options: readonly (keyof typeof OPTIONS)[];
+  /** @returns the exit code */
+  run(args: readonly string[], options: Options): Promise<number>;
+}
+
+const backupCommand = (name: 'backup' | 'restore', about: string): Command => ({
+  usage: { FILE: about },
+  options: ['url', 'data'],
+  run: async ([file], { url, data }) => {
+    if (file === undefined) return fail(`${name} needs a file`);
+    if (data !== undefined && url !== undefined) return fail('give --data or --url, not both');
+    const place = data === undefined ? { url: url ?? DEFAULT_URL } : { folder: path.resolve(data) };
+    return (await import('./backup.ts'))[name](file, place);
+  },
+});
+
+/** After a change here or in `options.ts`, `node bin/help.ts` writes `docs/reference/commands.md`. */
+export const COMMANDS: Readonly<Record<string, Command>> = {
+  serve: {
+    usage: { '': 'Start the dashboard. This is the default command.' },
+    options: [
+      'listen',
+      'data',
+      'config',
+      'alertmanager.config.file',
+      'demo',
+      'insecure',
+      'enable-feature',
+      'web.cors.origin',
+      'web.enable-admin-api',
+      'web.enable-lifecycle',
+    ],
+    run: async (_args, options) => (await import('./serve.ts')).serve(options),
+  },
+  'check-config': {
+    usage: {
+      FILE: 'Check a configuration file. With `--url`, also show which scrape targets would change there.',
+    },
+    options: ['url'],
+    run: async ([file], { url }) =>
+      file === undefined
+        ? fail('check-config needs a file')
+        : (await import('./check-config.ts')).checkConfig(file, url),
+  },
+  'check-rules': {
+    usage: { 'FILE…': 'Check rule files.' },
+    options: ['enable-feature'],
+    run: async (files) =>
+      files.length === 0
+        ? fail('check-rules needs a rule file')
+        : (await import('./rules.ts')).checkRules(files),
+  },
+  'test-rules': {
+    usage: { 'FILE…': 'Run unit tests of rules, in Prometheus’s format.' },
+    options: ['enable-feature'],
+    run: async (files) =>
+      files.length === 0
+        ? fail('test-rules needs a file of unit tests')
+        : (await import('./rules.ts')).testRules(files),
+  },
+  backup: backupCommand(
+    'backup',
+    'Write all data of a running instance to a new file; with `--data`, of a stopped one.',
+  ),
+  restore: backupCommand(
+    'restore',
+    'Replace all data of a running instance, which restarts; with `--data`, of a stopped one.',
+  ),
+  status: {
+    usage: {
+      '': 'Show the status of a running instance. The exit code is 3 if a cluster has lost its quorum.',
+    },
+    options: ['url'],
+    run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).callServer(url, 'status', args),
+  },
+  demo: {
+    usage: {
+      'list|heal|stop': 'List the sample cluster’s processes and faults, heal all faults, or stop it.',
+      'fault KIND NODE [PEER] [both|to|from] [VALUE]':
+        'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full. PEER may be `monitor`.',
+    },
+    options: ['url'],
+    run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).callServer(url, 'demo', args),
+  },
+  version: {
+    usage: { '': 'Show the version and the commit.' },
+    options: [],
+    run: async () => {
+      console.log(`quorate ${VERSION} (${builtCommit() ?? 'not built'})`);
+      return 0;
+    },
+  },
+};

@@ -1,0 +1,56 @@
+import type { parseArgs, ParseArgsOptionDescriptor } from 'node:util';
+
+import { INGESTION_FEATURES, PROMQL_FEATURES } from '#lib/query/promql/features.ts';
+
+export interface Option extends ParseArgsOptionDescriptor {
+  /** What the help calls its value. */
+  readonly value?: string;
+  readonly about: string;
+}
+
+export const DEFAULT_URL = 'http://127.0.0.1:9320';
+
+/** The options of all commands. `commands.ts` says which command has which. */
+export const OPTIONS = {
+  listen: {
+    type: 'string',
+    value: 'HOST:PORT',
+    default: '127.0.0.1:9320',
+    about: 'Where to listen. People log in if other machines can reach it.',
+  },
+  data: { type: 'string', value: 'DIR', about: 'The data folder. The server’s default is `./data`.' },
+  config: { type: 'string', value: 'FILE', about: 'A `quorate.yml` or `prometheus.yml`.' },
+  'alertmanager.config.file': {
+    type: 'string',
+    value: 'FILE',
+    about: 'An `alertmanager.yml` with routes and receivers.',
+  },
+  demo: { type: 'boolean', about: 'Also start the sample cluster.' },
+  insecure: { type: 'boolean', about: 'Let everybody who reaches it change everything, without accounts.' },
+  'enable-feature': {
+    type: 'string',
+    multiple: true,
+    value: 'NAME,…',
+    about: `Optional parts, by Prometheus’s names: ${[...PROMQL_FEATURES, ...INGESTION_FEATURES].join(', ')}.`,
+  },
+  'web.cors.origin': {
+    type: 'string',
+    value: 'REGEX',
+    about: 'Let pages of these sites query metrics. By default, none may.',
+  },
+  'web.enable-admin-api': { type: 'boolean', about: 'Allow `/api/v1/admin/tsdb` to delete samples.' },
+  'web.enable-lifecycle': {
+    type: 'boolean',
+    default: true,
+    about: 'Don’t reload the configuration on `POST /-/reload`.',
+  },
+  url: {
+    type: 'string',
+    value: 'URL',
+    about: `The running instance, by default \`${DEFAULT_URL}\`. If it has accounts, set \`QUORATE_TOKEN\` to an API token.`,
+  },
+  version: { type: 'boolean', about: 'Show the version and the commit.' },
+  help: { type: 'boolean', short: 'h', about: 'Show the commands and options.' },
+} as const satisfies Record<string, Option>;
+
+export type Options = ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'];

@@ -1,0 +1,70 @@
+import path from 'node:path';
+
+import { builtCommit, DIST } from '#lib/runtime/installation.ts';
+import { NODE_FLAGS } from '#lib/runtime/node-flags.ts';
+
+import { become } from './become.js';
+import { fail } from './fail.ts';
+import type { Options } from './options.ts';
+
+/**
+ * By default, glibc keeps much of the memory that threads free: half a gigabyte after some hours of large bodies.
+ * Fewer arenas and fixed thresholds return large buffers to the system right away (mallopt(3)). Those of a usual request
+ * or journal record are used again, because new memory costs more than what is done with them.
+ */
+const GLIBC_MEMORY = {
+  MALLOC_ARENA_MAX: '2',
+  MALLOC_MMAP_THRESHOLD_: String(2 * 1024 * 1024),
+  MALLOC_TRIM_THRESHOLD_: String(64 * 1024 * 1024),
+};
+/** Node keeps the compiled code of packages such as Next.js here, so that they load faster. Without write access, it does without. */
+const COMPILED = path.join(DIST, 'cache');
+
+/** @returns the pattern if it is a regular expression; otherwise, the process ends */
+const validOrigin = async (pattern: string): Promise<string> => {
+  if (pattern === '') return pattern;
+  const { compileRegex } = await import('#lib/model/regex.ts');
+  const compiled = compileRegex(pattern);
+  return 'test' in compiled ? pattern : fail(`--web.cors.origin: ${compiled.error}`);
+};
+
+const absolute = (file: string | undefined): string | undefined => file && path.resolve(file);
+
+/** The options as the environment variables that the server and its threads read. */
+const environmentOf = async (options: Options): Promise<Record<string, string | undefined>> =>
+  Object.fromEntries(
+    Object.entries({
+      QUORATE_LISTEN: options.listen,
+      QUORATE_INSECURE: options.insecure ? '1' : '0',
+      QUORATE_DATA: absolute(options.data),
+      QUORATE_CONFIG: absolute(options.config),
+      QUORATE_ALERTMANAGER_CONFIG: absolute(options['alertmanager.config.file']),
+      QUORATE_DEMO: options.demo ? '1' : undefined,
+      QUORATE_FEATURES: options['enable-feature']?.join(',') ?? '',
+      QUORATE_CORS_ORIGIN: await validOrigin(options['web.cors.origin'] ?? ''),
+      QUORATE_ADMIN_API: options['web.enable-admin-api'] ? '1' : '0',
+      QUORATE_LIFECYCLE: options['web.enable-lifecycle'] ? '1' : '0',
+    }).filter(([, value]) => value !== undefined),
+  );
+
+/** `quorate serve`: this process becomes the server. */
+export const serve = async (options: Options): Promise<number> => {
+  if (Number(process.versions.node.split('.')[0]) < 24)
+    fail(
+      `Node ${process.versions.node} is too old; run it by "npm run up" or "npm start", which bring Node 24`,
+    );
+  const parts = /^(.*):(\d{1,5})$/.exec(options.listen);
+  if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
+    return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
+  if (builtCommit() === null) fail('it isn’t built yet; run "npm run build"');
+  const env = {
+    ...GLIBC_MEMORY,
+    NODE_COMPILE_CACHE: COMPILED,
+    ...process.env,
+    NODE_ENV: 'production' as const,
+    NEXT_TELEMETRY_DISABLED: '1',
+    ...(await environmentOf(options)),
+  };
+  become(process.execPath, [...NODE_FLAGS, path.join(DIST, 'server.js')], env);
+  return 1; // if the server runs as a child, its exit code replaces this one
+};

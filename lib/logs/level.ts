@@ -1,6 +1,9 @@
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import { fieldOf, jsonFields } from './json-fields.ts';
+import type { JsonFields } from './json-fields.ts';
+
 /** How severe a line is, as Loki names it in `detected_level`. */
 export const LEVELS = ['critical', 'error', 'warn', 'info', 'debug', 'trace', 'unknown'] as const;
 export type Level = (typeof LEVELS)[number];
@@ -62,6 +65,62 @@ export const levelOfLabels = (labels: Labels): Level | null => {
   return null;
 };
 
+/** The fields in which JSON loggers name the level. */
+const WORD_FIELDS = [
+  ['level', 'severity', 'lvl', 'log.level', 'loglevel', 'log_level', 'severity_text', '@level'],
+  ['levelname', 'record.level.name'], // Python
+  ['@l', 'Level', 'LogLevel'], // Serilog, .NET
+  ['level_name', 'error_severity', 's'], // Monolog, PostgreSQL, MongoDB
+].flat();
+const SYSLOG_LEVELS: readonly Level[] = [
+  'critical',
+  'critical',
+  'critical',
+  'error',
+  'warn',
+  'info',
+  'info',
+  'debug',
+];
+/** The numbers that pino and bunyan write. */
+export const PINO_LEVELS: ReadonlyMap<string, Level> = new Map([
+  ['10', 'trace'],
+  ['20', 'debug'],
+  ['30', 'info'],
+  ['40', 'warn'],
+  ['50', 'error'],
+  ['60', 'critical'],
+]);
+
+const scalarText = (value: unknown): string =>
+  typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+
+/** The level that a JSON line names; null: none. */
+export const levelOfFields = (fields: JsonFields): Level | null => {
+  for (const name of WORD_FIELDS) {
+    const value = fieldOf(fields, name);
+    const level = typeof value === 'string' && value.length < 20 ? levelOfWord(value) : null;
+    if (level !== null) return level;
+  }
+  const priority = scalarText('short_message' in fields ? fields.level : fields.PRIORITY); // GELF, journald
+  if (priority !== '') return SYSLOG_LEVELS[Number(priority)] ?? null;
+  if ('@t' in fields && !('@l' in fields)) return 'info'; // Serilog leaves this level out
+  return (
+    PINO_LEVELS.get(scalarText(fields.level ?? fields.severity ?? fields.lvl ?? fields['log.level'])) ?? null
+  );
+};
+
+const levelOfJson = (line: string): Level | null => {
+  const fields = jsonFields(line);
+  return fields === null ? null : levelOfFields(fields);
+};
+
+const NUMBERED = /"(?:level|severity|lvl|log\.level|PRIORITY)"\s*:\s*"?\d/;
+
+/** The level of a JSON line that gives it as a number, in which lines of the same wording differ; otherwise null. */
+export const numberedLevel = (line: string): Level | null =>
+  line.trimStart().startsWith('{') && NUMBERED.test(line) ? levelOfJson(line) : null;
+
 /** `"level":"warn"`, `level=warn`, and the `"s":"W"` of MongoDB. */
 const FIELD = /(?:\b(?:level|lvl|severity|loglevel)"?\s*[=:]\s*"?|"s":")([A-Za-z]+)/i;
 /** A word in capitals near the start, as most servers write it, or the first letter of a line of Kubernetes. */
@@ -80,6 +139,8 @@ const SEARCHED = 500;
 
 /** Finds the level in the text of a line. */
 export const levelOfLine = (line: string): Level => {
+  const named = levelOfJson(line);
+  if (named !== null) return named;
   const start = line.slice(0, SEARCHED);
   const word =
     FIELD.exec(start)?.[1] ?? CAPITALS.exec(start)?.[1] ?? KLOG.exec(start)?.[0] ?? LOWER.exec(start)?.[1];

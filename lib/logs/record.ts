@@ -2,7 +2,7 @@ import { Reader, Writer } from '#lib/metrics/tsdb/byte-stream.ts';
 
 import type { Labels } from '#lib/model/labels.ts';
 
-import { LEVELS, levelOfLabels } from './level.ts';
+import { LEVELS, levelOfLabels, numberedLevel } from './level.ts';
 import type { Level } from './level.ts';
 import type { LogStream } from './log-stream.ts';
 
@@ -19,9 +19,9 @@ const ENTRY_BYTES = 16;
 /** Encodes lines for the journal. The store reads them from there, too. */
 export const encodeRecord = (streams: readonly LogStream[]): Uint8Array => {
   const contexts = new Map<string, { readonly index: number; readonly context: RecordContext }>();
-  const contextOf = (labels: Labels, metadata: Labels): number => {
+  const contextOf = (labels: Labels, metadata: Labels, numbered: Level | null): number => {
     const keys = Object.keys(metadata);
-    const level = (keys.length === 0 ? null : levelOfLabels(metadata)) ?? levelOfLabels(labels);
+    const level = (keys.length === 0 ? null : levelOfLabels(metadata)) ?? levelOfLabels(labels) ?? numbered;
     const key = `${level ?? ''}\n${keys.join('\n')}`;
     let known = contexts.get(key);
     if (known === undefined) {
@@ -42,13 +42,14 @@ export const encodeRecord = (streams: readonly LogStream[]): Uint8Array => {
       lines.text(labels[name] ?? '');
     }
     lines.varint(entries.length);
-    const bare = contextOf(labels, {});
+    const bare = contextOf(labels, {}, null);
     let before = 0;
     for (const { us, ns, line, metadata } of entries) {
       const values = Object.values(metadata);
+      const numbered = numberedLevel(line);
       lines.signed(us - before);
       lines.varint(ns);
-      lines.varint(values.length === 0 ? bare : contextOf(labels, metadata));
+      lines.varint(values.length === 0 && numbered === null ? bare : contextOf(labels, metadata, numbered));
       lines.text(line);
       for (const value of values) lines.text(value);
       before = us;

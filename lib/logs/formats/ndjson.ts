@@ -1,13 +1,15 @@
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { levelOfWord } from '../level.ts';
+import { fieldOf, jsonFields } from '../json-fields.ts';
+import { levelOfFields, PINO_LEVELS } from '../level.ts';
+import type { Level } from '../level.ts';
 import { MAX } from '../limits.ts';
 import type { LogEntry, LogStream } from '../log-stream.ts';
 
-import { instantOf } from './instant.ts';
+import { linesOf } from './json-lines.ts';
+import { timeOfFields } from './json-time.ts';
 
-const TIMES = ['ts', 'time', '@timestamp', 'timestamp', 't'];
 const TEXTS = ['msg', 'message', '@message', 'log', 'body'];
 const LEVELS = ['level', 'severity', 'lvl', 'log.level'];
 /** What identifies the source of a line: it becomes a label of the stream. */
@@ -24,32 +26,15 @@ const SOURCES: Readonly<Record<string, string>> = {
   instance: 'instance',
   pod: 'pod',
 };
-/** The numbers that pino and bunyan write. */
-const PINO_LEVELS: ReadonlyMap<string, string> = new Map([
-  ['10', 'trace'],
-  ['20', 'debug'],
-  ['30', 'info'],
-  ['40', 'warn'],
-  ['50', 'error'],
-  ['60', 'critical'],
-]);
-/** Earlier times are durations, or dates without a year, which `Date.parse` puts into 2001. */
-const EARLIEST_US = Date.UTC(2002, 0) * 1000;
-
-/** Seconds, milliseconds, microseconds or nanoseconds since 1970, by their size. */
-const instantFrom = (value: unknown): Pick<LogEntry, 'us' | 'ns'> | null => {
-  const text = typeof value === 'number' ? String(value) : typeof value === 'string' ? value : '';
-  if (/^\d{17,19}$/.test(text) && typeof value === 'string') return instantOf(text);
-  const number = Number(text);
-  const ms = text === '' ? Number.NaN : Number.isNaN(number) ? Date.parse(text) : number;
-  if (Number.isNaN(ms) || ms <= 0) return null;
-  const isDate = Number.isNaN(number);
-  const fraction = isDate ? /\.\d{3}(\d{1,6})/.exec(text)?.[1]?.padEnd(6, '0') : undefined;
-  if (fraction !== undefined)
-    return { us: ms * 1000 + Number(fraction.slice(0, 3)), ns: Number(fraction.slice(3)) };
-  const factor = isDate || (ms >= 1e11 && ms < 1e14) ? 1e3 : ms < 1e11 ? 1e6 : ms < 1e17 ? 1 : 1e-3;
-  return { us: Math.round(ms * factor), ns: 0 };
-};
+/** Where some loggers have the same. These only count if the line has none of the above. */
+const OTHER_SOURCES = [
+  ['host.name', 'host'],
+  ['_HOSTNAME', 'host'],
+  ['MachineName', 'host'],
+  ['service.name', 'service_name'],
+  ['SYSLOG_IDENTIFIER', 'app'],
+] as const;
+const ID = /^(?:(trace[_.]?id|@tr)|span[_.]?id|@sp)$/i;
 
 /** How many fields a flat JSON object has in its text, where loggers may repeat a name. */
 const writtenFields = (line: string): number =>
@@ -64,46 +49,50 @@ export interface ReadLine {
   readonly entry: LogEntry;
 }
 
+const isLabelValue = (value: unknown): value is string =>
+  typeof value === 'string' && value !== '' && value.length <= MAX.labelValue;
+
+/** Whether a level says all that was written: `notice` is more than `info`. */
+const isSameLevel = (written: unknown, level: Level | null): boolean => {
+  const word =
+    typeof written === 'string' || typeof written === 'number' ? String(written).toLowerCase() : '';
+  return (PINO_LEVELS.get(word) ?? word) === level;
+};
+
 /** Reads a line that may be a JSON object. Other text is the line itself. */
 const readJsonLine = (line: string, now: Ms): ReadLine => {
-  const plain = { labels: {}, entry: { us: now * 1000, ns: 0, line, metadata: {} } };
-  if (!line.startsWith('{')) return plain;
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(line);
-  } catch {
-    return plain;
-  }
-  const fields = new Map<string, unknown>(Object.entries(Object(parsed)));
-  const take = (names: readonly string[]): unknown => {
-    const found = names.find((name) => fields.has(name));
-    return found === undefined ? undefined : fields.get(found);
-  };
-  const level = take(LEVELS);
-  const written = typeof level === 'string' || typeof level === 'number' ? String(level).toLowerCase() : '';
-  const word = PINO_LEVELS.get(written) ?? levelOfWord(written);
+  const arrival = { us: now * 1000, ns: 0 };
+  const fields = jsonFields(line);
+  if (fields === null) return { labels: {}, entry: { ...arrival, line, metadata: {} } };
+  const take = (names: readonly string[]): unknown =>
+    names.map((name) => fields[name]).find((value) => value !== undefined);
+  const level = levelOfFields(fields);
   const labels = new Map<string, string>();
   const ids = new Map<string, string>();
-  for (const [name, value] of fields) {
-    if (typeof value !== 'string' || value.length > MAX.labelValue) continue;
+  const entries = Object.entries(fields);
+  for (const [name, value] of entries) {
+    if (!isLabelValue(value)) continue;
     const label = Object.hasOwn(SOURCES, name) ? SOURCES[name] : undefined;
-    if (label !== undefined && value !== '') labels.set(label, value);
-    if (/^(?:trace|span)_?id$/i.test(name))
-      ids.set(name.toLowerCase().startsWith('trace') ? 'trace_id' : 'span_id', value.toLowerCase());
+    if (label !== undefined) labels.set(label, value);
+    const id = ID.exec(name);
+    if (id !== null) ids.set(id[1] === undefined ? 'span_id' : 'trace_id', value.toLowerCase());
   }
-  const instant = instantFrom(take(TIMES));
-  const at = instant !== null && instant.us >= EARLIEST_US ? instant : null;
+  const time = timeOfFields(fields, now);
   const text = take(TEXTS);
   // A message needs no JSON around it if each of the other fields is stored elsewhere.
   const stored =
-    1 + labels.size + ids.size + Number(at !== null) + Number(word === written || PINO_LEVELS.has(written));
-  const isBare = typeof text === 'string' && fields.size === stored && writtenFields(line) === stored;
+    1 + labels.size + ids.size + Number(time?.isGuess === false) + Number(isSameLevel(take(LEVELS), level));
+  const isBare = typeof text === 'string' && entries.length === stored && writtenFields(line) === stored;
+  for (const [name, label] of OTHER_SOURCES) {
+    const value = fieldOf(fields, name);
+    if (isLabelValue(value) && !labels.has(label)) labels.set(label, value);
+  }
   return {
     labels: Object.fromEntries(labels),
     entry: {
-      ...(at ?? { us: now * 1000, ns: 0 }),
+      ...(time?.at ?? arrival),
       line: isBare ? text : line,
-      metadata: Object.fromEntries(word === null ? ids : [['level', word], ...ids]),
+      metadata: Object.fromEntries(level === null ? ids : [['level', level], ...ids]),
     },
   };
 };
@@ -117,10 +106,4 @@ export const groupLines = (lines: readonly ReadLine[]): readonly LogStream[] =>
 
 /** Reads a JSON object from each line of a text. */
 export const parseNdjson = (text: string, now: Ms): readonly LogStream[] =>
-  groupLines(
-    text
-      .replace(/^\uFEFF/, '')
-      .split(/\r?\n/)
-      .filter((line) => line !== '')
-      .map((line) => readJsonLine(line, now)),
-  );
+  groupLines(linesOf(text).map((line) => readJsonLine(line, now)));

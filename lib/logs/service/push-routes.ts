@@ -1,4 +1,5 @@
 import { codeOf } from '#lib/model/code-of.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -33,9 +34,6 @@ const decode = (read: () => readonly LogStream[]): readonly LogStream[] => {
     throw refusal('malformed', messageOf(cause));
   }
 };
-
-const textOf = ({ buffer, byteOffset, length }: Uint8Array): string =>
-  Buffer.from(buffer, byteOffset, length).toString();
 
 /** Lines without a time get that of their arrival (opentelemetry-proto, `logs.proto`: `observed_time_unix_nano`). */
 const withTime = (streams: readonly LogStream[], now: Ms): readonly LogStream[] =>
@@ -85,7 +83,7 @@ export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRo
   /** Loki’s clients send everything but JSON as a protobuf message in a snappy block, whatever the headers say. */
   const receiveLoki = inText((request) =>
     contentTypeOf(request) === JSON_TYPE
-      ? store(request, valuesInText, (body) => parseLokiJson(textOf(body)))
+      ? store(request, valuesInText, (body) => parseLokiJson(decodeText(body)))
       : store(request, valuesInProtobuf, parseLokiProtobuf, 'snappy'),
   );
 
@@ -102,7 +100,7 @@ export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRo
   );
 
   const receiveNdjson = inText((request) =>
-    store(request, valuesInText, (body) => parseNdjson(textOf(body), clock.wall())),
+    store(request, valuesInText, (body) => parseNdjson(decodeText(body), clock.wall())),
   );
 
   const receiveSyslog = inText((request) =>

@@ -195,7 +195,13 @@ const respondFor = async ({ methods }: Resource, params: Params, request: Reques
     const allow = [...methods.keys(), ...(methods.has('GET') ? ['HEAD'] : []), 'OPTIONS'].sort().join(', ');
     return request.method === 'OPTIONS'
       ? new Response(null, { status: 204, headers: { allow, ...cors } })
-      : new Response(null, { status: 405, headers: { allow } });
+      : Response.json(
+          {
+            code: 'bad-request',
+            message: `${request.method} isn’t allowed here; use ${[...methods.keys()].join(' or ')}`,
+          },
+          { status: 405, headers: { allow } },
+        );
   }
   const response = await runFor(operation, params, request);
   for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);

@@ -68,7 +68,9 @@ const withHeaders = (request: Request, response: Response): Response => {
 
 /** The response to a request of the API, unless it may not be made or comes too early. It lacks `headersFor`. */
 const answer = async (request: Request): Promise<Response> => {
-  const { pathname } = new URL(request.url);
+  const written = new URL(request.url).pathname;
+  // People type ping URLs into crontabs, where nobody sees a 404.
+  const pathname = written.startsWith('/api/ping/') ? written.replace(/\/$/, '') : written;
   return (await instead(request, pathname)) ?? (await holdingBody(request, () => handle(request, pathname)));
 };
 

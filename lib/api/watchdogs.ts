@@ -115,7 +115,9 @@ const isResolution = async (request: Request): Promise<boolean> =>
 
 /** Records a ping. @param ending what follows the token in the URL; null: nothing */
 export const ping = async (request: Request, token: string, ending: string | null): Promise<Response> => {
-  const signal = ending === null ? 'success' : signalOf(ending);
+  // Scripts that were written for Uptime Kuma report a failure in the query.
+  const isDown = new URL(request.url).searchParams.get('status')?.toLowerCase() === 'down';
+  const signal = ending === null ? (isDown ? 'fail' : 'success') : signalOf(ending);
   await live().watchdogs.ping(token, (await isResolution(request)) ? null : signal);
   return new Response('OK\n', { headers: { 'content-type': 'text/plain', 'cache-control': 'no-store' } });
 };

@@ -93,3 +93,14 @@ test('bytes that nobody asked for end the connection', () => {
   assert.equal(reader.isDone, true);
   assert.equal(reader.isReusable, false);
 });
+
+test('headers may end in LF alone', () => {
+  const end = fc.constantFrom('\n', '\r\n');
+  fc.assert(
+    fc.property(sizes, end, end, end, (pieces, a, b, c) => {
+      const reader = readIn(Buffer.from(`HTTP/1.1 200 OK${a}Content-Length: 5${b}${c}x\r\n\r\n`), pieces);
+      assert.deepEqual([reader.isDone, reader.body.toString()], [true, 'x\r\n\r\n']);
+    }),
+    { seed: 1 },
+  );
+});

@@ -1,8 +1,9 @@
 const CR = 0x0d;
 const LF = 0x0a;
-const HEAD_END = '\r\n\r\n';
+/** Exporters that are shell scripts end their lines in LF alone (RFC 9112, 2.2). */
+const HEAD_END = /\n\r?\n/;
 /** Searching for bytes is faster than for a string. */
-const HEAD_END_BYTES = Buffer.from(HEAD_END);
+const HEAD_END_BYTES = Buffer.from('\r\n\r\n');
 const START = 'HTTP/1.';
 const MAX_HEAD_BYTES = 65_536;
 /** A little room, so that a body that grows slowly needs no new buffer each time. */
@@ -34,9 +35,9 @@ interface Head {
   readonly length: number | null;
 }
 
-/** @param text without the empty line at its end. @throws MalformedResponse */
+/** @param text with the empty line at its end. @throws MalformedResponse */
 const parseHead = (text: string): Head => {
-  const [first = '', ...lines] = text.split('\r\n');
+  const [first = '', ...lines] = text.split(/\r?\n/).slice(0, -2);
   const [, minor, status] = /^HTTP\/1\.([01]) (\d{3})(?: |$)/.exec(first) ?? [];
   if (status === undefined) throw new MalformedResponse('the response isn’t HTTP/1.1');
   const headers = new Map<string, string>();
@@ -49,7 +50,7 @@ const parseHead = (text: string): Head => {
   const connection = headers.get('connection')?.toLowerCase() ?? '';
   const length = headers.get('content-length');
   return {
-    bytes: Buffer.from(text + HEAD_END, 'latin1'),
+    bytes: Buffer.from(text, 'latin1'),
     status: Number(status),
     headers,
     isReusable: minor === '1' ? !connection.includes('close') : connection.includes('keep-alive'),
@@ -134,16 +135,18 @@ export class ResponseReader {
     const chunk = memory.subarray(0, length);
     const before = this.#head.length;
     const until = chunk.indexOf(HEAD_END_BYTES);
-    this.#head += chunk.toString('latin1', 0, until === -1 ? chunk.length : until + HEAD_END.length);
-    const end = this.#head.indexOf(HEAD_END, Math.max(0, before - 3));
-    if (end === -1) {
+    this.#head += chunk.toString('latin1', 0, until === -1 ? chunk.length : until + HEAD_END_BYTES.length);
+    const from = Math.max(0, before - 2);
+    const found = HEAD_END.exec(this.#head.slice(from));
+    if (found === null) {
       if (!this.#head.startsWith(START.slice(0, this.#head.length)))
         throw new MalformedResponse('the response isn’t HTTP/1.1');
       if (this.#head.length > MAX_HEAD_BYTES) throw new MalformedResponse('the headers don’t end');
       return chunk.length;
     }
+    const end = from + found.index + found[0].length;
     const head = parseHead(this.#head.slice(0, end));
-    const at = end + 4 - before;
+    const at = end - before;
     if (Math.floor(head.status / 100) === 1) {
       this.#head = '';
       return at < chunk.length ? at + this.#readHead(chunk.subarray(at), length - at) : at;

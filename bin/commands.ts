@@ -46,13 +46,18 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   'check-config': {
     usage: {
-      FILE: 'Check a configuration file. With `--url`, also show which scrape targets would change there.',
+      'FILE…':
+        'Check configurations with their rule and target files, or an `alertmanager.yml`. With `--url`, also show which scrape targets would change there.',
     },
-    options: ['url'],
-    run: async ([file], { url }) =>
-      file === undefined
-        ? fail('check-config needs a file')
-        : (await import('./check-config.ts')).checkConfig(file, url),
+    options: ['url', 'alertmanager.config.file', 'enable-feature'],
+    run: async (files, options) => {
+      if (files.length === 0) return fail('check-config needs a file');
+      const { checkConfig } = await import('./check-config.ts');
+      let code = 0;
+      for (const file of files)
+        code = Math.max(code, await checkConfig(file, options.url, options['alertmanager.config.file']));
+      return code;
+    },
   },
   'check-rules': {
     usage: { 'FILE…': 'Check rule files.' },

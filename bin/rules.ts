@@ -8,6 +8,7 @@ import type { RuleProblem } from '#lib/alerting/rules/problem.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
 import { failureText, runTestFile } from '#lib/alerting/rules/unit-test/run.ts';
 import { readTestFile } from '#lib/alerting/rules/unit-test/test-file.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 
 /** The content of a file, or its errors, one per line. */
 type Read<Value> =
@@ -21,16 +22,16 @@ const wrong = (
   wrong: problems.map(ruleProblemText),
 });
 
-const readText = async (file: string): Promise<Read<string>> => {
+export const readText = async (file: string): Promise<Read<string>> => {
   try {
-    return { ok: true, value: await readFile(file, 'utf8') };
+    return { ok: true, value: decodeText(await readFile(file)) };
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     return { ok: false, wrong: [`${file} cannot be read: ${reason}`] };
   }
 };
 
-const readRules = async (file: string, intervalMs: number): Promise<Read<readonly RuleGroup[]>> => {
+export const readRules = async (file: string, intervalMs: number): Promise<Read<readonly RuleGroup[]>> => {
   const text = await readText(file);
   if (!text.ok) return text;
   const read = readRuleFile(text.value, file, { source: 'file', intervalMs, checkExpr });

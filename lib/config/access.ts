@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 
+import { codeOf } from '#lib/model/code-of.ts';
 import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
@@ -66,6 +67,12 @@ type CredentialKeys = Omit<AccessKeys, 'tls_config'>;
 
 export type Path = readonly PropertyKey[];
 
+/**
+ * Decides about a file that doesn't exist.
+ * @returns a text to go on with; null: it is a problem
+ */
+export type OnMissing = (at: Path, file: string) => string | null;
+
 /** Reads credentials, and keeps a list of the files they come from. */
 export interface AccessReader {
   /**
@@ -84,8 +91,8 @@ export interface AccessReader {
   report(at: Path, message: string): void;
   /** A reader for the settings in another file, which shares the list of files. */
   within(file: string, report: AccessReader['report']): AccessReader;
-  /** Adds files that another reader has read. */
-  follow(more: readonly string[]): void;
+  /** The same reader, with its own decision about missing files. */
+  tolerating(onMissing: OnMissing): AccessReader;
   readonly files: readonly string[];
   /** Relative file names start here. */
   readonly folder: string;
@@ -98,6 +105,7 @@ export interface AccessReader {
 export const createAccessReader = (
   file: string | null,
   report: (at: Path, message: string) => void,
+  onMissing: OnMissing = () => null,
   files: string[] = [],
 ): AccessReader => {
   const folder = file === null ? process.cwd() : path.dirname(path.resolve(file));
@@ -107,16 +115,17 @@ export const createAccessReader = (
     try {
       return decodeText(readFileSync(full));
     } catch (cause) {
-      report(at, `${what} cannot be read: ${messageOf(cause)}`);
-      return null;
+      const substitute = codeOf(cause) === 'ENOENT' ? onMissing(at, full) : null;
+      if (substitute === null) report(at, `${what} cannot be read: ${messageOf(cause)}`);
+      return substitute;
     }
   };
   /** A value from the configuration or from a separate file. */
   const valueOf = (block: Readonly<Record<string, unknown>>, key: string, at: Path): string | null => {
     const inline = block[key];
     const named = block[`${key}_file`];
-    if (typeof named !== 'string') return typeof inline === 'string' ? inline : null;
-    if (inline !== undefined) report([...at, key], `give ${key} or ${key}_file, not both`);
+    if (typeof named !== 'string' || named === '') return typeof inline === 'string' ? inline : null;
+    if (inline !== undefined && inline !== '') report([...at, key], `give ${key} or ${key}_file, not both`);
     return readAt(named, [...at, `${key}_file`], `${key}_file`);
   };
 
@@ -166,8 +175,8 @@ export const createAccessReader = (
   return {
     files,
     folder,
-    within: (other, reportThere) => createAccessReader(other, reportThere, files),
-    follow: (more) => void files.push(...more),
+    within: (other, reportThere) => createAccessReader(other, reportThere, onMissing, files),
+    tolerating: (decide) => createAccessReader(file, report, decide, files),
     report,
     file: (name, at) => readAt(name, at, name),
     text: readText,

@@ -37,12 +37,21 @@ export const alertingKeys = z.strictObject({
 
 export const alertingConfig = (
   keys: z.infer<typeof alertingKeys> | null | undefined,
-  reading: Pick<Reading, 'access' | 'writtenAt'>,
+  reading: Reading,
 ): AlertingConfig => ({
   relabel: keys?.alert_relabel_configs ?? [],
   alertmanagers: (keys?.alertmanagers ?? []).map((entry, i) => {
-    const { access } = reading;
+    const { access, warnings, places } = reading;
     const at = ['alerting', 'alertmanagers', i];
+    const hasUrl = entry.static_configs.some(({ targets }) => targets.some((target) => target.includes('/')));
+    if (hasUrl && entry.relabel_configs.length === 0)
+      warnings.push({
+        ...places(
+          [...at, 'static_configs'],
+          'a target is a URL; write host:port, with scheme and path_prefix',
+        ),
+        failsCheck: true,
+      });
     return {
       timeoutMs: entry.timeout,
       scheme: entry.scheme,

@@ -182,6 +182,8 @@ export interface TargetSources {
 
 export interface ScrapeJob extends TargetSources {
   readonly name: string;
+  /** Why every scrape fails without a request; absent: there is no such reason. */
+  readonly refusal?: string;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;
   readonly scheme: 'http' | 'https';

@@ -7,6 +7,7 @@ import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
 
 import type { AccessReader, Path } from './access.ts';
+import { discoveryFault } from './discovery-faults.ts';
 import { httpKeys, httpOptionsOf } from './http-keys.ts';
 import type { HttpKeys } from './http-keys.ts';
 import type { Reading } from './reading.ts';
@@ -31,11 +32,13 @@ export const discoveriesOf = (
   block: z.infer<z.ZodObject<typeof discoveryKeys>>,
   at: Path,
   areAddresses: boolean,
-  { access, writtenAt }: Pick<Reading, 'access' | 'writtenAt'>,
+  { access, writtenAt, warnings, places }: Reading,
 ): DiscoveryConfig[] =>
   DISCOVERY_KINDS.flatMap(({ key, hasAccess }) =>
     (block[key] ?? []).map((entry, i) => {
       const path = [...at, key, i];
+      const fault = discoveryFault(key, writtenAt(path));
+      if (fault !== null) warnings.push({ ...places(path, fault), failsCheck: true });
       return {
         key,
         settings: writtenAt(path),

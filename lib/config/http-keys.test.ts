@@ -82,7 +82,6 @@ test('settings that contradict each other or are forbidden have their line', () 
     /:4:5: give proxy_url or proxy_from_environment, not both/,
   );
   assert.match(problemsOf('http_headers: { Host: { values: [a] } }'), /:3:\d+: .*this header can’t be set/);
-  assert.match(problemsOf('http_headers: { X: { files: [none] } }'), /:3:\d+: none cannot be read/);
   assert.match(problemsOf('proxy_url: ftp://p'), /isn’t the URL of a proxy/);
 });
 

@@ -19,9 +19,10 @@ const RESERVED =
 const proxyKeys = {
   proxy_url: z
     .url({
-      protocol: /^(?:https?|socks5)$/,
+      protocol: /^(?:https?|socks5h?)$/,
       error: 'isn’t the URL of a proxy. Example: http://10.0.0.9:3128',
     })
+    .transform((url) => url.replace(/^socks5h:/, 'socks5:')) // Go takes them for the same
     .optional(),
   no_proxy: z.string().optional(),
   proxy_from_environment: flag.default(false),

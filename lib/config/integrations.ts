@@ -37,10 +37,15 @@ const GLOBALS: ReadonlySet<string> = new Set([
   ),
 ]);
 
+/** Alertmanager's defaults for services that Quorate doesn't have. */
+const FOREIGN_GLOBAL = /^(?:jira|rocketchat|slack_app|victorops|webex|wechat)_/;
+
 /** Reads `global` and `templates`, and warns about keys that no receiver type uses. */
 export const notifyDefaults = ({ global, templates }: NotifyKeys, reading: NotifyReading): NotifyDefaults => {
   const unused = Object.keys(global).filter((name) => !GLOBALS.has(name));
-  warnOfUnused(global, unused, GLOBAL, reading.warn);
+  for (const name of unused)
+    if (FOREIGN_GLOBAL.test(name)) warnOfUnused(global, [name], GLOBAL, reading.warn);
+    else reading.fault([...GLOBAL, name], `unknown key ${name} in global; remove it or correct the spelling`);
   return {
     global,
     files: templateFiles(templates, reading),

@@ -262,10 +262,9 @@ void test('accepts seeds instead of members, and reports the line of a cluster w
   );
 });
 
-void test('rejects an invalid port with its line, in every block', () => {
+void test('rejects an invalid port with its line, in every block that Prometheus doesn’t have', () => {
   const target = 'static_configs: [{ targets: ["127.0.0.1:99999"] }]';
   for (const text of [
-    `scrape_configs:\n  - job_name: a\n    ${target}\n`,
     `heartbeats:\n  - name: a\n    ${target}\n`,
     clusterOf('seeds: ["127.0.0.1:99999"]'),
     clusterOf('members: [{ address: "127.0.0.1:99999" }]'),
@@ -415,4 +414,28 @@ void test('a scrape job accepts credentials and TLS settings without a warning',
   assert.deepEqual(loaded.warnings, []);
   const { access } = loaded.config.scrapes[0] ?? assert.fail();
   assert.deepEqual([access.authorization, access.tls?.insecure], ['Bearer t', true]);
+});
+
+void test('a key without a value is an empty text in relabeling and matching, and a second document is a warning', () => {
+  const loaded = loadConfig(
+    `scrape_configs: [{ job_name: a, body_size_limit: 1KB1B, relabel_configs: [{ target_label: x, replacement: }] }]
+notify: { route: { receiver: r, routes: [{ match: { team: } }] }, receivers: [{ name: r }] }
+---
+more: 1`,
+    'q.yml',
+  );
+  assert.ok(loaded.ok);
+  const {
+    scrapes: [job],
+    notify,
+  } = loaded.config;
+  assert.deepEqual([job?.relabel[0]?.replacement, job?.limits.bodyBytes], ['', 1025]);
+  assert.deepEqual(
+    notify?.route.routes[0]?.matchers.map(({ name, value }) => [name, value]),
+    [['team', '']],
+  );
+  assert.deepEqual(
+    loaded.warnings.map(({ line }) => line),
+    [4],
+  );
 });

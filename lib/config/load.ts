@@ -9,8 +9,9 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { HeartbeatJob } from '#lib/detection/config.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
-import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
+import { createAccessReader } from './access.ts';
+import type { OnMissing } from './access.ts';
 import { alertingConfig } from './alerting-keys.ts';
 import { hostsOf } from './addresses.ts';
 import { authConfig } from './auth-keys.ts';
@@ -20,8 +21,8 @@ import { externalLabels } from './external-labels.ts';
 import { isAlertmanagerConfig, notifyOf } from './notify-source.ts';
 import { otlpKeys, otlpSettings } from './otlp-keys.ts';
 import { pullConfig, pullKeys } from './pull-keys.ts';
-import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
-import type { Places, Reading } from './reading.ts';
+import { createReading, parseConfig, parseKeys } from './reading.ts';
+import type { ConfigDocument, Places, Reading } from './reading.ts';
 import { forwardKeys, forwards, readFrom, readFromKeys, remoteReads, remoteWrites } from './remote-keys.ts';
 import { detectionKeys, globalKeys, rootKeys } from './schema.ts';
 import { scrapeClasses } from './scrape-classes.ts';
@@ -304,19 +305,20 @@ const assemble = (
 
 export interface LoadOptions {
   /** An `alertmanager.yml`; by default, the one that `--alertmanager.config.file` names. */
-  readonly alertmanagerFile?: string | null;
+  readonly alertmanagerFile?: string | null | undefined;
+  /** For checks on a machine that doesn't have the secrets. */
+  readonly onMissing?: OnMissing;
 }
 
 const configIn = (
-  document: Document,
-  lines: LineCounter,
+  parsed: ConfigDocument,
   file: string | null,
   text: string,
-  { alertmanagerFile = process.env.QUORATE_ALERTMANAGER_CONFIG || null }: LoadOptions,
+  { alertmanagerFile = process.env.QUORATE_ALERTMANAGER_CONFIG || null, onMissing }: LoadOptions,
 ): Loaded => {
-  const reading = createReading(document, lines, file);
+  const reading = createReading(parsed, file, (report) => createAccessReader(file, report, onMissing));
   const { problems, warnings, places, access, hosts } = reading;
-  if (isAlertmanagerConfig(document)) {
+  if (isAlertmanagerConfig(parsed.document)) {
     const remedy = 'name it by --alertmanager.config.file, or by alertmanager_config_file in quorate.yml';
     return {
       ok: false,
@@ -324,16 +326,11 @@ const configIn = (
       files: [],
     };
   }
-  const parsed = rootKeys.safeParse(document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
-  if (!parsed.success)
-    return {
-      ok: false,
-      problems: parsed.error.issues.flatMap((issue) => issueProblems(issue, places)),
-      files: [],
-    };
-  const config = assemble(parsed.data, file, alertmanagerFile, reading);
+  const root = parseKeys(rootKeys, reading.writtenAt([]), reading);
+  if (root === null) return { ok: false, problems, files: [] };
+  const config = assemble(root, file, alertmanagerFile, reading);
   const unblocked = unblockedSubnets(config.unblockedAddresses);
-  const monitored = hostsOf(parsed.data).map((host) => ({ ...host, places }));
+  const monitored = hostsOf(root).map((host) => ({ ...host, places }));
   for (const { at, host, places: inFile } of [...monitored, ...hosts]) {
     const blocked = blockedText(host, host, unblocked);
     if (blocked !== null) warnings.push(inFile(at, blocked));
@@ -353,11 +350,20 @@ const configIn = (
  */
 export const loadConfig = (text: string, file: string | null, options: LoadOptions = {}): Loaded => {
   const parsed = parseConfig(text, file);
-  return parsed.ok ? configIn(parsed.document, parsed.lines, file, text, options) : { ...parsed, files: [] };
+  return parsed.ok ? configIn(parsed, file, text, options) : { ...parsed, files: [] };
 };
 
 /** Like `loadConfig`, for settings that never were a text. Parsing one would take about five times as long. */
 export const loadSettings = (settings: object, file: string): Loaded =>
-  configIn(new Document(settings, { aliasDuplicateObjects: false }), new LineCounter(), file, '', {
-    alertmanagerFile: null,
-  });
+  configIn(
+    {
+      document: new Document(settings, { aliasDuplicateObjects: false }),
+      lines: new LineCounter(),
+      warnings: [],
+    },
+    file,
+    '',
+    {
+      alertmanagerFile: null,
+    },
+  );

@@ -1,7 +1,9 @@
-import { parseDocument, stringify } from 'yaml';
+import { LineCounter, stringify } from 'yaml';
 
 import { isPublicParameter, maskUrl, SECRET } from '#lib/model/secret.ts';
-import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
+import { ALL_ALIASES, limitedDocuments } from '#lib/model/yaml-limits.ts';
+
+import { CONFIG_LIMITS } from './reading.ts';
 
 /** Keys with a secret as value. The names of files with secrets aren't secret. */
 const SECRET_KEY = /^(?:password|credentials|secrets|key|body|.*(?:secret|token)|.*_key)$/;
@@ -69,6 +71,7 @@ const masked = (value: unknown): unknown => {
  * comments, which may contain former settings.
  */
 export const maskedText = (text: string): string => {
-  const settings: unknown = parseDocument(text, { merge: true }).toJS(ALL_ALIASES);
+  const [document] = limitedDocuments(text, new LineCounter(), {}, CONFIG_LIMITS);
+  const settings: unknown = document?.toJS(ALL_ALIASES) ?? null;
   return settings === null ? '' : stringify(masked(settings), { aliasDuplicateObjects: false, lineWidth: 0 });
 };

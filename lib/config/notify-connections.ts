@@ -2,7 +2,6 @@ import path from 'node:path';
 
 import type { Integration } from '#lib/alerting/routing/route.ts';
 
-import { createAccessReader } from './access.ts';
 import type { AccessReader, Path } from './access.ts';
 import { httpOptionsOf } from './http-keys.ts';
 import type { HttpKeys } from './http-keys.ts';
@@ -13,12 +12,8 @@ import type { NotifyReading } from './notify-reading.ts';
 export type Connection = Pick<Integration, 'authorization' | 'connection'>;
 
 /** Reads settings whose mistakes are faults: a certificate that one receiver lacks must not stop all monitoring. */
-export const leniently = <T>({ access, fault }: NotifyReading, read: (access: AccessReader) => T): T => {
-  const lenient = createAccessReader(path.join(access.folder, 'quorate.yml'), fault);
-  const result = read(lenient);
-  access.follow(lenient.files);
-  return result;
-};
+export const leniently = <T>({ access, fault }: NotifyReading, read: (access: AccessReader) => T): T =>
+  read(access.within(path.join(access.folder, 'quorate.yml'), fault));
 
 const DIRECT: Connection = {
   authorization: null,

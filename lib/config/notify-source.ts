@@ -10,7 +10,7 @@ import type { NotifyConfig } from './config.ts';
 import { notifyKeys } from './notify-keys.ts';
 import type { NotifyReading } from './notify-reading.ts';
 import { notifyConfig } from './notify.ts';
-import { createPlaces, issueProblems, parseConfig, typeError } from './reading.ts';
+import { createPlaces, issueProblems, parseConfig, parseKeys } from './reading.ts';
 import type { Places, Reading } from './reading.ts';
 import type { rootKeys } from './schema.ts';
 
@@ -44,16 +44,14 @@ const notifyInFile = (file: string, reading: Reading): NotifyConfig | null => {
     return null;
   }
   const inFile = createPlaces(parsed.document, parsed.lines, file);
-  const keys = notifyKeys.safeParse(parsed.document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
-  if (!keys.success) {
-    problems.push(...keys.error.issues.flatMap((issue) => issueProblems(issue, inFile)));
-    return null;
-  }
+  const keys = parseKeys(notifyKeys, parsed.document.toJS(ALL_ALIASES) ?? {}, { problems, places: inFile });
+  if (keys === null) return null;
+  reading.warnings.push(...parsed.warnings);
   // Paths begin with `notify`, which is the whole file here.
   const places: Places = (at, message) => inFile(at.slice(1), message);
   const report = (at: Path, message: string): void => void problems.push(places(at, message));
   const access = reading.access.within(file, report);
-  return notifyConfig(keys.data, {
+  return notifyConfig(keys, {
     ...notifyReading({ ...reading, places, access }),
     invalid: (issue) => problems.push(...issueProblems({ ...issue, path: issue.path.slice(1) }, inFile)),
   });
@@ -82,6 +80,13 @@ export const notifyOf = (
       places(
         ['alerting', 'alertmanagers'],
         `alerts go to these Alertmanagers and also to the receivers of ${path.basename(file)}, so people may be notified twice; remove the ones that Quorate replaces`,
+      ),
+    );
+  if ((root.alerting?.alert_relabel_configs.length ?? 0) > 0)
+    warnings.push(
+      places(
+        ['alerting', 'alert_relabel_configs'],
+        `alert_relabel_configs have no effect on the routes of ${path.basename(file)}; set the labels in the rules, or drop alerts by a route`,
       ),
     );
   return notifyInFile(file, reading);

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 
-import { templateProblem } from '#lib/alerting/receivers/template.ts';
+import { syntaxProblem } from '#lib/alerting/receivers/template.ts';
 
 import type { Path } from './access.ts';
 import type { NotifyReading } from './notify-reading.ts';
@@ -19,15 +19,15 @@ export const textsIn = (value: unknown, path: Path): (readonly [Path, string])[]
  * `templates`).
  * @param patterns file names, with wildcards
  */
-export const templateFiles = (patterns: readonly string[], { access, warn }: NotifyReading): string[] =>
+export const templateFiles = (patterns: readonly string[], { access, fault }: NotifyReading): string[] =>
   patterns.flatMap((pattern, i) => {
     const at = ['notify', 'templates', i];
     return globSync(pattern, { cwd: access.folder })
       .toSorted()
       .flatMap((name) => {
         const text = access.file(name, at) ?? '';
-        const problem = templateProblem(text);
-        if (problem !== null) warn(at, `${name} is left out: ${problem}`);
+        const problem = syntaxProblem(text);
+        if (problem !== null) fault(at, `${name} is left out: ${problem}`);
         return problem === null ? [text] : [];
       });
   });

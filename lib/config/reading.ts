@@ -1,15 +1,14 @@
-import { isMap, isNode, isScalar, isSeq, LineCounter, visit } from 'yaml';
-import type { Document } from 'yaml';
+import { Document, isMap, isPair, Scalar, isScalar, isSeq, LineCounter, visit } from 'yaml';
 import type { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { ALL_ALIASES, limitedDocument, LimitExceeded } from '#lib/model/yaml-limits.ts';
-import { errorsIn, offsetOf } from '#lib/model/yaml-place.ts';
+import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml-limits.ts';
+import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml-place.ts';
 
-import { createAccessReader } from './access.ts';
 import type { AccessReader, Path } from './access.ts';
 import type { PlacedHost } from './addresses.ts';
 import type { ConfigProblem } from './config.ts';
+import { removeEmptyValues, valueAt } from './empty-values.ts';
 import { INERT } from './schema.ts';
 
 /** The name of a text that isn't from a file, in messages. */
@@ -46,6 +45,8 @@ const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
     }
     for (const { key, value } of at.items) {
       if (!isScalar(key)) continue;
+      if (key.source === '<<')
+        for (const merged of isSeq(value) ? value.items : [value]) sweep(merged, path, name);
       const inner = name === '' ? String(key.value) : `${name}.${String(key.value)}`;
       if (Object.keys(INERT).some((each) => each.startsWith(inner)))
         sweep(value, [...path, String(key.value)], inner);
@@ -57,6 +58,12 @@ const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
 
 /** An empty value turns these on. */
 const PRESENT: ReadonlySet<unknown> = new Set(['tcp']);
+/** Without a value, these are empty texts instead of their defaults. */
+const EMPTIED: ReadonlySet<unknown> = new Set(['regex', 'replacement', 'separator']);
+/** In these mappings, a label without a value matches alerts that don't have it. */
+const MATCHES = /^(?:source_|target_)?match$/;
+
+const nameOf = (pair: unknown): string => (isPair(pair) && isScalar(pair.key) ? String(pair.key.value) : '');
 
 /**
  * Makes every scalar of a document the text that was written, because its key decides about its type: the label
@@ -64,12 +71,15 @@ const PRESENT: ReadonlySet<unknown> = new Set(['tcp']);
  */
 const asWritten = (document: Document): void =>
   visit(document, {
-    Pair: (_key, { key, value }) =>
-      isScalar(value) && value.value === null && !(isScalar(key) && PRESENT.has(key.value))
-        ? visit.REMOVE
-        : undefined,
+    Pair: (_key, pair, ancestors) => {
+      const isNull = pair.value === null || (isScalar(pair.value) && pair.value.value === null);
+      if (!isNull || PRESENT.has(nameOf(pair))) return undefined;
+      if (!EMPTIED.has(nameOf(pair)) && !MATCHES.test(nameOf(ancestors.at(-2)))) return visit.REMOVE;
+      pair.value = new Scalar('');
+      return undefined;
+    },
     Scalar: (_key, node) => {
-      if (typeof node.value === 'number' || typeof node.value === 'boolean')
+      if (typeof node.value === 'number' || typeof node.value === 'boolean' || node.value instanceof Date)
         node.value = node.source ?? String(node.value);
     },
   });
@@ -82,7 +92,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** What is wrong with a value of another type than its key needs. */
-export const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
+const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
   if (code !== 'invalid_type') return undefined;
   return input === undefined
     ? 'is missing; add it'
@@ -108,6 +118,21 @@ export const issueProblems = (issue: z.core.$ZodIssue, places: Places): ConfigPr
   return [places(issue.path, `${pathText(issue.path)}: ${reason ?? issue.message}`)];
 };
 
+/** Parses the settings of a file, and removes empty values from them. @returns null if it has added problems */
+export const parseKeys = <Keys>(
+  schema: z.ZodType<Keys>,
+  settings: unknown,
+  { problems, places }: Pick<Reading, 'problems' | 'places'>,
+): Keys | null => {
+  let parsed = schema.safeParse(settings, { error: typeError });
+  // Some values are only checked once the others are valid.
+  while (!parsed.success && removeEmptyValues(settings, parsed.error.issues))
+    parsed = schema.safeParse(settings, { error: typeError });
+  if (parsed.success) return parsed.data;
+  for (const issue of parsed.error.issues) problems.push(...issueProblems(issue, places));
+  return null;
+};
+
 /** Shared by all steps of reading a configuration. */
 export interface Reading {
   /** The settings as written, for those that are parsed again later. */
@@ -120,29 +145,38 @@ export interface Reading {
   readonly hosts: (PlacedHost & { readonly places: Places })[];
 }
 
-/** @param file null if there is none; other files are relative to its folder */
-export const createReading = (document: Document, lines: LineCounter, file: string | null): Reading => {
+/** @param accessFor creates the reader of the files that this one names */
+export const createReading = (
+  { document, lines, warnings }: ConfigDocument,
+  file: string | null,
+  accessFor: (report: AccessReader['report']) => AccessReader,
+): Reading => {
   const places = createPlaces(document, lines, file ?? NO_FILE);
   const problems: ConfigProblem[] = [];
+  const inert = setAsideInert(document, places);
+  const settings: unknown = document.toJS(ALL_ALIASES) ?? {};
   return {
     problems,
-    warnings: setAsideInert(document, places),
+    warnings: [...warnings, ...inert],
     places,
-    access: createAccessReader(file, (at, message) => problems.push(places(at, message))),
+    access: accessFor((at, message) => problems.push(places(at, message))),
     hosts: [],
-    writtenAt: (path) => {
-      const node = document.getIn(path, true);
-      return isNode(node) ? node.toJS(document, ALL_ALIASES) : node;
-    },
+    writtenAt: (path) => valueAt(settings, path),
   };
 };
 
+export interface ConfigDocument {
+  readonly document: Document;
+  readonly lines: LineCounter;
+  readonly warnings: readonly ConfigProblem[];
+}
+
 export type Parsed =
-  | { readonly ok: true; readonly document: Document; readonly lines: LineCounter }
+  | ({ readonly ok: true } & ConfigDocument)
   | { readonly ok: false; readonly problems: readonly ConfigProblem[] };
 
 /** A generated configuration lists tens of thousands of targets with their labels. */
-const LIMITS = { nodes: 1_000_000, aliases: 10_000 };
+export const CONFIG_LIMITS = { nodes: 1_000_000, aliases: 10_000 };
 
 /** Parses the text of a configuration file. @param file its name in messages */
 export const parseConfig = (text: string, file: string | null): Parsed => {
@@ -152,12 +186,14 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
     return { file: file ?? NO_FILE, line, column: col, message: `invalid YAML: ${message}` };
   };
   try {
-    const document = limitedDocument(text, lines, {}, LIMITS);
+    const [document = new Document(), second] = limitedDocuments(text, lines, {}, CONFIG_LIMITS);
     const problems = errorsIn(document).map(({ offset, message }) => problemAt(offset, message));
     if (problems.length > 0) return { ok: false, problems };
     asWritten(document);
     document.toJS(ALL_ALIASES); // only this finds invalid merge keys
-    return { ok: true, document, lines };
+    const warnings =
+      second === undefined ? [] : [createPlaces(second, lines, file ?? NO_FILE)([], IGNORED_DOCUMENT)];
+    return { ok: true, document, lines, warnings };
   } catch (cause) {
     return {
       ok: false,

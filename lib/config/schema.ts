@@ -23,13 +23,19 @@ import { relabelList } from './relabel-keys.ts';
 import { forwardKeys, readFromKeys, remoteReadKeys, remoteWriteKeys } from './remote-keys.ts';
 import { watchdogKeys } from './watchdogs.ts';
 
-const SIZE = /^(\d+(?:\.\d+)?)(B|[KMGTPE]i?B)?$/;
+/** A part of a size such as `1MB512KB`. */
+const SIZE = /(\d+(?:\.\d+)?)([KMGTPE]i?B|B|$)/gy;
 const SIZES = ['B', 'K', 'M', 'G', 'T', 'P', 'E'];
 
 const size = z.union([z.string(), z.number()]).transform((value, context) => {
-  const parts = SIZE.exec(String(value));
-  if (parts !== null)
-    return Math.trunc(Number(parts[1]) * 1024 ** SIZES.indexOf((parts[2] ?? 'B').charAt(0)));
+  const parts = [...String(value).matchAll(SIZE)];
+  if (parts.length > 0 && parts.map(([text]) => text).join('') === String(value))
+    return Math.trunc(
+      parts.reduce(
+        (sum, [, number, unit]) => sum + Number(number) * 1024 ** SIZES.indexOf(unit?.[0] ?? 'B'),
+        0,
+      ),
+    );
   context.addIssue({ code: 'custom', message: `isn’t a valid size: ${String(value)}. Example: 64MB` });
   return z.NEVER;
 });

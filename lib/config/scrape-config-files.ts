@@ -3,12 +3,11 @@ import path from 'node:path';
 
 import type { Path } from './access.ts';
 import type { ScrapeJob } from './config.ts';
-import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
+import { createReading, parseConfig, parseKeys } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { scrapeFileKeys } from './schema.ts';
 import { scrapeJobs } from './scrape-jobs.ts';
 import type { ScrapeDefaults } from './scrape-jobs.ts';
-import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 
 /**
  * The jobs in files that `scrape_config_files` names by patterns. Their own file names are relative to them
@@ -30,10 +29,9 @@ export const scrapeJobsInFiles = (
       problems.push(...parsed.problems);
       return [];
     }
-    const reading = createReading(parsed.document, parsed.lines, file);
-    const keys = scrapeFileKeys.safeParse(parsed.document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
-    const jobs = scrapeJobs(keys.data?.scrape_configs ?? [], defaults, reading);
-    for (const issue of keys.error?.issues ?? []) problems.push(...issueProblems(issue, reading.places));
+    const reading = createReading(parsed, file, (report) => access.within(file, report));
+    const keys = parseKeys(scrapeFileKeys, reading.writtenAt([]), reading);
+    const jobs = scrapeJobs(keys?.scrape_configs ?? [], defaults, reading);
     jobs.forEach(({ name }, index) => {
       if (names.has(name))
         problems.push(
@@ -46,7 +44,6 @@ export const scrapeJobsInFiles = (
     });
     problems.push(...reading.problems);
     warnings.push(...reading.warnings);
-    access.follow(reading.access.files);
     return jobs;
   };
   return patterns.flatMap((pattern, i) =>

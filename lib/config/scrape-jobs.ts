@@ -8,7 +8,7 @@ import { TEXT_PROTOCOLS } from '#lib/metrics/exposition/settings.ts';
 import { readsStarts } from '#lib/query/promql/features.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/histogram.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
+import { parseHostPort, parseScrapeAddress } from '#lib/model/host-port.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
 import type { Path } from './access.ts';
@@ -32,15 +32,18 @@ export const sourcesOf = (
   at: Path,
   reading: Reading,
 ): TargetSources & { readonly addresses: readonly TargetGroup[] } => {
-  const { problems, places } = reading;
+  const { problems, warnings, places } = reading;
+  const isScraped = 'job_name' in job;
   const areAddresses = job.relabel_configs.length === 0;
   const addresses = job.static_configs.map(({ targets, labels }, i) => ({
     labels,
     targets: targets.flatMap((target, j) => {
-      const parsed = parseHostPort(target);
+      const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target);
       if (parsed.ok) return parsed.address;
       const path = [...at, 'static_configs', i, 'targets', j];
-      if (areAddresses) problems.push(places(path, `${pathText(path)}: ${parsed.error}`));
+      // Prometheus only refuses a file for a URL. Other odd targets cost only themselves.
+      const list = isScraped && !/^$|[/@]/.test(target) ? warnings : problems;
+      if (areAddresses) list.push(places(path, `${pathText(path)}: ${parsed.error}`));
       return [];
     }),
   }));
@@ -96,6 +99,28 @@ const expositionOf = (job: ScrapeKeys, global: GlobalKeys): ExpositionSettings =
   };
 };
 
+/** Files that `promtool check config` insists on. */
+const CHECKED_FILE = /^(?:credentials|bearer_token|cert|key)_file$/;
+
+/** As in Prometheus, a file that doesn't exist yet only fails the scrapes that need it. */
+const jobAccess = (
+  job: ScrapeKeys,
+  at: Path,
+  { access, warnings, places }: Reading,
+): Pick<ScrapeJob, 'access' | 'refusal'> => {
+  const missing: string[] = [];
+  const tolerant = access.tolerating((key, file) => {
+    if (CHECKED_FILE.test(String(key.at(-1)))) return null;
+    missing.push(`${file} doesn’t exist`);
+    warnings.push(
+      places(key, `${file} doesn’t exist; the targets of job ${job.job_name} are down until you create it`),
+    );
+    return '';
+  });
+  const read = httpAccess(job, at, tolerant);
+  return { access: read, ...(missing.length === 0 ? {} : { refusal: missing.join('; ') }) };
+};
+
 const TIMEOUT_MS = 10_000;
 
 /** What the jobs of all files inherit. */
@@ -135,9 +160,10 @@ export const scrapeJobs = (
         ),
       );
     const { discoveries, relabel } = sourcesOf(job, ['scrape_configs', index], reading);
-    const own = httpAccess(job, ['scrape_configs', index], access);
+    const { access: own, ...refused } = jobAccess(job, ['scrape_configs', index], reading);
     return {
       name: job.job_name,
+      ...refused,
       intervalMs,
       timeoutMs,
       scheme: job.scheme,

@@ -2,9 +2,10 @@ import { glob, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { positive } from '#lib/model/duration-schema.ts';
-import { readYaml } from '#lib/model/yaml-place.ts';
+import { IGNORED_DOCUMENT, readYamlDocuments } from '#lib/model/yaml-place.ts';
 import type { Place } from '#lib/model/yaml-place.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 
@@ -20,20 +21,16 @@ export interface FileRead {
 
 type FileGroups = Pick<FileRead, 'errors'> & { readonly groups: FileRead['groups'] | null };
 
-/** Windows PowerShell writes UTF-16. */
-const textOf = (bytes: Uint8Array): string =>
-  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
-
 /** The groups of one file; null if it can't be read. @param areAddresses whether targets must be addresses */
 const readGroups = async (file: string, areAddresses: boolean): Promise<FileGroups> => {
-  const yaml = readYaml(textOf(await readFile(file)), { hasNulls: true });
+  const [yaml, second] = readYamlDocuments(decodeText(await readFile(file)), { hasNulls: true });
   const problem = ({ line }: Place, message: string): string => `${file}:${line}: ${message}`;
   const [syntaxError] = yaml.errors;
   if (syntaxError !== undefined) return { groups: null, errors: [problem(syntaxError, syntaxError.message)] };
   const list = yaml.value ?? [];
   if (!Array.isArray(list))
     return { groups: null, errors: [problem(yaml.placeOf([]), 'must be a list of target groups')] };
-  const errors: string[] = [];
+  const errors = second === undefined ? [] : [problem(second.placeOf([]), IGNORED_DOCUMENT)];
   const groups = readTargetGroups(list, areAddresses, (at, message) =>
     errors.push(problem(yaml.placeOf(at), message)),
   );

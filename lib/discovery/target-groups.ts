@@ -1,4 +1,4 @@
-import { parseHostPort } from '#lib/model/host-port.ts';
+import { parseScrapeAddress } from '#lib/model/host-port.ts';
 
 import type { DiscoveredGroup } from './discovery.ts';
 
@@ -22,13 +22,15 @@ const readGroup = (group: unknown, areAddresses: boolean, report: Report): Disco
   if (!isMapping(given)) return leaveOut([labelsKey], 'labels must be a mapping of names to values');
   if (!keys.includes(targetsKey) && keys.some((key) => key !== labelsKey))
     return leaveOut([], 'it has no targets; check the spelling');
+  for (const key of keys.filter((each) => each !== targetsKey && each !== labelsKey))
+    report([key], `unknown key ${key} has no effect; remove it or correct the spelling`);
   const labels = Object.entries(given).flatMap(([name, value]) => {
     if (typeof value !== 'object') return [[name, String(value)] as const];
     if (value !== null) report([labelsKey, name], `label ${name} is left out: its value must be a text`);
     return [];
   });
   const targets = listed.flatMap((target: unknown, i) => {
-    const parsed = typeof target === 'string' && areAddresses ? parseHostPort(target) : null;
+    const parsed = typeof target === 'string' && areAddresses ? parseScrapeAddress(target) : null;
     if (typeof target === 'string' && parsed?.ok !== false) return target;
     report(
       [targetsKey, i],

@@ -34,6 +34,10 @@ export const parseHostPort = (text: string): ParsedHostPort => {
   };
 };
 
+/** Like `parseHostPort`, but a port alone, such as `:9100`, is one of this machine, as in Prometheus. */
+export const parseScrapeAddress = (text: string): ParsedHostPort =>
+  parseHostPort(/^:\d+$/.test(text) ? `127.0.0.1${text}` : text);
+
 /** For addresses that this program generates. @throws if the address is invalid */
 export const toHostPort = (text: string): HostPort => {
   const parsed = parseHostPort(text);

@@ -1,17 +1,7 @@
-import {
-  Composer,
-  CST,
-  Document,
-  isAlias,
-  isCollection,
-  isNode,
-  isPair,
-  isScalar,
-  Lexer,
-  Parser,
-  YAMLParseError,
-} from 'yaml';
-import type { LineCounter, SchemaOptions } from 'yaml';
+import { Composer, CST, isAlias, isCollection, isNode, isPair, isScalar, Lexer, Parser } from 'yaml';
+import type { Document, LineCounter, SchemaOptions } from 'yaml';
+
+import { lenientLexemes } from './yaml-lexemes.ts';
 
 const MAX_CHARACTERS = 16 * 1024 * 1024;
 /** Nodes are scalars, collections and aliases: enough for about 15,000 rules. */
@@ -19,6 +9,8 @@ const USUAL_LIMITS = { nodes: 200_000, aliases: 1000 };
 const MAX_DEPTH = 100;
 
 const NODES: ReadonlySet<string | null> = new Set([
+  'doc-start',
+  'doc-end',
   'alias',
   'scalar',
   'single-quoted-scalar',
@@ -39,15 +31,17 @@ export class LimitExceeded extends Error {
 }
 
 /** The tokens of a text, in linear time. @throws LimitExceeded before any nodes are built from them */
-function* limitedTokens(text: string, lines: LineCounter, limits: typeof USUAL_LIMITS): Generator<CST.Token> {
-  if (text.length > MAX_CHARACTERS)
-    throw new LimitExceeded(0, `more than ${MAX_CHARACTERS} characters; split it`);
+function* limitedTokens(
+  lexemes: Iterable<string>,
+  lines: LineCounter,
+  limits: typeof USUAL_LIMITS,
+): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
-  lines.addNewLine(0);
+  lines.lineStarts = [0];
   let nodes = 0;
   let aliases = 0;
   let isContent = false; // whether the lexeme is the content of a scalar, which may look like any token
-  for (const lexeme of new Lexer().lex(text)) {
+  for (const lexeme of lexemes) {
     const { offset } = parser;
     const type = isContent ? null : CST.tokenType(lexeme);
     isContent = lexeme === CST.SCALAR;
@@ -63,8 +57,8 @@ function* limitedTokens(text: string, lines: LineCounter, limits: typeof USUAL_L
   yield* parser.end();
 }
 
-/** @throws LimitExceeded if the document would exceed a limit with its aliases written out */
-const checkExpansion = (document: Document, maxNodes: number): void => {
+/** @throws LimitExceeded if the documents would exceed a limit with their aliases written out */
+const checkExpansion = (documents: readonly Document[], maxNodes: number): void => {
   const anchors = new Map<string, { nodes: number; characters: number; levels: number }>();
   let [nodes, characters] = [0, 0];
   /** @returns how many levels the node has */
@@ -93,29 +87,44 @@ const checkExpansion = (document: Document, maxNodes: number): void => {
     size.characters = characters - before.characters;
     return size.levels;
   };
-  walk(document.contents);
+  for (const { contents } of documents) walk(contents);
 };
 
 /** For `toJS` of a document within the limits. The library's own limit refuses an anchor that is merely used often. */
 export const ALL_ALIASES = { maxAliasCount: -1 };
 
-/** Parses one YAML document. It has errors if the text is invalid. @throws LimitExceeded */
-export const limitedDocument = (
-  text: string,
+/** Such as what follows a `---` at the end. */
+const isEmpty = ({ contents, errors }: Document): boolean =>
+  errors.length === 0 && (contents === null || (isScalar(contents) && contents.source === ''));
+
+const errorCount = (documents: readonly Document[]): number =>
+  documents.reduce((sum, { errors }) => sum + errors.length, 0);
+
+/**
+ * Parses the documents of a text that aren't empty, with the liberties that Prometheus allows. They have errors if the
+ * text is invalid.
+ * @throws LimitExceeded
+ */
+export const limitedDocuments = (
+  written: string,
   lines: LineCounter,
   schema: SchemaOptions,
   limits = USUAL_LIMITS,
-): Document => {
-  const composer = new Composer({ ...schema, merge: true, uniqueKeys: false }); // `errorsIn` finds duplicates
-  const [document = new Document(), second, third] = composer.compose(
-    limitedTokens(text, lines, limits),
-    true,
-    text.length,
-  );
-  const isEmpty = isScalar(second?.contents) && second.contents.source === ''; // a `---` at the end
-  const at = (isEmpty ? third : second)?.range[0];
-  if (at !== undefined)
-    document.errors.push(new YAMLParseError([at, at], 'MULTIPLE_DOCS', 'more than one document; remove one'));
-  checkExpansion(document, limits.nodes);
-  return document;
+): Document[] => {
+  if (written.length > MAX_CHARACTERS)
+    throw new LimitExceeded(0, `more than ${MAX_CHARACTERS} characters; split it`);
+  const text = written.replaceAll(/\r(?!\n)/g, '\n');
+  const compose = (lexemes: Iterable<string>): Document[] => {
+    const composer = new Composer({ ...schema, merge: true, logLevel: 'error', uniqueKeys: false }); // `errorsIn` finds duplicates
+    const all = [...composer.compose(limitedTokens(lexemes, lines, limits), true, text.length)];
+    for (const each of all)
+      each.errors = each.errors.filter(({ message }) => !message.startsWith('Comments must be separated'));
+    return all.filter((each) => !isEmpty(each));
+  };
+  // The strict reading is better at locating a quote or bracket that is never closed.
+  const strict = compose(new Lexer().lex(text));
+  const lenient = errorCount(strict) === 0 ? strict : compose(lenientLexemes(text));
+  const documents = errorCount(lenient) < errorCount(strict) ? lenient : strict;
+  checkExpansion(documents, limits.nodes);
+  return documents;
 };

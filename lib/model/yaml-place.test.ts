@@ -41,7 +41,11 @@ refuses(
   `a: &a0 [x, x]\n${lines(40, (i) => `b${i}: &a${i + 1} [*a${i}, *a${i}]`)}`,
   '16:18: invalid YAML: its aliases make it too large; use fewer aliases within anchors',
 );
-refuses('a second document', 'groups: []\n---\na', '2:1: invalid YAML: more than one document; remove one');
+refuses(
+  'a mistake in a second document',
+  'groups: []\n---\na: 1',
+  '3:1: unknown key a; remove it or correct the spelling',
+);
 
 test(
   'the time to find duplicate and unknown keys does not grow quadratically with their number',

@@ -1,8 +1,8 @@
-import { isAlias, isMap, isNode, isPair, isScalar, isSeq, LineCounter, visit } from 'yaml';
-import type { Document, YAMLParseError } from 'yaml';
+import { Document, isAlias, isMap, isNode, isPair, isScalar, isSeq, LineCounter, visit } from 'yaml';
+import type { ScalarTag, YAMLParseError } from 'yaml';
 
 import { messageOf } from './message-of.ts';
-import { ALL_ALIASES, limitedDocument, LimitExceeded } from './yaml-limits.ts';
+import { ALL_ALIASES, limitedDocuments, LimitExceeded } from './yaml-limits.ts';
 
 export interface Place {
   readonly line: number;
@@ -126,25 +126,54 @@ export const errorsIn = (document: Document): { readonly offset: number; readonl
   })),
 ];
 
+/** Prometheus reads null as an empty text. */
+const NULL_AS_TEXT: ScalarTag = {
+  tag: 'tag:yaml.org,2002:null',
+  default: true,
+  test: /^(?:~|[Nn]ull|NULL)$/,
+  resolve: () => '',
+};
+
 /**
- * Parses one YAML document, and locates errors by line and column. Exceeding a limit is an error, too.
- * @param options.hasNulls whether `null`, `~` and missing values are null instead of texts
+ * Parses the documents of a text, and locates errors by line and column. Exceeding a limit is an error, too.
+ * @param options.hasNulls whether `null`, `~` and missing values are null instead of empty texts
  */
-export const readYaml = (text: string, { hasNulls = false } = {}): PlacedYaml => {
+export const readYamlDocuments = (
+  written: string,
+  { hasNulls = false } = {},
+): [PlacedYaml, ...PlacedYaml[]] => {
+  const text = written.replace(/^\uFEFF/, '');
   const lines = new LineCounter();
   const placeAt = (offset: number): Place => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  let document: Document;
   try {
-    document = limitedDocument(text, lines, { schema: 'failsafe', customTags: hasNulls ? ['null'] : [] });
+    const [first = new Document(), ...more] = limitedDocuments(text, lines, {
+      schema: 'failsafe',
+      customTags: [hasNulls ? 'null' : NULL_AS_TEXT],
+    });
+    return [placed(first, text, placeAt), ...more.map((each) => placed(each, text, placeAt))];
   } catch (cause) {
     if (!(cause instanceof LimitExceeded)) throw cause;
     const place = placeAt(cause.offset);
     const error = { ...place, message: cause.message };
-    return { value: null, errors: [error], placeOf: () => place, placeInText: () => place };
+    return [{ value: null, errors: [error], placeOf: () => place, placeInText: () => place }];
   }
+};
+
+/** Like `readYamlDocuments`, for a text that must be one document. */
+export const readYaml = (text: string, options: { readonly hasNulls?: boolean } = {}): PlacedYaml => {
+  const [first, second] = readYamlDocuments(text, options);
+  if (second === undefined) return first;
+  const error = { ...second.placeOf([]), message: 'more than one document; remove one' };
+  return { ...first, value: null, errors: [...first.errors, error] };
+};
+
+/** What to say about a second document in a file of which Prometheus reads only the first. */
+export const IGNORED_DOCUMENT = 'only the first document of this file is read; remove the --- above';
+
+const placed = (document: Document, text: string, placeAt: (offset: number) => Place): PlacedYaml => {
   const errors: YamlError[] = errorsIn(document).map(({ offset, message }) => ({
     ...placeAt(offset),
     message,

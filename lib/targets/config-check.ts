@@ -11,7 +11,7 @@ import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import { formatDuration } from '#lib/model/time.ts';
-import { limitedDocument, LimitExceeded } from '#lib/model/yaml-limits.ts';
+import { limitedDocuments, LimitExceeded } from '#lib/model/yaml-limits.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 
 import { targetChanges } from './target-changes.ts';
@@ -70,7 +70,7 @@ const foundAlike = (scrapes: readonly ScrapeJob[], now: readonly ScrapeJob[], fo
 const requireWithinLimits = (text: string): void => {
   const lines = new LineCounter();
   try {
-    limitedDocument(text, lines, {});
+    limitedDocuments(text, lines, {});
   } catch (cause) {
     if (!(cause instanceof LimitExceeded)) throw cause;
     const { line, col } = lines.linePos(cause.offset);

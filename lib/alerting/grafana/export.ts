@@ -68,6 +68,8 @@ export type GrafanaRule = z.output<typeof grafanaRule>;
 /** Rules are parsed one by one, so that one that can't be read doesn't reject the others. */
 export const grafanaExport = z.object({
   apiVersion: z.string(),
+  /** Kubernetes objects have an `apiVersion`, too. */
+  kind: z.never().optional(),
   groups: listKey(
     z.object({
       name: z.string(),

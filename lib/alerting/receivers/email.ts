@@ -37,7 +37,7 @@ export const email = defineReceiverType({
     ),
     hello: line.default('localhost'),
     auth_username: line.default(''),
-    auth_password: line.default(''),
+    auth_password: z.string().max(1000).default(''), // it is sent in Base64, so it may have several lines
     auth_identity: line.default(''),
     auth_secret: line.default(''),
     require_tls: flag.default(true),

@@ -68,6 +68,16 @@ export const expand = (
   }
 };
 
+/** Why a file of templates can't be parsed; null: it can. What is outside of its definitions is never expanded. */
+export const syntaxProblem = (file: string): string | null => {
+  try {
+    parseTemplate(file, FUNCTION_NAMES);
+    return null;
+  } catch (cause) {
+    return messageOf(cause);
+  }
+};
+
 const SAMPLE_LABELS = { alertname: 'NodeDown', severity: 'critical', instance: '10.0.0.7:9100', job: 'node' };
 const SAMPLE: WebhookPayload = {
   receiver: 'ops',

@@ -5,14 +5,16 @@ import { RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { conditionsOf } from './conditions.ts';
-import { createProblems } from './problem.ts';
+import { createProblems, MAX_PROBLEMS } from './problem.ts';
 import type { RuleProblem } from './problem.ts';
-import { fileKeys, shapeProblems } from './rule-keys.ts';
+import { ruleDocumentsIn } from './rule-documents.ts';
+import type { RuleDocument } from './rule-documents.ts';
+import { fileKeys, specKeys, shapeProblems } from './rule-keys.ts';
 import type { GroupKeys, Report, RuleKeys } from './rule-keys.ts';
 import { tooManyTexts } from './rule.ts';
 import type { Rule, RuleGroup, RuleSource } from './rule.ts';
 import { checkTemplate } from './template/alert-template.ts';
-import { readYaml } from '#lib/model/yaml-place.ts';
+import { readYaml, readYamlDocuments } from '#lib/model/yaml-place.ts';
 import type { PlacedYaml, YamlPath } from '#lib/model/yaml-place.ts';
 
 export type RulesRead =
@@ -167,21 +169,19 @@ const asFile = (group: PlacedYaml): PlacedYaml => ({
   placeInText: (path, offset) => group.placeInText(path.slice(2), offset),
 });
 
-/**
- * Reads a rule file as Prometheus does. Unknown keys, duplicate group names, and invalid expressions or templates
- * reject the whole file; each error has a line and a column (Prometheus documentation, "Recording rules", "Alerting
- * rules").
- * @param file its name in error messages, which is also part of the rule ids
- */
-export const readRuleFile = (text: string, file: string, options: ReadOptions): RulesRead => {
-  const yaml = options.isGroup === true ? asFile(readYaml(text)) : readYaml(text);
+const readDocument = (
+  { yaml, object }: RuleDocument,
+  file: string,
+  options: ReadOptions,
+): { readonly groups: readonly GroupKeys[]; readonly problems: readonly RuleProblem[] } => {
   const found = createProblems(file, yaml);
   const { problems, report } = found;
-  if (problems.length > 0) return { ok: false, problems };
-  const parsed = fileKeys.safeParse(yaml.value === null || yaml.value === '' ? {} : yaml.value);
+  if (yaml.value === undefined) report([], 'this PrometheusRule has no spec; put its groups under spec');
+  if (problems.length > 0) return { groups: [], problems };
+  const parsed = (object === null ? fileKeys : specKeys).safeParse(yaml.value || {});
   if (!parsed.success) {
     for (const issue of parsed.error.issues) shapeProblems(issue, report);
-    return { ok: false, problems };
+    return { groups: [], problems };
   }
   const names = new Set<string>();
   parsed.data.groups.forEach((group, index) => {
@@ -193,7 +193,41 @@ export const readRuleFile = (text: string, file: string, options: ReadOptions): 
     checkNames([...path, 'labels'], group.labels, 'label', report);
     group.rules.forEach((rule, at) => checkRule([...path, 'rules', at], rule, options, found));
   });
+  return { groups: parsed.data.groups, problems };
+};
+
+/** A text in which nothing was found. */
+export const withoutRules = (file: string): RulesRead => ({
+  ok: false,
+  problems: [
+    { file, line: 1, column: 1, message: 'no rules found; expected groups with rules, or a PrometheusRule' },
+  ],
+});
+
+/**
+ * Reads a rule file as Prometheus does. Unknown keys, duplicate group names, and invalid expressions or templates
+ * reject the whole file; each error has a line and a column (Prometheus documentation, "Recording rules", "Alerting
+ * rules"). It may also have several documents, and PrometheusRule objects.
+ * @param file its name in error messages, which is also part of the rule ids
+ */
+export const readRuleFile = (text: string, file: string, options: ReadOptions): RulesRead => {
+  const all = options.isGroup === true ? [asFile(readYaml(text))] : readYamlDocuments(text);
+  const documents = all.flatMap(ruleDocumentsIn);
+  if (documents.length === 0) return withoutRules(file);
+  const groups = new Map<string, GroupKeys>();
+  const problems: RuleProblem[] = [];
+  for (const [index, document] of documents.entries()) {
+    const read = readDocument(document, file, options);
+    problems.push(...read.problems);
+    if (problems.length >= MAX_PROBLEMS) break;
+    for (const group of read.groups) {
+      // Names only have to be unique within a document.
+      let { name } = group;
+      while (groups.has(name)) name = `${name} (${document.object || index + 1})`;
+      groups.set(name, { ...group, name });
+    }
+  }
   return problems.length > 0
     ? { ok: false, problems }
-    : { ok: true, groups: toGroups(parsed.data.groups, file, options) };
+    : { ok: true, groups: toGroups([...groups.values()], file, options) };
 };

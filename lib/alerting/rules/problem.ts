@@ -11,7 +11,7 @@ export const ruleProblemText = ({ file, line, column, message }: RuleProblem): s
   `${file}:${line}:${column}: ${message}`;
 
 /** Further errors are dropped: locating each one takes time, and users don't read that many. */
-const MAX_PROBLEMS = 100;
+export const MAX_PROBLEMS = 100;
 
 const MAX_CHARACTERS = 1000;
 

@@ -21,16 +21,28 @@ export const durationKey = z.string().transform((text, context) => {
 /** A mapping of strings to strings; null and empty values give an empty one. */
 export const stringsKey = z.preprocess(
   (value) => (isNothing(value) ? {} : value),
-  z.record(z.string(), z.string('must be a text'), 'must be a mapping of names to texts').default({}),
+  z
+    .record(
+      z.string(),
+      z.preprocess((value) => value ?? '', z.string('must be a text')),
+      'must be a mapping of names to texts',
+    )
+    .default({}),
 );
+/** Prometheus takes a negative limit for none. */
 const count = z
-  .string()
-  .regex(/^(?:|\d{1,9})$/, 'must be a whole number, 0 or more')
-  .transform(Number)
+  .preprocess(
+    (value) => (typeof value === 'string' ? Number(value.replaceAll('_', '')) : value),
+    z.int('must be a whole number'),
+  )
+  .transform((limit) => Math.max(0, limit))
   .default(0);
-/** A list; null and empty values give an empty one. */
+/** A list; null and empty values give an empty one. Empty items are left out. */
 export const listKey = <Item extends z.ZodType>(item: Item) =>
-  z.preprocess((value) => (isNothing(value) ? [] : value), z.array(item, 'must be a list').default([]));
+  z.preprocess(
+    (value) => (Array.isArray(value) ? value.filter((each) => each !== '') : isNothing(value) ? [] : value),
+    z.array(item, 'must be a list').default([]),
+  );
 
 const ruleKeys = z.strictObject({
   record: z.string().default(''),
@@ -54,6 +66,11 @@ const groupKeys = z.strictObject({
 export type GroupKeys = z.infer<typeof groupKeys>;
 
 export const fileKeys = z.strictObject({ groups: listKey(groupKeys) });
+
+/** The `spec` of a PrometheusRule. The operator passes `partial_response_strategy` only to Thanos. */
+export const specKeys = z.strictObject({
+  groups: listKey(groupKeys.extend({ partial_response_strategy: z.string().optional() })),
+});
 
 /** Reports an error at a path in the file. */
 export type Report = (path: YamlPath, message: string) => void;

@@ -10,6 +10,7 @@ import { ruleProblemText } from '#lib/alerting/rules/problem.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { RuleFileDraft, Version } from '#lib/storage/state/state-store.ts';
 import type { Config } from '#lib/config/config.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import type { GroupDefaults, RuleSandbox } from './rule-sandbox.ts';
@@ -64,7 +65,7 @@ const folderOf = (config: Config): string =>
   config.file === null ? process.cwd() : path.dirname(path.resolve(config.file));
 
 /** The files that match the patterns, and the patterns without wildcards that match no file. */
-const findFiles = async (
+export const findRuleFiles = async (
   folder: string,
   patterns: readonly string[],
 ): Promise<{ readonly files: ReadonlySet<string>; readonly missing: readonly string[] }> => {
@@ -84,7 +85,7 @@ const textOf = async (file: string): Promise<string> => {
   const found = await stat(file);
   if (!found.isFile()) throw new Error('it is not a regular file');
   if (found.size > MAX_BYTES) throw new Error(`it is larger than ${MAX_BYTES} bytes; split it`);
-  return readFile(file, 'utf8');
+  return decodeText(await readFile(file));
 };
 
 const readOne = async (
@@ -198,7 +199,7 @@ export const createRuleFiles = ({
   };
   const read = async (config: Config): Promise<void> => {
     const folder = folderOf(config);
-    const found = await findFiles(folder, config.ruleFiles);
+    const found = await findRuleFiles(folder, config.ruleFiles);
     const defaults = { intervalMs: config.evaluationIntervalMs, queryOffsetMs: config.ruleQueryOffsetMs };
     const now = new Map<string, Known>();
     for (const file of found.files)

@@ -7,7 +7,7 @@ import type { Converted } from '#lib/alerting/grafana/convert.ts';
 import type { Objective } from '#lib/alerting/objectives/objective.ts';
 import { objectiveGroup } from '#lib/alerting/objectives/objective-rules.ts';
 import { checkExpr, checkVectorExpr } from '#lib/alerting/rules/expr.ts';
-import { readRuleFile } from '#lib/alerting/rules/file.ts';
+import { readRuleFile, withoutRules } from '#lib/alerting/rules/file.ts';
 import type { RulesRead } from '#lib/alerting/rules/file.ts';
 import { ruleProblemText } from '#lib/alerting/rules/problem.ts';
 import type { RuleProblem } from '#lib/alerting/rules/problem.ts';
@@ -87,11 +87,15 @@ export const ruleSandbox = {
   readGroup: (text: string, defaults: GroupDefaults): RulesRead =>
     readRuleFile(text, 'rules', { ...defaults, source: 'ui', checkExpr, isGroup: true }),
 
-  /** Reads a rule file, or converts an export of Grafana. */
+  /** Reads a rule file, or converts an export of Grafana. A text without rules is an error. */
   readImport: (text: string): RulesRead | { readonly converted: readonly Converted[] } => {
     const yaml = text.includes('apiVersion') ? readYaml(text) : null;
     const converted = yaml?.errors.length === 0 ? convertGrafanaRules(yaml.value) : null;
-    if (converted === null) return ruleSandbox.read(text, null);
+    if (converted?.length === 0) return withoutRules('rules');
+    if (converted === null) {
+      const read = ruleSandbox.read(text, null);
+      return read.ok && read.groups.every(({ rules }) => rules.length === 0) ? withoutRules('rules') : read;
+    }
     return {
       converted: converted.map((rule) => {
         const error = rule.draft === null ? undefined : ruleSandbox.check(rule.draft)?.message;

@@ -5,7 +5,7 @@ import type { Relabel, RelabelRule, RelabelStep } from '#lib/metrics/relabel/rel
 import type { HistogramSettings } from '#lib/metrics/exposition/histogram-settings.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
+import { parseScrapeAddress } from '#lib/model/host-port.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { isPublicParameter, maskQuery, SECRET } from '#lib/model/secret.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
@@ -102,7 +102,7 @@ const expositionOf = ({ exposition }: ScrapeJob, labels: Labels): ExpositionSett
 
 /** Makes a target from its labels after relabeling. @returns what is wrong with them, or the target */
 const targetOf = (job: ScrapeJob, found: Labels, labels: Labels): ScrapeTarget | string => {
-  const address = parseHostPort(labels.__address__ ?? '');
+  const address = parseScrapeAddress(labels.__address__ ?? '');
   if (labels.__address__ === undefined) return 'relabeling left no __address__';
   if (!address.ok) return address.error;
   const intervalMs = intervalOf(labels, '__scrape_interval__');
@@ -121,7 +121,7 @@ const targetOf = (job: ScrapeJob, found: Labels, labels: Labels): ScrapeTarget |
   return {
     job: name,
     url: url.href,
-    labels: { instance: address.address, ...own },
+    labels: { instance: labels.__address__, ...own },
     discoveredLabels: found,
     intervalMs,
     timeoutMs,
@@ -133,7 +133,7 @@ const targetOf = (job: ScrapeJob, found: Labels, labels: Labels): ScrapeTarget |
     access,
     limits,
     metricRelabel: job.metricRelabel,
-    refusal: null,
+    refusal: job.refusal ?? null,
   };
 };
 

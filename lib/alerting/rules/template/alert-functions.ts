@@ -3,6 +3,7 @@ import { RE2JS } from 're2js';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { parseDuration } from '#lib/model/time.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { regexSize } from '#lib/model/regex.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -12,13 +13,15 @@ import { asText } from './function.ts';
 import type { TemplateFunctions } from './function.ts';
 import { humanize, humanize1024, humanizeDuration, humanizePercentage, timestampMs } from './humanize.ts';
 import { formatFloat } from './number-format.ts';
-import { stringMap, typeName, valueText } from './value.ts';
+import { durationValue, stringMap, typeName, valueText } from './value.ts';
 import type { ListValue, StructValue, Value } from './value.ts';
 
 /** The dependencies of Prometheus's template functions. */
 export interface FunctionSurroundings {
   /** The URL under which users reach this server; empty: unknown. */
   readonly externalUrl: string;
+  /** The time of the evaluation; absent: there is none. */
+  readonly at?: Ms;
   /** @throws Error if the expression cannot be evaluated */
   readonly query: (expr: string) => Task<readonly VectorSample[]>;
 }
@@ -154,9 +157,9 @@ const upper = (letter: string): string => {
 const title = (text: string): string => text.replace(/(?<![\p{L}\p{Nd}_]|[^\p{ASCII}\s])\p{L}/gu, upper);
 
 const parseSeconds = (text: string): number => {
-  const ms = parseDuration(text);
+  const ms = parseDuration(text.replace(/^-/, ''));
   if (ms === null) throw new Error(`not a valid duration string: ${JSON.stringify(text)}`);
-  return ms / 1000;
+  return (text.startsWith('-') ? 0 - ms : ms) / 1000;
 };
 
 const sortByLabel = (name: string, samples: readonly Value[]): Value =>
@@ -210,6 +213,7 @@ const numberFunctions: TemplateFunctions = {
       return Number.isFinite(seconds) ? { kind: 'time', unixMs: timestampMs(seconds) } : null;
     },
   },
+  toDuration: { parameters: ['any'], call: ([seconds]) => durationValue(toNumber(seconds) * 1000) },
   parseDuration: { parameters: ['string'], call: ([text]) => parseSeconds(asText(text)) },
 };
 
@@ -227,6 +231,7 @@ const textFunctions: TemplateFunctions = {
   },
   stripPort: writeText((text) => splitHostPort(text)?.host ?? text),
   stripDomain: writeText(stripDomain),
+  urlQueryEscape: writeText(queryEscape),
   safeHtml: writeText((text) => text),
   graphLink: writeText((expr) => `/graph?g0.expr=${queryEscape(expr)}&g0.tab=0`),
   tableLink: writeText((expr) => `/graph?g0.expr=${queryEscape(expr)}&g0.tab=1`),
@@ -250,6 +255,7 @@ export const alertFunctions = (around: FunctionSurroundings): TemplateFunctions 
   ...numberFunctions,
   ...textFunctions,
   ...vectorFunctions(around),
+  now: { parameters: [], call: () => (around.at ?? 0) / 1000 },
   externalURL: { parameters: [], call: () => around.externalUrl },
   pathPrefix: {
     parameters: [],

@@ -90,6 +90,7 @@ export const createTemplates = (around: TemplateSurroundings): Templates => {
   };
   const expand = (text: string, data: TemplateData, at: Ms): Task<string> => {
     const functions = alertFunctions({
+      at,
       externalUrl: around.externalUrl,
       query: (expr) => around.query(expr, at),
     });

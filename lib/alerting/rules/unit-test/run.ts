@@ -1,3 +1,4 @@
+import { labelsKey } from '#lib/model/labels.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
@@ -48,7 +49,9 @@ const evaluator = (samples: TestSamples): QueryFunc => {
 
 const load = (test: RuleTest): TestSamples => {
   const samples = createTestSamples();
-  for (const { labels, values } of test.series)
+  // As in promtool, the last entry of a series replaces the others.
+  const series = new Map(test.series.map((each) => [labelsKey(each.labels), each]));
+  for (const { labels, values } of series.values())
     samples.plan(
       labels,
       values.flatMap((value, index) => {

@@ -121,7 +121,7 @@ export const readTestFile = (text: string, file: string, maxValues = MAX_VALUES)
   const yaml = readYaml(text);
   const { problems, report } = createProblems(file, yaml);
   if (problems.length > 0) return { ok: false, problems };
-  const parsed = testFileKeys.safeParse(yaml.value === '' ? {} : yaml.value);
+  const parsed = testFileKeys.safeParse(yaml.value || {});
   if (!parsed.success) {
     for (const issue of parsed.error.issues) shapeProblems(issue, report);
     return { ok: false, problems };

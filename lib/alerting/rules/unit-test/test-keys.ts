@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { flag } from '#lib/model/scalar.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import { durationKey, listKey, stringsKey } from '#lib/alerting/rules/rule-keys.ts';
 
@@ -7,11 +8,6 @@ import { durationKey, listKey, stringsKey } from '#lib/alerting/rules/rule-keys.
  * The schema of a file of rule unit tests (Prometheus documentation, "Unit testing for rules"). Every scalar is
  * read as a string.
  */
-
-const flag = z
-  .enum(['true', 'false', ''], 'must be true or false')
-  .transform((text) => text === 'true')
-  .default(false);
 
 const NAMED: ReadonlyMap<string, number> = new Map([
   ['.nan', Number.NaN],
@@ -21,7 +17,7 @@ const NAMED: ReadonlyMap<string, number> = new Map([
   ['-.inf', Number.NEGATIVE_INFINITY],
 ]);
 const number = z.string().transform((text, context) => {
-  const value = NAMED.get(text.toLowerCase()) ?? (text.trim() === '' ? Number.NaN : Number(text));
+  const value = NAMED.get(text.toLowerCase()) ?? Number(text.replaceAll('_', ''));
   if (!Number.isNaN(value) || NAMED.has(text.toLowerCase())) return value;
   context.addIssue({ code: 'custom', message: `${JSON.stringify(text)} isn’t a number` });
   return z.NEVER;
@@ -38,7 +34,10 @@ const exprTestKeys = z.strictObject({
   eval_time: durationKey.default(0),
   exp_samples: listKey(
     z.strictObject({
-      labels: z.string().default('{}'),
+      labels: z
+        .string()
+        .transform((text) => text || '{}')
+        .default('{}'),
       value: number.default(0),
       /** Replaces the value. */
       histogram: z.string().default(''),
@@ -70,6 +69,6 @@ export const testFileKeys = z.strictObject({
   rule_files: listKey(z.string()),
   evaluation_interval: durationKey.default(0),
   group_eval_order: listKey(z.string()),
-  fuzzy_compare: flag,
+  fuzzy_compare: z.preprocess((value) => value || false, flag).default(false),
   tests: listKey(testKeys),
 });

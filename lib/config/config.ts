@@ -183,7 +183,7 @@ export interface TargetSources {
 export interface ScrapeJob extends TargetSources {
   readonly name: string;
   /** Why every scrape fails without a request; absent: there is no such reason. */
-  readonly refusal?: string;
+  readonly refusal?: string | null;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;
   readonly scheme: 'http' | 'https';

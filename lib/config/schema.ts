@@ -108,7 +108,7 @@ const scrapeKeys = z.strictObject({
     .string()
     .transform((text) => (text.startsWith('/') ? text : `/${text}`))
     .default('/metrics'),
-  params: z.record(z.string(), z.array(z.string())).default({}),
+  params: z.record(z.string(), z.array(z.preprocess((value) => value ?? '', z.string()))).default({}),
   honor_labels: flag.default(false),
   enable_compression: flag.default(true),
   fallback_scrape_protocol: z.enum(SCRAPE_PROTOCOLS).optional(),

@@ -55,7 +55,9 @@ export const dnsDiscovery = discoveryKind({
   key: 'dns_sd_configs',
   shape: {
     names: z.array(z.string().min(1)).min(1, 'name at least one domain'),
-    type: z.enum(['SRV', 'A', 'AAAA', 'MX', 'NS']).default('SRV'),
+    type: z
+      .preprocess((type) => String(type).toUpperCase(), z.enum(['SRV', 'A', 'AAAA', 'MX', 'NS']))
+      .default('SRV'),
     port: numeric(z.int().min(1).max(65_535)).optional(),
     refresh_interval: positive.default(30_000),
   },

@@ -99,7 +99,7 @@ const scalarText = (value: unknown): string =>
 export const levelOfFields = (fields: JsonFields): Level | null => {
   for (const name of WORD_FIELDS) {
     const value = fieldOf(fields, name);
-    const level = typeof value === 'string' && value.length < 20 ? levelOfWord(value) : null;
+    const level = typeof value === 'string' && value.length < 20 ? levelOfWord(value.trim()) : null;
     if (level !== null) return level;
   }
   const priority = scalarText('short_message' in fields ? fields.level : fields.PRIORITY); // GELF, journald

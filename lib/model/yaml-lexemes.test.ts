@@ -38,3 +38,8 @@ test('indentation doesn’t matter within brackets and quotes, and what follows 
 test('a quote that isn’t closed before the next one is an error in its line', () => {
   assert.equal(readYaml('a:\n  b: "x\n  c: y\n  d: "z"\n').errors[0]?.line, 2);
 });
+
+test('errors name what was pasted from a web page', () => {
+  assert.match(readYaml('a: 1\nb:\u00A02\nc: 3').errors[0]?.message ?? '', /no-break space/);
+  assert.match(readYaml('```yaml\na: 1\n```').errors[0]?.message ?? '', /Markdown/);
+});

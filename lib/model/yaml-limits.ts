@@ -1,4 +1,15 @@
-import { Composer, CST, isAlias, isCollection, isNode, isPair, isScalar, Lexer, Parser } from 'yaml';
+import {
+  Composer,
+  CST,
+  isAlias,
+  isCollection,
+  isNode,
+  isPair,
+  isScalar,
+  Lexer,
+  Parser,
+  YAMLParseError,
+} from 'yaml';
 import type { Document, LineCounter, SchemaOptions } from 'yaml';
 
 import { lenientLexemes } from './yaml-lexemes.ts';
@@ -97,6 +108,20 @@ export const ALL_ALIASES = { maxAliasCount: -1 };
 const isEmpty = ({ contents, errors }: Document): boolean =>
   errors.length === 0 && (contents === null || (isScalar(contents) && contents.source === ''));
 
+/** What comes along when YAML is copied from a web page, and is hard to tell from the errors that it causes. */
+const PASTED = /^```|(?:^ *-?|:)\u00A0/m;
+
+/** Puts the likely cause before the errors of a document, if there is one. */
+const explainPasted = (document: Document, text: string): void => {
+  const found = PASTED.exec(text);
+  if (found === null) return;
+  const message =
+    found[0] === '```'
+      ? 'this line belongs to Markdown; remove it'
+      : 'this line has a no-break space; type an ordinary one';
+  document.errors.unshift(new YAMLParseError([found.index, found.index], 'UNEXPECTED_TOKEN', message));
+};
+
 const errorCount = (documents: readonly Document[]): number =>
   documents.reduce((sum, { errors }) => sum + errors.length, 0);
 
@@ -125,6 +150,8 @@ export const limitedDocuments = (
   const strict = compose(new Lexer().lex(text));
   const lenient = errorCount(strict) === 0 ? strict : compose(lenientLexemes(text));
   const documents = errorCount(lenient) < errorCount(strict) ? lenient : strict;
+  const invalid = documents.find(({ errors }) => errors.length > 0);
+  if (invalid !== undefined) explainPasted(invalid, text);
   checkExpansion(documents, limits.nodes);
   return documents;
 };

@@ -33,7 +33,7 @@ export const ruleDocumentsIn = (yaml: PlacedYaml): RuleDocument[] => {
       // The items of a PrometheusRuleList needn't repeat their kind.
       ruleDocumentsIn(partOf(yaml, ['items', i], { kind: kind.replace(/List$/, ''), ...item })),
     );
-  if (kind !== 'PrometheusRule') return [];
+  if (kind.toLowerCase() !== 'prometheusrule') return [];
   const object = [metadata.namespace, metadata.name].filter(Boolean).join('/');
   return [{ yaml: partOf(yaml, ['spec'], spec), object }];
 };

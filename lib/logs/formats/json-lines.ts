@@ -24,7 +24,7 @@ const isObject = (value: unknown): boolean =>
 /** The items of a JSON array of objects; null for any other text. */
 const itemsOf = (text: string): string[] | null => {
   const parsed = /^\s*\[\s*\{/.test(text) ? readOrNull((): unknown => JSON.parse(text)) : null;
-  return Array.isArray(parsed) && parsed.every(isObject) ? objectsIn(text) : null;
+  return Array.isArray(parsed) && parsed.flat().every(isObject) ? objectsIn(text) : null;
 };
 
 /** Objects that are indented over several lines, as `jq` writes them; null for any other text. */

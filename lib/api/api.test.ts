@@ -75,8 +75,12 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'put /api/rules/groups/{group}': { body: { intervalMs: 5000 } },
   'post /api/rules/groups/{group}/restore': { body: { version: 1 } },
   'post /api/rules/prometheus': { body: { url: '127.0.0.1:1' } },
-  'post /api/rules/yaml': { body: { yaml: 'groups: []' } },
-  'post /api/rules/yaml/preview': { body: { yaml: 'groups: []' } },
+  'post /api/rules/yaml': {
+    body: { yaml: 'groups: [{ name: imported, rules: [{ record: one, expr: vector(1) }] }]' },
+  },
+  'post /api/rules/yaml/preview': {
+    body: { yaml: 'groups: [{ name: imported, rules: [{ record: one, expr: vector(1) }] }]' },
+  },
   'post /api/rules/grafana': { body: { url: '127.0.0.1:1' } },
   'post /api/rules/bulk': { body: { action: 'disable', ids: ['x'] } },
   'post /api/rules/export': { body: { ids: ['x'] } },

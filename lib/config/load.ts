@@ -353,17 +353,15 @@ export const loadConfig = (text: string, file: string | null, options: LoadOptio
   return parsed.ok ? configIn(parsed, file, text, options) : { ...parsed, files: [] };
 };
 
-/** Like `loadConfig`, for settings that never were a text. Parsing one would take about five times as long. */
-export const loadSettings = (settings: object, file: string): Loaded =>
-  configIn(
-    {
-      document: new Document(settings, { aliasDuplicateObjects: false }),
-      lines: new LineCounter(),
-      warnings: [],
-    },
-    file,
-    '',
-    {
-      alertmanagerFile: null,
-    },
-  );
+/**
+ * Like `loadConfig`, for settings that never were a text. Parsing one would take about five times as long. Nobody sees
+ * their warnings, so what would fail `check-config` rejects them.
+ */
+export const loadSettings = (settings: object, file: string): Loaded => {
+  const document = new Document(settings, { aliasDuplicateObjects: false });
+  const loaded = configIn({ document, lines: new LineCounter(), warnings: [] }, file, '', {
+    alertmanagerFile: null,
+  });
+  const problems = loaded.ok ? loaded.warnings.filter(({ failsCheck }) => failsCheck) : [];
+  return problems.length === 0 ? loaded : { ok: false, problems, files: loaded.files };
+};

@@ -41,9 +41,11 @@ export const sourcesOf = (
       const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target);
       if (parsed.ok) return parsed.address;
       const path = [...at, 'static_configs', i, 'targets', j];
+      if (!areAddresses) return [];
+      const problem = places(path, `${pathText(path)}: ${parsed.error}`);
       // Prometheus only refuses a file for a URL. Other odd targets cost only themselves.
-      const list = isScraped && !/^$|[/@]/.test(target) ? warnings : problems;
-      if (areAddresses) list.push(places(path, `${pathText(path)}: ${parsed.error}`));
+      if (isScraped && !/^$|[/@]/.test(target)) warnings.push({ ...problem, failsCheck: true });
+      else problems.push(problem);
       return [];
     }),
   }));

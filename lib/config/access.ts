@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 
+import { codeOf } from '#lib/model/code-of.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { flag } from '#lib/model/scalar.ts';
@@ -65,6 +67,12 @@ type CredentialKeys = Omit<AccessKeys, 'tls_config'>;
 
 export type Path = readonly PropertyKey[];
 
+/**
+ * Decides about a file that doesn't exist.
+ * @returns a text to go on with; null: it is a problem
+ */
+export type OnMissing = (at: Path, file: string) => string | null;
+
 /** Reads credentials, and keeps a list of the files they come from. */
 export interface AccessReader {
   /**
@@ -81,8 +89,10 @@ export interface AccessReader {
   /** The text of a file; null if it can't be read, which is reported. */
   file(name: string, at: Path): string | null;
   report(at: Path, message: string): void;
-  /** Adds files that another reader has read. */
-  follow(more: readonly string[]): void;
+  /** A reader for the settings in another file, which shares the list of files. */
+  within(file: string, report: AccessReader['report']): AccessReader;
+  /** The same reader, with its own decision about missing files. */
+  tolerating(onMissing: OnMissing): AccessReader;
   readonly files: readonly string[];
   /** Relative file names start here. */
   readonly folder: string;
@@ -95,25 +105,27 @@ export interface AccessReader {
 export const createAccessReader = (
   file: string | null,
   report: (at: Path, message: string) => void,
+  onMissing: OnMissing = () => null,
+  files: string[] = [],
 ): AccessReader => {
   const folder = file === null ? process.cwd() : path.dirname(path.resolve(file));
-  const files: string[] = [];
   const readAt = (name: string, at: Path, what: string): string | null => {
     const full = path.resolve(folder, name);
     files.push(full);
     try {
-      return readFileSync(full, 'utf8');
+      return decodeText(readFileSync(full));
     } catch (cause) {
-      report(at, `${what} cannot be read: ${messageOf(cause)}`);
-      return null;
+      const substitute = codeOf(cause) === 'ENOENT' ? onMissing(at, full) : null;
+      if (substitute === null) report(at, `${what} cannot be read: ${messageOf(cause)}`);
+      return substitute;
     }
   };
   /** A value from the configuration or from a separate file. */
   const valueOf = (block: Readonly<Record<string, unknown>>, key: string, at: Path): string | null => {
     const inline = block[key];
     const named = block[`${key}_file`];
-    if (typeof named !== 'string') return typeof inline === 'string' ? inline : null;
-    if (inline !== undefined) report([...at, key], `give ${key} or ${key}_file, not both`);
+    if (typeof named !== 'string' || named === '') return typeof inline === 'string' ? inline : null;
+    if (inline !== undefined && inline !== '') report([...at, key], `give ${key} or ${key}_file, not both`);
     return readAt(named, [...at, `${key}_file`], `${key}_file`);
   };
 
@@ -163,7 +175,8 @@ export const createAccessReader = (
   return {
     files,
     folder,
-    follow: (more) => void files.push(...more),
+    within: (other, reportThere) => createAccessReader(other, reportThere, onMissing, files),
+    tolerating: (decide) => createAccessReader(file, report, decide, files),
     report,
     file: (name, at) => readAt(name, at, name),
     text: readText,

@@ -7,6 +7,8 @@ import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { flag } from '#lib/model/scalar.ts';
 import type { Access, TlsAccess, TlsVersion } from '#lib/model/access.ts';
 
+import { isHiddenFile } from './environment.ts';
+
 const text = z.string().min(1);
 const VERSIONS: Readonly<Record<string, TlsVersion>> = {
   TLS10: 'TLSv1',
@@ -14,7 +16,7 @@ const VERSIONS: Readonly<Record<string, TlsVersion>> = {
   TLS12: 'TLSv1.2',
   TLS13: 'TLSv1.3',
 };
-const version = z.enum(Object.keys(VERSIONS)).transform((name) => VERSIONS[name] ?? null);
+export const tlsVersion = z.enum(Object.keys(VERSIONS)).transform((name) => VERSIONS[name] ?? null);
 
 /** Credentials, with the keys of `http_config` (Prometheus and Alertmanager documentation, "Configuration"). */
 const credentialKeys = {
@@ -51,8 +53,8 @@ export const accessKeys = {
       key_file: text.optional(),
       server_name: text.optional(),
       insecure_skip_verify: flag.default(false),
-      min_version: version.optional(),
-      max_version: version.optional(),
+      min_version: tlsVersion.optional(),
+      max_version: tlsVersion.optional(),
     })
     .optional(),
 };
@@ -76,7 +78,7 @@ export interface AccessReader {
   authorization(from: CredentialKeys, at: Path): string | null;
   /** The text of `key`, or of the file that `<key>_file` names; null if there is neither. */
   text(from: Readonly<Record<string, unknown>>, key: string, at: Path): string | null;
-  /** The bearer token from `token_file` (RFC 6750); null if there is none. */
+  /** The bearer token from `token` or `token_file` (RFC 6750); null if there is none. */
   token(from: { readonly token_file?: string | undefined }, at: Path): string | null;
   /** The text of a file; null if it can't be read, which is reported. */
   file(name: string, at: Path): string | null;
@@ -100,6 +102,10 @@ export const createAccessReader = (
   const files: string[] = [];
   const readAt = (name: string, at: Path, what: string): string | null => {
     const full = path.resolve(folder, name);
+    if (isHiddenFile(full)) {
+      report(at, 'a submitted configuration can’t name files in /proc');
+      return null;
+    }
     files.push(full);
     try {
       return readFileSync(full, 'utf8');
@@ -169,8 +175,9 @@ export const createAccessReader = (
     text: readText,
     token: (from, at) => {
       const token = readText(from, 'token', at);
+      const key = from.token_file === undefined ? 'token' : 'token_file';
       if (token !== null && !BEARER_TOKEN.test(token))
-        report([...at, 'token_file'], 'token_file must hold one token of letters, digits and -._~+/');
+        report([...at, key], `${key} must hold one token of letters, digits and -._~+/`);
       return token;
     },
     authorization: authorizationOf,

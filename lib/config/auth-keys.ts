@@ -29,7 +29,10 @@ export const authKeys = z.strictObject({
     .array(
       z.strictObject({
         name: text.max(63),
-        token_file: text,
+        token: text
+          .optional()
+          .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
+        token_file: text.optional(),
         scope: z.enum(SCOPES),
         cluster: text.optional(),
         editor_of: names,
@@ -120,6 +123,8 @@ export const authConfig = (
           access.report(at, 'only tokens to read can be for one cluster');
         if (editorOf.length > 0 && (scope !== 'read' || cluster !== null))
           access.report(at, 'editor_of needs scope: read, without cluster');
+        if (file.token === undefined && file.token_file === undefined)
+          access.report(at, 'give token or token_file');
         const token = access.token(file, at);
         if (token === null) return [];
         return [{ name, scope, cluster, editorOf, hash: createHash('sha256').update(token).digest('hex') }];

@@ -1,5 +1,6 @@
 import type { Labels } from '#lib/model/labels.ts';
 
+import { variable } from './environment.ts';
 import type { Reading } from './reading.ts';
 
 /** `$$`, `$NAME` and `${NAME}`, as Go's `os.Expand` reads them. */
@@ -15,7 +16,7 @@ export const externalLabels = (written: Labels, { warnings, places }: Reading): 
       const value = text.replaceAll(REFERENCE, (_all, braced?: string, plain?: string) => {
         const name = braced ?? plain ?? '';
         if (name === '$') return '$';
-        const found = process.env[name];
+        const found = variable(name);
         if (found === undefined || found === '')
           warnings.push(
             places(['global', 'external_labels', label], `the environment variable ${name} is empty`),

@@ -10,6 +10,7 @@ import { createAccessReader } from './access.ts';
 import type { AccessReader, Path } from './access.ts';
 import type { PlacedHost } from './addresses.ts';
 import type { ConfigProblem } from './config.ts';
+import { ENV_TAG, literalReferences, substituteSecrets } from './environment.ts';
 import { INERT } from './schema.ts';
 
 /** The name of a text that isn't from a file, in messages. */
@@ -126,7 +127,7 @@ export const createReading = (document: Document, lines: LineCounter, file: stri
   const problems: ConfigProblem[] = [];
   return {
     problems,
-    warnings: setAsideInert(document, places),
+    warnings: [...setAsideInert(document, places), ...literalReferences(document, places)],
     places,
     access: createAccessReader(file, (at, message) => problems.push(places(at, message))),
     hosts: [],
@@ -157,6 +158,12 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
     if (problems.length > 0) return { ok: false, problems };
     asWritten(document);
     document.toJS(ALL_ALIASES); // only this finds invalid merge keys
+    const unset = text.includes(ENV_TAG) ? substituteSecrets(document) : [];
+    if (unset.length > 0)
+      return {
+        ok: false,
+        problems: unset.map(({ offset, message }) => ({ ...problemAt(offset, ''), message })),
+      };
     return { ok: true, document, lines };
   } catch (cause) {
     return {

@@ -26,7 +26,7 @@ import { watchdogKeys } from './watchdogs.ts';
 const SIZE = /^(\d+(?:\.\d+)?)(B|[KMGTPE]i?B)?$/;
 const SIZES = ['B', 'K', 'M', 'G', 'T', 'P', 'E'];
 
-const size = z.union([z.string(), z.number()]).transform((value, context) => {
+export const size = z.union([z.string(), z.number()]).transform((value, context) => {
   const parts = SIZE.exec(String(value));
   if (parts !== null)
     return Math.trunc(Number(parts[1]) * 1024 ** SIZES.indexOf((parts[2] ?? 'B').charAt(0)));
@@ -150,6 +150,11 @@ const heartbeatKeys = z.strictObject({
     .strictObject({
       interval: positive.default(30_000),
       closed: flag.default(false),
+      token: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
       token_file: z.string().min(1).optional(),
     })
     .optional(),

@@ -2,6 +2,7 @@ import { LineCounter } from 'yaml';
 
 import type { Config, ConfigProblem, ScrapeJob } from '#lib/config/config.ts';
 import type { ConfigManager } from '#lib/config/config-manager.ts';
+import { withoutEnvironment } from '#lib/config/environment.ts';
 import { loadConfig } from '#lib/config/load.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { SeriesChange } from '#lib/metrics/scrape/series-change.ts';
@@ -89,7 +90,7 @@ export const checkConfig = async (
 ): Promise<ConfigCheck> => {
   requireWithinLimits(text);
   const now = manager.current();
-  const loaded = loadConfig(text, now.file);
+  const loaded = withoutEnvironment(() => loadConfig(text, now.file));
   if (!loaded.ok) return { problems: loaded.problems, warnings: [], changes: [], undiscovered: [] };
   const { config, warnings } = loaded;
   const found: Found = new Map(manager.discovered().scrapes);

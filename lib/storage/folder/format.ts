@@ -8,6 +8,7 @@ import { HEAD_SCHEMA, headSchemaOf } from '../samples/schema.ts';
 import { NewerFormat } from '../sqlite/migration.ts';
 import { openUntouched, withDatabase } from '../sqlite/reading.ts';
 import { STATE_SCHEMA, stateSchemaOf } from '../state/schema.ts';
+import { assertNotPrometheus } from './prometheus-folder.ts';
 
 /** The version of everything in a data folder. Raise it with any change that an earlier release would misread. */
 export const FORMAT = 1;
@@ -23,8 +24,9 @@ const versionBy = (read: () => number): number => {
   }
 };
 
-/** Checks the versions in a data folder, without writing anything. @throws NewerFormat */
+/** Checks the versions in a data folder, without writing anything. @throws NewerFormat, or Error if it is Prometheus's */
 export const assertKnownFormat = (folder: string): void => {
+  assertNotPrometheus(folder);
   const format = (): number =>
     z
       .object({ format: z.number() })

@@ -134,7 +134,7 @@ export const createConfigManager = async ({
   const refuse = (text: string): void => {
     if (rejected?.text === text) return;
     rejected = { text, error: message('config.rejected', { error: text }), at: now() };
-    console.error(`quorate: configuration rejected; the previous one stays active:\n${text}`);
+    console.error(`quorate: configuration rejected; the previous one stays active: ${text}`);
     record({
       kind: 'config.rejected',
       severity: 'warning',
@@ -153,6 +153,8 @@ export const createConfigManager = async ({
       refuse(text);
       throw new Error(text);
     }
+    console.info('configuration reloaded');
+    for (const warning of read.warnings) console.warn(problemText(warning));
     loaded = read;
     rejected = null;
     loadedAt = now();

@@ -1,6 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import type { MessagePort } from 'node:worker_threads';
 
+import { joinLog } from './log/console.ts';
 import { startLoopHeartbeat } from './loop-heartbeat.ts';
 import type { ThreadName } from './loop-heartbeat.ts';
 import { link } from './rpc.ts';
@@ -81,6 +82,7 @@ export const runThread = <Options, Main extends object = object>(
 ): void => {
   const port = parentPort;
   if (port === null) throw new Error('this file is the entry of a worker thread');
+  joinLog();
   port.once('message', (data: ThreadData<Options>) => run(port, data, create));
 };
 

@@ -204,9 +204,12 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
     if (row.receiver === CANARY_RECEIVER) return discard(row);
     const lane = integrationOf(row.receiver, row.webhook);
     if (posted.error === null) {
-      failing.delete(lane);
+      if (failing.delete(lane)) console.info(`notifications to ${name} (${integration.kind}) work again`);
       held.delete(row.groupId);
     } else {
+      console.warn(
+        `notification to ${name} (${integration.kind}) failed, attempt ${row.attempts + 1}: ${posted.error}`,
+      );
       failing.add(lane);
       hasNews = true;
       hold(row.groupId);

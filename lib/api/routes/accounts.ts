@@ -34,6 +34,7 @@ import {
   UserSchema,
   UsersSchema,
 } from '../schema-accounts.ts';
+import { logFailedLogin } from '../failed-logins.ts';
 
 const DAY_MS = 86_400_000;
 const JSON_TYPE = 'application/json';
@@ -51,7 +52,12 @@ const sessionRoutes = [
     body: LoginSchema,
     answer: JSON_TYPE,
     handle: async ({ request, body: { name, password } }) =>
-      logInAs(request, await accounts().sessions.logIn(name, password, clientOf(request))),
+      logInAs(
+        request,
+        await accounts()
+          .sessions.logIn(name, password, clientOf(request))
+          .catch(logFailedLogin(request, name)),
+      ),
   }),
   route('delete /api/session', {
     summary: 'Log out',

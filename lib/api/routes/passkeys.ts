@@ -10,6 +10,7 @@ import {
   PasskeyRegistrationSchema,
   PasskeysSchema,
 } from '../schema-accounts.ts';
+import { logFailedLogin } from '../failed-logins.ts';
 
 /** Passkeys of the user who makes the request, and login with them. */
 export const passkeyRoutes = [
@@ -62,7 +63,9 @@ export const passkeyRoutes = [
     answer: 'application/json',
     handle: async ({ request, body }) => {
       const { passkeys, sessions } = accounts();
-      const user = await passkeys.logIn(originOf(request), { ...body, clientExtensionResults: {} });
+      const user = await passkeys
+        .logIn(originOf(request), { ...body, clientExtensionResults: {} })
+        .catch(logFailedLogin(request));
       return logInAs(request, sessions.open(user, clientOf(request)));
     },
   }),

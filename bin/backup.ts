@@ -3,8 +3,6 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { Agent } from 'undici';
-
 import { assertKnownFormat } from '#lib/storage/folder/format.ts';
 import { lockFolder } from '#lib/runtime/folder-lock.ts';
 import { readArchive } from '#lib/storage/backup/archive.ts';
@@ -14,7 +12,7 @@ import { backupOf } from '#lib/storage/backup/send.ts';
 import { takeSnapshot } from '#lib/storage/backup/snapshot.ts';
 import { stageRestore } from '#lib/storage/backup/stage.ts';
 
-import { send } from './client.ts';
+import { createAgent, send } from './client.ts';
 
 /** A running instance, or the data folder of a stopped one. */
 type Place = { readonly url: string } | { readonly folder: string };
@@ -23,7 +21,7 @@ type Place = { readonly url: string } | { readonly folder: string };
 const PART_BYTES = 1024 * 1024;
 const RESTART_MS = 300_000;
 /** Copying or checking much data takes long. */
-const PATIENT = { dispatcher: new Agent({ headersTimeout: 0, bodyTimeout: 0 }) };
+const PATIENT = { dispatcher: createAgent({ headersTimeout: 0, bodyTimeout: 0 }) };
 
 /** Reads a whole backup. @throws Error that says what is wrong with it */
 const verify = (file: string): Promise<void> =>

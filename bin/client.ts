@@ -1,6 +1,10 @@
-import { fetch, Headers } from 'undici';
+import { readFileSync } from 'node:fs';
+
+import { Agent, fetch, Headers } from 'undici';
 import type { RequestInit, Response } from 'undici';
 import { z } from 'zod';
+
+import { messageOf } from '#lib/model/message-of.ts';
 
 const status = z.object({
   ready: z.boolean(),
@@ -40,6 +44,37 @@ const demo = z.object({
 });
 const problem = z.object({ message: z.string() });
 
+const pemIn = (file: string | undefined): Buffer | undefined => (file ? readFileSync(file) : undefined);
+
+/** Connections to an instance, with the client certificate that the environment names. */
+export const createAgent = (options: Agent.Options = {}): Agent =>
+  new Agent({
+    ...options,
+    connect: { cert: pemIn(process.env.QUORATE_CERT_FILE), key: pemIn(process.env.QUORATE_KEY_FILE) },
+  });
+const dispatcher = createAgent();
+
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [
+    /self-signed|unable to (?:verify|get)/,
+    'set NODE_EXTRA_CA_CERTS to the file of its certificate authority',
+  ],
+  [/altnames/, 'use a name in --url that its certificate has'],
+  [/has expired/, 'renew its certificate'],
+  [
+    /SSL|closed|ECONNRESET|EPIPE/,
+    'check the scheme of --url; for a client certificate, set QUORATE_CERT_FILE and QUORATE_KEY_FILE',
+  ],
+];
+
+const unreachable = (url: string, cause: unknown): Error => {
+  const reason = messageOf(cause instanceof Error ? (cause.cause ?? cause) : cause).trim();
+  const remedy = REMEDIES.find(([pattern]) => pattern.test(reason))?.[1];
+  return new Error(
+    `can’t reach Quorate at ${url}${remedy === undefined ? '; start it, or name it with --url' : `: ${reason}; ${remedy}`}`,
+  );
+};
+
 /**
  * Sends a request to a running instance.
  * @returns its response, with the body still to be read
@@ -51,9 +86,9 @@ export const send = async (url: string, path: string, init: RequestInit = {}): P
   const headers = new Headers(init.headers);
   if (token !== undefined) headers.set('authorization', `Bearer ${token}`);
   try {
-    response = await fetch(new URL(path, url), { ...init, headers });
-  } catch {
-    throw new Error(`can’t reach Quorate at ${url}; start it with "npm run up", or name it with --url`);
+    response = await fetch(new URL(`.${path}`, url.replace(/\/?$/, '/')), { dispatcher, ...init, headers });
+  } catch (cause) {
+    throw unreachable(url, cause);
   }
   if (response.ok) return response;
   const body: unknown = await response.json().catch(() => null);

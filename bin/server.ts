@@ -8,10 +8,12 @@ import { respondToApi, respondToTail } from '#lib/api/listener.ts';
 import { isTail } from '#lib/api/loki/web-socket.ts';
 import { boot, fail, LISTEN } from '#lib/engine/boot.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { createWebServer, openSamplePort } from '#lib/engine/web-server.ts';
 import { prepareWorkers } from '#lib/engine/workers.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { acceptWebSockets, superviseHttpServer } from '#lib/runtime/http-server.ts';
-import { DIST, ROOT } from '#lib/runtime/installation.ts';
+import { acceptWebSockets } from '#lib/runtime/http-server.ts';
+import { builtCommit, DIST, ROOT, VERSION } from '#lib/runtime/installation.ts';
+import { startLog } from '#lib/runtime/log/log.ts';
 
 import { restart } from './become.js';
 
@@ -20,7 +22,6 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<v
 const dev = process.env.NODE_ENV === 'development';
 const hostname = LISTEN.replaceAll(/^\[|\]?:\d+$/g, '');
 const port = Number(LISTEN.split(':').at(-1));
-const server = createServer({ shouldUpgradeCallback: (request) => dev || isTail(request) });
 
 /** Loading Next.js takes as long as all the rest, so it waits for the first page. */
 const loadPages = async (): Promise<Handler> => {
@@ -48,8 +49,8 @@ const respondWithPage: Handler = async (request, response) => {
       pages = null; // the next request tries again: perhaps there were too many open files
       throw cause;
     });
-    const respond = await pages;
-    await respond(request, response);
+    const render = await pages;
+    await render(request, response);
   } catch (cause) {
     console.error(cause);
     response.statusCode = 500;
@@ -57,15 +58,26 @@ const respondWithPage: Handler = async (request, response) => {
   }
 };
 
-prepareWorkers();
-superviseHttpServer(server);
-acceptWebSockets(server, isTail, respondToTail);
-server.on('request', (request, response) => {
+const respond = (request: IncomingMessage, response: ServerResponse): void => {
   if (!respondToApi(request, response)) void respondWithPage(request, response);
-});
+};
+
+if (!dev) startLog(process.env.QUORATE_LOG_LEVEL, process.env.QUORATE_LOG_FORMAT);
+console.info(
+  `Quorate ${VERSION} is starting (commit ${builtCommit()}, Node.js ${process.versions.node}, process ${process.pid})`,
+);
+prepareWorkers();
+const { server, isTls } = await Promise.try(() =>
+  createWebServer(process.env.QUORATE_WEB_CONFIG, respond, (request) => dev || isTail(request)),
+).catch((cause: unknown) => fail(`--web.config.file: ${messageOf(cause)}`));
+process.env.QUORATE_TLS = isTls ? '1' : '0';
+acceptWebSockets(server, isTail, respondToTail);
 await once(server.listen(port, hostname), 'listening').catch((cause: unknown) => fail(messageOf(cause)));
 server.on('error', (cause) => console.error(cause));
-await boot(restart);
-console.log(`Quorate listens on ${LISTEN}`);
+let samplePort: Promise<string> | null = null;
+await boot(restart, isTls ? () => (samplePort ??= openSamplePort(respond)) : undefined).catch(
+  (cause: unknown) => fail(messageOf(cause)),
+);
+console.info(`Quorate listens on ${LISTEN} (${isTls ? 'HTTPS' : 'HTTP'})`);
 // An error in one request must not end the monitor.
 process.on('uncaughtException', (cause) => console.error(cause));

@@ -97,7 +97,7 @@ export interface SampleHost extends DemoControl {
 export const createSampleHost = (options: {
   readonly folder: string;
   /** Receives the processes' spans and log lines. */
-  readonly ownUrl: string;
+  readonly ownUrl: () => Promise<string>;
   /** Its API token for them. */
   readonly ownToken: string;
   readonly signal: AbortSignal;
@@ -137,7 +137,7 @@ export const createSampleHost = (options: {
       dir: path.join(options.folder, 'sample'),
       log: (line) => console.log(line),
       signal: options.signal,
-      telemetryUrl: options.ownUrl,
+      telemetryUrl: await options.ownUrl(),
       telemetryToken: options.ownToken,
     });
     await options.onChange();

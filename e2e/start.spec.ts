@@ -16,7 +16,7 @@ test('the first pages, which load Next.js together, use the engine that already 
   const pages = await Promise.all(['/', '/nodes', '/alerts'].map((page) => fetch(`${product.url}${page}`)));
   expect(pages.map(({ status }) => status)).toEqual([200, 200, 200]);
   expect((await fetch(`${product.url}/-/ready`)).status).toBe(200);
-  expect(product.output()).not.toContain('quorate:');
+  expect(product.output()).not.toMatch(/ (?:WARN|ERROR) /);
 });
 
 test('a start on a port that is in use says so', () => {

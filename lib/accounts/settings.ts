@@ -1,5 +1,6 @@
 import { networkInterfaces } from 'node:os';
 
+import { ownOrigin } from '#lib/runtime/flags.ts';
 import type { Config } from '#lib/config/config.ts';
 import { isLoopbackListen } from '#lib/config/open-pushes.ts';
 
@@ -51,11 +52,11 @@ export const proxyWarning = (
 /** An address that other machines can open. */
 const reachable = (listen: string): string => {
   const { hostname, port } = new URL(`http://${listen}`);
-  if (hostname !== '0.0.0.0' && hostname !== '[::]') return `http://${listen}`;
+  if (hostname !== '0.0.0.0' && hostname !== '[::]') return ownOrigin(listen);
   const found = Object.values(networkInterfaces())
     .flatMap((addresses) => addresses ?? [])
     .find(({ family, internal }) => family === 'IPv4' && !internal);
-  return `http://${found?.address ?? '127.0.0.1'}:${port}`;
+  return ownOrigin(`${found?.address ?? '127.0.0.1'}:${port || 80}`);
 };
 
 /**
@@ -76,7 +77,7 @@ export const createAnnouncement = (
     isPrinted = true;
     const url = (externalUrl ?? reachable(listen)).replace(/\/$/, '');
     console.log(
-      `\n  There is no administrator yet. Create the first account by this link, which is valid once, at any address of Quorate:\n  ${url}/login#${secret}\n`,
+      `There is no administrator yet. Create the first account by this link, which is valid once, at any address of Quorate: ${url}/login#${secret}`,
     );
   };
 };

@@ -54,8 +54,8 @@ export const cookieOf = (name: string, value: string | null, maxAgeS: number, is
   ].join('; ');
 
 /** Sets or removes the session's cookie. Browsers send an `Origin` with each change, which shows if they use HTTPS. */
-export const withCookie = ({ headers }: Request, secret: string | null): Response => {
-  const isHttps = headers.get('origin')?.startsWith('https:') === true;
+export const withCookie = ({ headers, url }: Request, secret: string | null): Response => {
+  const isHttps = url.startsWith('https:') || headers.get('origin')?.startsWith('https:') === true;
   const cookie = cookieOf(cookieName(live()), secret, COOKIE_S, isHttps);
   return Response.json({}, { headers: { 'set-cookie': cookie, 'cache-control': 'no-store' } });
 };

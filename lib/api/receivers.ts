@@ -8,6 +8,7 @@ import { previewOf } from '#lib/alerting/service/receiver-preview.ts';
 import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { ownOrigin } from '#lib/runtime/flags.ts';
 
 import { iso, visibleOrNull } from './dto.ts';
 import { live } from './live.ts';
@@ -100,7 +101,7 @@ export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => 
     draft.name,
     { kind: draft.kind, settings: draft },
     Date.now(),
-    externalUrl ?? `http://${listen}`,
+    externalUrl ?? ownOrigin(listen),
   );
 };
 

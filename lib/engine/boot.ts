@@ -5,25 +5,19 @@ import { openAuditLog } from '#lib/accounts/audit-log.ts';
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { createOidc } from '#lib/accounts/oidc.ts';
 import { senderRefusal } from '#lib/accounts/principal.ts';
-import {
-  accountSettings,
-  accountsProblem,
-  createAnnouncement,
-  proxyWarning,
-  unsignedWarnings,
-} from '#lib/accounts/settings.ts';
+import { accountSettings, accountsProblem, createAnnouncement } from '#lib/accounts/settings.ts';
+import { startWarnings } from '#lib/accounts/start-warnings.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { applyFlags } from '#lib/runtime/flags.ts';
+import { applyFlags, ownOrigin } from '#lib/runtime/flags.ts';
 import type { Config } from '#lib/config/config.ts';
 import { problemText } from '#lib/config/config.ts';
 import { createConfigManager, readConfig } from '#lib/config/config-manager.ts';
 import type { Loaded } from '#lib/config/load.ts';
 import { configStatusOf } from '#lib/config/config-status.ts';
-import { openPushWarnings } from '#lib/config/open-pushes.ts';
 import { openDashboards } from '#lib/dashboards/service/dashboards.ts';
 import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
@@ -45,6 +39,7 @@ import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 import { compareOpenFiles } from '#lib/runtime/file-reserve.ts';
+import { atAnyLevel } from '#lib/runtime/log/log.ts';
 
 const STOP_ALL_MS = 2500;
 /** Requests leave the CPU to the threads that probe, scrape and write if it doesn't suffice for all. */
@@ -60,7 +55,7 @@ const UMASK = 0o077;
 
 /** Exits with a readable message instead of a stack trace. */
 export const fail = (message: string): never => {
-  console.error(`quorate: ${message}`);
+  for (const line of message.split('\n')) console.error(line);
   process.exit(1);
 };
 
@@ -68,11 +63,9 @@ export const fail = (message: string): never => {
  * Starts the engine: reads the configuration, locks the data folder, starts the threads and publishes the engine to
  * all handlers.
  * @param restartProcess is called when the engine has stopped for a restore
+ * @param sampleUrl see `startEngine`
  */
-export const boot = async (restartProcess: () => void): Promise<void> => {
-  // If the reader of our output has exited, every write fails. Without a listener, logging that error would fail
-  // again.
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+export const boot = async (restartProcess: () => void, sampleUrl?: () => Promise<string>): Promise<void> => {
   applyFlags();
   process.umask(UMASK);
   const file = process.env.QUORATE_CONFIG ?? null;
@@ -82,28 +75,36 @@ export const boot = async (restartProcess: () => void): Promise<void> => {
   if (open !== null) return fail(open);
   const folder = process.env.QUORATE_DATA ?? first.config.storage.path ?? 'data';
   for (const warning of first.warnings) console.warn(`quorate: ${problemText(warning)}`);
-  for (const warning of unsignedWarnings(first.config, START)) console.warn(`quorate: ${warning}`);
-  const proxied = proxyWarning(first.config, START);
-  for (const warning of [...openPushWarnings(first.config, LISTEN), ...(proxied === null ? [] : [proxied])])
-    console.warn(`quorate: ${warning}`);
-  const running = await Promise.try(() => startEngine(resolveDataFolder(folder), file, first)).catch(
+  for (const warning of startWarnings(first.config, START)) console.warn(warning);
+  const running = await Promise.try(() => {
+    const found = resolveDataFolder(folder);
+    console.info(`data folder: ${found}, configuration: ${file ?? 'none'}`);
+    return startEngine(found, file, first, REQUEST_MS, sampleUrl);
+  }).catch(
     (cause: unknown) => fail(`it could not start: ${messageOf(cause)}`), // a half-started server would fail every request
   );
   lowerPriority(PAGES_NICE);
 
   let isStopping = false;
   let end = (): void => process.exit(0);
-  const stop = async (then = (): void => process.exit(0)): Promise<void> => {
+  const stop = async (reason: string, then = (): void => process.exit(0)): Promise<void> => {
     end = then; // a signal during a restart ends the process
     if (isStopping) return;
     isStopping = true;
-    setTimeout(() => end(), STOP_ALL_MS).unref();
+    console.info(`shutting down: ${reason}`);
+    setTimeout(() => {
+      console.warn(`not everything has stopped within ${STOP_ALL_MS / 1000} s; exiting anyway`);
+      end();
+    }, STOP_ALL_MS).unref();
     await running.stop();
+    console.info('Quorate has stopped');
     end();
   };
-  void running.mustRestart.then(() => (isStopping ? undefined : stop(restartProcess)));
-  process.on('SIGTERM', () => void stop());
-  process.on('SIGINT', () => void stop());
+  void running.mustRestart.then(() =>
+    isStopping ? undefined : stop('restart with a restored backup', restartProcess),
+  );
+  process.on('SIGTERM', () => void stop('SIGTERM'));
+  process.on('SIGINT', () => void stop('SIGINT'));
   process.on('SIGHUP', () => void running.reload().catch(() => undefined)); // failures are recorded as events
 };
 
@@ -129,12 +130,14 @@ const joinedMetrics = async (texts: readonly (string | Promise<string>)[]): Prom
  * @param file the configuration file to follow; null: none
  * @param first its content at the start
  * @param requestMs how long reading, checking or testing submitted rules may take
+ * @param sampleUrl where the sample cluster sends its spans and log lines
  */
 export const startEngine = async (
   folder: string,
   file: string | null,
   first: Extract<Loaded, { ok: true }>,
   requestMs: Ms = REQUEST_MS,
+  sampleUrl = async (): Promise<string> => ownOrigin(LISTEN),
 ): Promise<RunningEngine> => {
   const dataFolder = openDataFolder(folder, systemClock);
   const stopping = new AbortController();
@@ -144,7 +147,7 @@ export const startEngine = async (
     folder,
     dataFolder,
     monitor,
-    ownUrl: `http://${LISTEN}`,
+    ownUrl: ownOrigin(LISTEN),
     config: () => current(),
     discovered: () => configManager.discovered(),
     start: START,
@@ -194,10 +197,11 @@ export const startEngine = async (
   const accounts = openAccounts(folder, systemClock.wall, () =>
     accountSettings(configManager.current(), START),
   );
-  const announce = createAnnouncement(accounts, LISTEN);
+  const logLink = createAnnouncement(accounts, LISTEN);
+  const announce = (externalUrl: string | null): void => atAnyLevel(() => logLink(externalUrl));
   const sample = createSampleHost({
     folder,
-    ownUrl: `http://${LISTEN}`,
+    ownUrl: sampleUrl,
     ownToken: accounts.ownToken,
     signal: stopping.signal,
     onChange: async () => configure(),

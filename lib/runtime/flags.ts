@@ -12,5 +12,9 @@ export const flags = () => ({
   lifecycle: process.env.QUORATE_LIFECYCLE !== '0',
 });
 
+/** The origin of our own server at `host:port`. Only the main thread knows whether it has TLS. */
+export const ownOrigin = (address: string): string =>
+  `${process.env.QUORATE_TLS === '1' ? 'https' : 'http'}://${address}`;
+
 /** Applies the flags to a thread. Called once when it starts. */
 export const applyFlags = (): void => enableFeatures(flags().features);

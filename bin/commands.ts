@@ -15,6 +15,26 @@ export interface Command {
   run(args: readonly string[], options: Options): Promise<number>;
 }
 
+const SERVER_OPTIONS: Command['options'] = [
+  'listen',
+  'data',
+  'config',
+  'alertmanager.config.file',
+  'demo',
+  'insecure',
+  'enable-feature',
+  'log.level',
+  'log.format',
+  'storage.tsdb.retention.time',
+  'storage.tsdb.retention.size',
+  'web.config.file',
+  'web.external-url',
+  'web.route-prefix',
+  'web.cors.origin',
+  'web.enable-admin-api',
+  'web.enable-lifecycle',
+];
+
 const backupCommand = (name: 'backup' | 'restore', about: string): Command => ({
   usage: { FILE: about },
   options: ['url', 'data'],
@@ -30,19 +50,15 @@ const backupCommand = (name: 'backup' | 'restore', about: string): Command => ({
 export const COMMANDS: Readonly<Record<string, Command>> = {
   serve: {
     usage: { '': 'Start the dashboard. This is the default command.' },
-    options: [
-      'listen',
-      'data',
-      'config',
-      'alertmanager.config.file',
-      'demo',
-      'insecure',
-      'enable-feature',
-      'web.cors.origin',
-      'web.enable-admin-api',
-      'web.enable-lifecycle',
-    ],
+    options: SERVER_OPTIONS,
     run: async (_args, options) => (await import('./serve.ts')).serve(options),
+  },
+  doctor: {
+    usage: {
+      '': 'Check configuration, disk, limits, targets, clock and receivers, without notifying anybody. The exit code is 1 if a check fails.',
+    },
+    options: SERVER_OPTIONS,
+    run: async (_args, options) => (await import('./doctor.ts')).doctor(options),
   },
   'check-config': {
     usage: {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { COMMANDS } from './commands.ts';
 import { OPTIONS } from './options.ts';
 import type { Option } from './options.ts';
+import { ALIASES, FOREIGN_FLAGS, namesOf } from './prometheus-flags.ts';
 
 type Row = readonly [term: string, about: string];
 
@@ -16,11 +17,23 @@ const optionRows = Object.entries<Option>(OPTIONS).map(([name, option]): Row => 
 ]);
 
 const commandRows = Object.entries(COMMANDS).flatMap(([name, { usage, options }]) => {
-  const flags = options.map((option) => `\`${flagOf(option, OPTIONS[option])}\``).join(', ');
+  const flags =
+    name !== 'serve' && options === COMMANDS.serve?.options
+      ? 'those of `serve`'
+      : options.map((option) => `\`${flagOf(option, OPTIONS[option])}\``).join(', ');
   return Object.entries(usage).map(([args, about]): Row => [
     `quorate ${name} ${args}`.trim(),
     flags === '' ? about : `${about} Options: ${flags}`,
   ]);
+});
+
+const aliasRows = [...ALIASES].map(([name, ours]): Row => [`--${name}`, `The same as \`--${ours}\`.`]);
+
+const foreignRows = FOREIGN_FLAGS.map((group): Row => {
+  const { fixed, isHarmless, instead } = group;
+  const accepted = fixed === 'true' ? 'Accepted' : `Accepted only as \`${fixed}\``;
+  const outcome = isHarmless ? 'Ignored with a warning' : fixed === undefined ? 'Refused' : accepted;
+  return [`--${namesOf(group).join('`, `--')}`, `${outcome}: ${instead}.`];
 });
 
 const asText = ([term, about]: Row): string => {
@@ -35,7 +48,7 @@ const asList = (rows: readonly Row[]): string =>
 export const HELP: string = [
   ...commandRows.map(asText),
   '\nOptions:',
-  ...optionRows.map(([term, about]) => asText([`  ${term}`, about])),
+  ...[...optionRows, ...aliasRows].map(([term, about]) => asText([`  ${term}`, about])),
 ].join('\n');
 
 export const PAGE_FILE: URL = new URL('../docs/reference/commands.md', import.meta.url);
@@ -49,6 +62,12 @@ ${asList(commandRows)}
 ## Options
 
 ${asList(optionRows)}
+
+## Other flags of Prometheus and Alertmanager
+
+The defaults stay those of Quorate: it listens on \`${OPTIONS.listen.default}\`, and reads no \`prometheus.yml\` unless you name it.
+
+${asList([...aliasRows, ...foreignRows])}
 `;
 
 if (import.meta.main) writeFileSync(PAGE_FILE, PAGE);

@@ -1,10 +1,12 @@
 import type { parseArgs, ParseArgsOptionDescriptor } from 'node:util';
 
 import { INGESTION_FEATURES, PROMQL_FEATURES } from '#lib/query/promql/features.ts';
+import { LOG_FORMATS, LOG_LEVELS } from '#lib/runtime/log/console.ts';
 
 export interface Option extends ParseArgsOptionDescriptor {
   /** What the help calls its value. */
   readonly value?: string;
+  readonly choices?: readonly string[];
   readonly about: string;
 }
 
@@ -32,6 +34,40 @@ export const OPTIONS = {
     multiple: true,
     value: 'NAME,…',
     about: `Optional parts, by Prometheus’s names: ${[...PROMQL_FEATURES, ...INGESTION_FEATURES].join(', ')}.`,
+  },
+  'log.level': {
+    type: 'string',
+    value: 'LEVEL',
+    choices: LOG_LEVELS,
+    about: 'The lowest level to log: `debug`, `info` (default), `warn` or `error`.',
+  },
+  'log.format': {
+    type: 'string',
+    value: 'FORMAT',
+    choices: LOG_FORMATS,
+    about: '`text` (default), `logfmt` or `json`.',
+  },
+  'storage.tsdb.retention.time': {
+    type: 'string',
+    value: 'DURATION',
+    about: 'How long to keep all samples, unless the configuration says it.',
+  },
+  'storage.tsdb.retention.size': {
+    type: 'string',
+    value: 'SIZE',
+    about: 'How much disk space samples may take, unless the configuration says it.',
+  },
+  'web.config.file': { type: 'string', value: 'FILE', about: 'TLS settings, in the format of Prometheus.' },
+  'web.external-url': {
+    type: 'string',
+    value: 'URL',
+    about: 'The address that people open. It replaces `self.external_url`.',
+  },
+  'web.route-prefix': {
+    type: 'string',
+    value: 'PATH',
+    about:
+      'Either `/` or the path of `--web.external-url`. Requests are accepted with and without the sub-path of the build.',
   },
   'web.cors.origin': {
     type: 'string',

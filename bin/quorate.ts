@@ -1,6 +1,4 @@
 #!/usr/bin/env node
-import { parseArgs } from 'node:util';
-
 import { messageOf } from '#lib/model/message-of.ts';
 import {
   enableFeatures,
@@ -9,9 +7,9 @@ import {
   PROMQL_FEATURES,
 } from '#lib/query/promql/features.ts';
 
+import { readCommandLine } from './command-line.ts';
 import { COMMANDS } from './commands.ts';
 import { fail } from './fail.ts';
-import { OPTIONS } from './options.ts';
 
 const FEATURES = new Set<string>([
   ...PROMQL_FEATURES,
@@ -21,22 +19,33 @@ const FEATURES = new Set<string>([
 ]);
 
 const main = async (): Promise<number> => {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    allowNegative: true,
-    options: OPTIONS,
-  });
-  if (values.help) {
+  const { options, given, positionals, warnings, errors } = readCommandLine(process.argv.slice(2));
+  const [name = 'serve', ...args] = options.version ? ['version'] : positionals;
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  if (options.help && errors.length === 0) {
     console.log((await import('./help.ts')).HELP);
     return 0;
   }
-  const features = (values['enable-feature'] ?? []).flatMap((names) => names.split(','));
-  const unknown = features.filter((name) => !FEATURES.has(name));
-  if (unknown.length > 0) console.error(`quorate: --enable-feature: unknown: ${unknown.join(', ')}`);
+  // A program that reads the log expects its format from the first line on.
+  if (name === 'serve' && options['log.format'] !== undefined)
+    (await import('#lib/runtime/log/log.ts')).startLog(options['log.level'], options['log.format']);
+  for (const error of errors) console.error(`quorate: ${error}`);
+  if (errors.length > 0) return 2;
+  if (command === undefined) return fail(`there is no command "${name}"; see "quorate --help"`, 2);
+
+  for (const warning of warnings) console.warn(`quorate: ${warning}`);
+  const used = new Set<string>([...command.options, 'enable-feature', 'version']);
+  const unused = [
+    ...given.filter((option) => !used.has(option)).map((option) => `--${option}`),
+    ...('' in command.usage ? args : []),
+  ];
+  for (const word of unused)
+    console.warn(`quorate: ${word} has no effect on "quorate ${name}"; see "quorate --help"`);
+  const features = (options['enable-feature'] ?? []).flatMap((names) => names.split(','));
+  const unknown = features.filter((feature) => !FEATURES.has(feature));
+  if (unknown.length > 0) console.warn(`quorate: --enable-feature: unknown: ${unknown.join(', ')}`);
   enableFeatures(features);
-  const [name = 'serve', ...args] = values.version ? ['version'] : positionals;
-  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  return command?.run(args, values) ?? fail(`there is no command "${name}"; see "quorate --help"`, 2);
+  return command.run(args, options);
 };
 
 main().then(

@@ -30,7 +30,7 @@ const readText = async (file: string): Promise<Read<string>> => {
   }
 };
 
-const readRules = async (file: string, intervalMs: number): Promise<Read<readonly RuleGroup[]>> => {
+export const readRules = async (file: string, intervalMs: number): Promise<Read<readonly RuleGroup[]>> => {
   const text = await readText(file);
   if (!text.ok) return text;
   const read = readRuleFile(text.value, file, { source: 'file', intervalMs, checkExpr });

@@ -30,11 +30,42 @@ const validOrigin = async (pattern: string): Promise<string> => {
 
 const absolute = (file: string | undefined): string | undefined => file && path.resolve(file);
 
+/** `host:port`. Without a host, it means all addresses, as in Prometheus. If it is invalid, the process ends. */
+export const listenOf = (options: Options): string => {
+  const parts = /^(.*):(\d{1,5})$/.exec(options.listen);
+  if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
+    return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
+  return `${parts[1] || '0.0.0.0'}:${parts[2]}`;
+};
+
+/** The options that stand for keys of the configuration. @throws Error if one is invalid */
+const settingsOf = async (options: Options): Promise<Record<string, string | undefined>> => {
+  const env = {
+    QUORATE_EXTERNAL_URL: options['web.external-url'],
+    QUORATE_RETENTION_TIME: options['storage.tsdb.retention.time'],
+    QUORATE_RETENTION_SIZE: options['storage.tsdb.retention.size'],
+  };
+  if (Object.values(env).some(Boolean)) (await import('#lib/config/flag-settings.ts')).flagSettings(env);
+  const [prefix, external] = [
+    options['web.route-prefix'],
+    URL.parse(env.QUORATE_EXTERNAL_URL ?? '')?.pathname,
+  ].map((text) => text?.replaceAll(/^\/|\/$/g, ''));
+  if (prefix && prefix !== external)
+    throw new Error(
+      `--web.route-prefix must be / or the path of --web.external-url. Pages below /${prefix} also need a build with QUORATE_BASE_PATH=/${prefix}`,
+    );
+  return env;
+};
+
 /** The options as the environment variables that the server and its threads read. */
-const environmentOf = async (options: Options): Promise<Record<string, string | undefined>> =>
+export const environmentOf = async (options: Options): Promise<Record<string, string | undefined>> =>
   Object.fromEntries(
     Object.entries({
-      QUORATE_LISTEN: options.listen,
+      ...(await settingsOf(options)),
+      QUORATE_LISTEN: listenOf(options),
+      QUORATE_LOG_LEVEL: options['log.level'] ?? 'info',
+      QUORATE_LOG_FORMAT: options['log.format'] ?? 'text',
+      QUORATE_WEB_CONFIG: absolute(options['web.config.file']),
       QUORATE_INSECURE: options.insecure ? '1' : '0',
       QUORATE_DATA: absolute(options.data),
       QUORATE_CONFIG: absolute(options.config),
@@ -53,9 +84,6 @@ export const serve = async (options: Options): Promise<number> => {
     fail(
       `Node ${process.versions.node} is too old; run it by "npm run up" or "npm start", which bring Node 24`,
     );
-  const parts = /^(.*):(\d{1,5})$/.exec(options.listen);
-  if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
-    return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
   if (builtCommit() === null) fail('it isn’t built yet; run "npm run build"');
   const env = {
     ...GLIBC_MEMORY,

@@ -15,6 +15,7 @@ import { alertingConfig } from './alerting-keys.ts';
 import { hostsOf } from './addresses.ts';
 import { authConfig } from './auth-keys.ts';
 import type { Config, ConfigProblem } from './config.ts';
+import { flagSettings } from './flag-settings.ts';
 import { discoveriesOf } from './discovery-keys.ts';
 import { externalLabels } from './external-labels.ts';
 import { notifyConfig } from './notify.ts';
@@ -202,7 +203,18 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
   const defaults = { global, classes: scrapeClasses(root.scrape_classes ?? [], reading) };
   const own = scrapeJobs(root.scrape_configs ?? [], defaults, reading);
   const scrapes = [...own, ...scrapeJobsInFiles(root.scrape_config_files ?? [], own, defaults, reading)];
-  const retention = root.storage?.retention ?? root.storage?.tsdb?.retention;
+  const flags = flagSettings();
+  const retention = { ...flags.retention, ...(root.storage?.retention ?? root.storage?.tsdb?.retention) };
+  for (const key of ['time', 'size'] as const)
+    if (flags.retention[key] !== undefined && flags.retention[key] !== retention[key])
+      warnings.push(
+        places(['storage'], `--storage.tsdb.retention.${key} has no effect, because this file sets it`),
+      );
+  const externalUrl = flags.externalUrl ?? root.self?.external_url ?? null;
+  if (externalUrl !== (root.self?.external_url ?? externalUrl))
+    warnings.push(
+      places(['self', 'external_url'], 'external_url has no effect, because --web.external-url replaces it'),
+    );
   if (root.storage?.retention !== undefined && root.storage.tsdb?.retention !== undefined)
     warnings.push(
       places(
@@ -211,7 +223,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
       ),
     );
   // As in Prometheus, a limit for the size replaces the default time, and 0 stands for no limit.
-  const isLimited = Boolean(retention?.size) || Boolean(retention?.percentage) || retention?.time === 0;
+  const isLimited = Boolean(retention.size) || Boolean(retention.percentage) || retention.time === 0;
   const config: Config = {
     file,
     externalLabels: externalLabels(global.external_labels, reading),
@@ -246,8 +258,8 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
     },
     storage: {
       path: root.storage?.path ?? null,
-      retentionMs: retention?.time || RETENTION_MS,
-      samplesMs: retention?.time || (isLimited ? null : RETENTION_MS),
+      retentionMs: retention.time || RETENTION_MS,
+      samplesMs: retention.time || (isLimited ? null : RETENTION_MS),
       thinnedMs: [root.storage?.retention_5m ?? 90 * DAY_MS, root.storage?.retention_1h ?? 730 * DAY_MS],
       traces: {
         retentionMs: root.storage?.traces?.time ?? TRACES_MS,
@@ -258,8 +270,8 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
         retentionMs: root.storage?.logs?.time ?? LOGS_MS,
         maxBytes: root.storage?.logs?.size ?? LOGS_BYTES,
       },
-      maxBytes: retention?.size || null,
-      maxPercentage: retention?.percentage || null,
+      maxBytes: retention.size || null,
+      maxPercentage: retention.percentage || null,
       outOfOrderMs: root.storage?.tsdb?.out_of_order_time_window ?? 0,
       maxSeries: root.storage?.max_series ?? null,
       maxExemplars: root.storage?.exemplars?.max_exemplars ?? MAX_EXEMPLARS,
@@ -277,7 +289,7 @@ const assemble = (root: Root, file: string | null, reading: Reading): Config => 
     },
     auth: authConfig(root.auth, access),
     self: {
-      externalUrl: root.self?.external_url ?? null,
+      externalUrl,
       name: root.self?.name ?? null,
       canary: root.self?.canary ?? null,
       heartbeat:

@@ -29,13 +29,17 @@ export const hasFileFor = (kind: keyof typeof CEILINGS): boolean => connections(
 export const isOutOfFiles = (error: string): boolean =>
   /^\S*(?: to \S+)? ?(?:connect|getaddrinfo) E[MN]FILE\b/.test(error);
 
-const report = (what: string, wanted: number): void => {
+/** How to get enough open files for so many connections. */
+export const openFilesRemedy = (wanted: number): string => {
   const needed = 2 ** Math.ceil(Math.log2(wanted + MAX_RESERVE + MAX_BRIEF));
-  limitReached(
-    'open files',
-    `${what}; raise the limit from ${MACHINE.openFiles} to ${needed} (ulimit -n, or LimitNOFILE of systemd)`,
-  );
+  return `raise the limit from ${MACHINE.openFiles} to ${needed} (ulimit -n, or LimitNOFILE of systemd)`;
 };
+
+/** Whether so many connections can stay open between requests. */
+export const canKeepOpen = (wanted: number): boolean => wanted <= CEILINGS.idle;
+
+const report = (what: string, wanted: number): void =>
+  limitReached('open files', `${what}; ${openFilesRemedy(wanted)}`);
 
 /** Reports what happens for lack of open files, such as `scrapes are skipped`. */
 export const reportNoFiles = (what: string): void =>
@@ -43,7 +47,7 @@ export const reportNoFiles = (what: string): void =>
 
 /** Reports it if the limit is too low to keep so many connections to targets. */
 export const compareOpenFiles = (wanted: number): void => {
-  if (wanted > CEILINGS.idle)
+  if (!canKeepOpen(wanted))
     report(`the targets need about ${wanted} connections, and not all can stay open`, wanted);
 };
 

@@ -1,0 +1,195 @@
+import { once } from 'node:events';
+import { Readable } from 'node:stream';
+
+import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
+import type { Integration } from '#lib/alerting/routing/route.ts';
+import { testMessage } from '#lib/alerting/service/receiver-test.ts';
+import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
+import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
+import type { Discovered } from '#lib/config/config-manager.ts';
+import type { Config } from '#lib/config/config.ts';
+import { isLoopbackListen } from '#lib/config/open-pushes.ts';
+import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
+import { targetsOf } from '#lib/metrics/service/targets.ts';
+import { OPEN_ACCESS } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/access.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import { maskUrl } from '#lib/model/secret.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
+
+import { error, ok, unknown, warning } from './finding.ts';
+import type { Finding } from './finding.ts';
+
+const CONNECT_MS: Ms = 5000;
+const CONCURRENCY = 64;
+
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [/unblocked_addresses/, 'correct the address, or allow it in unblocked_addresses'],
+  [/ECONNREFUSED/, 'start the service, or correct its port'],
+  [/ENOTFOUND|EAI_AGAIN/, 'correct the name, or the DNS settings of this machine'],
+  [/certificate|SSL|TLS/, 'check the scheme, the certificate, and ca_file and server_name in tls_config'],
+  [/status 40[13]/, 'correct basic_auth or authorization'],
+  [/status \d/, 'check metrics_path and the log of the target'],
+];
+
+/** What is checked, and how. The function throws if it fails. */
+type Check = readonly [subject: string, run: () => Promise<Finding>];
+
+const runAll = (checks: readonly Check[]): Promise<Finding[]> =>
+  Readable.from(checks)
+    .map(
+      async ([subject, run]: Check): Promise<Finding> => {
+        const found = await Promise.try(run).catch((cause: unknown) => {
+          const isLate = cause instanceof Error && ['AbortError', 'TimeoutError'].includes(cause.name);
+          const reason = isLate ? 'no response in time' : messageOf(cause).trim();
+          return error(
+            reason,
+            REMEDIES.find(([pattern]) => pattern.test(reason))?.[1] ??
+              'check its settings, and the firewalls on the way',
+          );
+        });
+        return { ...found, text: `${subject}: ${found.text}` };
+      },
+      { concurrency: CONCURRENCY },
+    )
+    .toArray();
+
+/** Opens a connection, with TLS for `https`, and sends nothing over it. */
+const connect = async (connector: Connector, url: string, access: Access): Promise<Finding> => {
+  const { protocol, host, hostname, port } = new URL(url);
+  const isTls = protocol === 'https:';
+  if (access.http?.proxy?.[isTls ? 'https' : 'http'])
+    return unknown(`${host} has a proxy`, 'see its state in Settings while Quorate runs');
+  const socket = connector.tcp(hostname, Number(port || (isTls ? 443 : 80)), isTls ? access : undefined);
+  try {
+    await once(socket, isTls ? 'secureConnect' : 'connect', { signal: AbortSignal.timeout(CONNECT_MS) });
+    return ok(`${host} accepts connections`);
+  } finally {
+    socket.destroy();
+  }
+};
+
+const scrape = async (
+  connector: Connector,
+  { url, access, timeoutMs, refusal }: ScrapeTarget,
+  onSkew: (skew: Ms) => void,
+): Promise<Finding> => {
+  if (refusal !== null) return error(refusal, 'correct the scrape job');
+  const { origin, hostname, pathname, search } = new URL(url);
+  const client = connector.client(origin, access, { connectTimeout: timeoutMs });
+  const signal = AbortSignal.timeout(timeoutMs);
+  try {
+    const headers = await untilAborted(connector.headers(access), signal);
+    const sentAt = Date.now();
+    const response = await untilAborted(
+      client.request({ origin, path: `${pathname}${search}`, method: 'GET', headers, signal }),
+      signal,
+    );
+    // The header is from some time during the request, and has whole seconds.
+    const theirs = Date.parse(String(response.headers.date));
+    const skew = Math.min(Math.max(theirs, sentAt - 1000), Date.now()) - theirs;
+    const isOwnClock = skew === 0 && isLoopbackListen(`${hostname}:0`);
+    if (!Number.isNaN(skew) && !isOwnClock) onSkew(skew);
+    await response.body.dump();
+    if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}`);
+    return String(response.headers['content-type']).startsWith('text/html')
+      ? warning('responds with a web page', 'check metrics_path')
+      : ok('responds');
+  } finally {
+    client.destroy().catch(() => undefined);
+  }
+};
+
+/**
+ * Requests each scrape target once, and connects to the others.
+ * @param onSkew gets by how much our clock is at least ahead of that of a target
+ */
+export const checkTargets = async (
+  config: Config,
+  discovered: Discovered,
+  connector: Connector,
+  onSkew: (skew: Ms) => void,
+): Promise<Finding[]> => {
+  const reach =
+    (subject: string, scheme: string, access = OPEN_ACCESS) =>
+    (address: string): Check => [
+      `${subject}, ${address}`,
+      () => connect(connector, `${scheme}://${address}`, access),
+    ];
+  const { active } = targetsOf(config, new Map(discovered.scrapes));
+  const groupsOf = new Map(discovered.heartbeats);
+  const empty = [
+    ...config.scrapes.filter(({ name }) => !active.some(({ job }) => job === name)),
+    ...config.clusters.filter(({ seeds, members }) => seeds.length + members.length === 0),
+  ];
+  const findings = [
+    ...discovered.errors.map((text) => error(text, 'correct the service discovery of this job')),
+    ...empty.map(({ name }) =>
+      warning(`no targets were found for ${name}`, 'check its discovery and relabel_configs'),
+    ),
+    ...(await runAll([
+      ...active.map((target): Check => [
+        `${target.job}, ${maskUrl(target.url)}`,
+        () => scrape(connector, target, onSkew),
+      ]),
+      // Without TLS: some systems, such as MySQL, only start it within their own protocol.
+      ...config.clusters.flatMap(({ name, seeds, members, scheme, access }) =>
+        [...seeds, ...members.map(({ address }) => address)].map((address) =>
+          reach(name, /:\d+$/.test(address) ? 'http' : scheme, access)(address),
+        ),
+      ),
+      ...config.heartbeats.flatMap(({ name, pull, groups }) =>
+        pull === null
+          ? []
+          : [...groups, ...(groupsOf.get(name) ?? [])]
+              .flatMap(({ targets }) => targets)
+              .map(pull.kind === 'tcp' ? reach(name, 'http') : reach(name, pull.scheme, pull.access)),
+      ),
+    ])),
+  ];
+  return findings.length > 0
+    ? findings
+    : [
+        unknown(
+          'the configuration has none to connect to',
+          'give --config; those added in the UI are in Settings ▸ Targets',
+        ),
+      ];
+};
+
+const addressOf = (name: string, { kind, settings }: Integration): string => {
+  const request = receiverTypeOf(kind).request(
+    settings,
+    testMessage(name, 'doctor', Date.now(), 'http://localhost'),
+    Date.now(),
+  );
+  return 'mail' in request ? `smtp://${request.smarthost}` : request.url;
+};
+
+/** Connects to each receiver and Alertmanager. Nobody is notified, so credentials remain untested. */
+export const checkReceivers = async (
+  { notify, alerting }: Config,
+  connector: Connector,
+): Promise<Finding[]> => {
+  const findings = await runAll([
+    ...(notify?.receivers ?? []).flatMap(({ name, integrations }) =>
+      integrations.map((integration): Check => [
+        `${name}, ${integration.kind}`,
+        () => connect(connector, addressOf(name, integration), { ...OPEN_ACCESS, ...integration.connection }),
+      ]),
+    ),
+    ...alertmanagersOf(alerting).map(({ url, access }): Check => [
+      'Alertmanager',
+      () => connect(connector, url, access),
+    ]),
+  ]);
+  return findings.length > 0
+    ? findings
+    : [
+        warning(
+          'the configuration notifies nobody',
+          'add a receiver under notify, unless there is one in the UI',
+        ),
+      ];
+};

@@ -7,9 +7,10 @@ import { startWarnings } from '#lib/accounts/start-warnings.ts';
 import { problemText } from '#lib/config/config.ts';
 import type { Config } from '#lib/config/config.ts';
 import type { Loaded } from '#lib/config/load.ts';
-import { expiryOf, readWebConfig } from '#lib/config/web-config.ts';
+import { readWebConfig } from '#lib/config/web-config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { expiryOf } from '#lib/runtime/network/server-tls.ts';
 
 import { readRules } from '../rules.ts';
 import { error, ok, warning } from './finding.ts';

@@ -1,31 +1,18 @@
 // The file of `--web.config.file` (Prometheus's exporter-toolkit, "Web configuration").
-import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { createSecureContext, getCiphers } from 'node:tls';
-import type { SecureContextOptions } from 'node:tls';
 
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/scalar.ts';
 import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
+import { assertUsable, isKnownCipher } from '#lib/runtime/network/server-tls.ts';
+import type { ServerTls } from '#lib/runtime/network/server-tls.ts';
 
 import { tlsVersion } from './access.ts';
 import { problemText } from './config.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Reading } from './reading.ts';
-
-export interface ServerTls {
-  readonly context: SecureContextOptions & { readonly cert: string };
-  /** What becomes of the certificates of clients. */
-  readonly clients: {
-    readonly isRequested: boolean;
-    readonly isRequired: boolean;
-    readonly isVerified: boolean;
-  };
-  /** A client's certificate needs one of these names; null: any will do. */
-  readonly allowedNames: readonly string[] | null;
-}
 
 export interface WebConfig {
   /** Null: plain HTTP. */
@@ -67,13 +54,7 @@ const tlsKeys = z.strictObject({
   max_version: tlsVersion.optional(),
   cipher_suites: z
     .array(
-      z
-        .string()
-        .transform(cipherName)
-        .refine(
-          (name) => getCiphers().includes(name.toLowerCase()),
-          'isn’t a supported cipher suite; remove it',
-        ),
+      z.string().transform(cipherName).refine(isKnownCipher, 'isn’t a supported cipher suite; remove it'),
     )
     .default([]),
   prefer_server_cipher_suites: flag.default(true),
@@ -161,16 +142,7 @@ const tlsOf = (keys: z.infer<typeof tlsKeys>, { access }: Reading): ServerTls | 
     honorCipherOrder: keys.prefer_server_cipher_suites,
     ecdhCurve: keys.curve_preferences.join(':').replaceAll('CurveP', 'P-') || 'auto',
   };
-  try {
-    createSecureContext(context);
-    // OpenSSL accepts a key of another type, and then fails every handshake.
-    if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-      throw new Error('key type mismatch');
-  } catch (cause) {
-    throw new Error(`give a certificate and its own unencrypted key, in PEM format (${messageOf(cause)})`, {
-      cause,
-    });
-  }
+  assertUsable(context);
   return { context, clients, allowedNames: keys.client_allowed_sans ?? null };
 };
 
@@ -217,6 +189,3 @@ export const readWebConfig = (file: string | undefined): WebConfig => {
     files: [file, ...access.files],
   };
 };
-
-/** When the server's certificate expires. */
-export const expiryOf = ({ context }: ServerTls): Date => new X509Certificate(context.cert).validToDate;

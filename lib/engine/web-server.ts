@@ -4,29 +4,19 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
-import { TLSSocket } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 
-import { expiryOf, readWebConfig } from '#lib/config/web-config.ts';
-import type { ServerTls, WebConfig } from '#lib/config/web-config.ts';
+import { readWebConfig } from '#lib/config/web-config.ts';
+import type { WebConfig } from '#lib/config/web-config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { superviseHttpServer } from '#lib/runtime/http-server.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
+import { expiryOf, isAllowed } from '#lib/runtime/network/server-tls.ts';
 
 /** Kubernetes replaces a secret by a link, without an event for the file's name. */
 const REFRESH_MS: Ms = 10_000;
 const HANDSHAKE_MS: Ms = 15_000;
-
-const isAllowed = (socket: Socket, { clients, allowedNames }: ServerTls): boolean => {
-  if (!(socket instanceof TLSSocket) || socket.destroyed) return false;
-  const { raw, subjectaltname = '' } = socket.getPeerCertificate();
-  if (raw === undefined) return !clients.isRequired;
-  if (clients.isVerified && !socket.authorized) return false;
-  // Node.js escapes commas within a name.
-  const names = subjectaltname.split(', ').map((name) => name.replace(/^(?:DNS|IP Address|email|URI):/, ''));
-  return allowedNames?.some((name) => names.includes(name)) ?? true;
-};
 
 const logLoaded = ({ tls, warnings }: WebConfig): void => {
   for (const warning of warnings) console.warn(warning);

@@ -9,6 +9,7 @@ import type { AccessReader, Path } from './access.ts';
 import type { PlacedHost } from './addresses.ts';
 import type { ConfigProblem } from './config.ts';
 import { removeEmptyValues, valueAt } from './empty-values.ts';
+import { ENV_TAG, literalReferences, substituteSecrets } from './environment.ts';
 import { INERT } from './schema.ts';
 
 /** The name of a text that isn't from a file, in messages. */
@@ -157,7 +158,7 @@ export const createReading = (
   const settings: unknown = document.toJS(ALL_ALIASES) ?? {};
   return {
     problems,
-    warnings: [...warnings, ...inert],
+    warnings: [...warnings, ...inert, ...literalReferences(document, places)],
     places,
     access: accessFor((at, message) => problems.push(places(at, message))),
     hosts: [],
@@ -191,6 +192,12 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
     if (problems.length > 0) return { ok: false, problems };
     asWritten(document);
     document.toJS(ALL_ALIASES); // only this finds invalid merge keys
+    const unset = text.includes(ENV_TAG) ? substituteSecrets(document) : [];
+    if (unset.length > 0)
+      return {
+        ok: false,
+        problems: unset.map(({ offset, message }) => ({ ...problemAt(offset, ''), message })),
+      };
     const warnings =
       second === undefined ? [] : [createPlaces(second, lines, file ?? NO_FILE)([], IGNORED_DOCUMENT)];
     return { ok: true, document, lines, warnings };

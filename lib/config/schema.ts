@@ -27,7 +27,7 @@ import { watchdogKeys } from './watchdogs.ts';
 const SIZE = /(\d+(?:\.\d+)?)([KMGTPE]i?B|B|$)/gy;
 const SIZES = ['B', 'K', 'M', 'G', 'T', 'P', 'E'];
 
-const size = z.union([z.string(), z.number()]).transform((value, context) => {
+export const size = z.union([z.string(), z.number()]).transform((value, context) => {
   const parts = [...String(value).matchAll(SIZE)];
   if (parts.length > 0 && parts.map(([text]) => text).join('') === String(value))
     return Math.trunc(
@@ -156,6 +156,11 @@ const heartbeatKeys = z.strictObject({
     .strictObject({
       interval: positive.default(30_000),
       closed: flag.default(false),
+      token: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
       token_file: z.string().min(1).optional(),
     })
     .optional(),

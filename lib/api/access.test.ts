@@ -89,6 +89,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'post /api/backup',
     'put /api/restore/file',
     'post /api/restore',
+    'get /api/imports/{source}',
+    'put /api/imports/{source}',
+    'put /api/imported-samples',
     ...['delete_series', 'clean_tombstones', 'snapshot'].flatMap((name) => [
       `post /api/v1/admin/tsdb/${name}`,
       `put /api/v1/admin/tsdb/${name}`,

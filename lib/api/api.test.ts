@@ -49,6 +49,7 @@ const credential = { id: 'x', rawId: 'x', type: 'public-key' };
 /** What each route needs besides its path, whose parameters are all `x`. */
 const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?: unknown }>> = {
   '/api/v1/admin/tsdb/delete_series': { query: 'match[]=up' },
+  'put /api/imports/{source}': { body: { copied: null } },
   'post /api/restore': { body: { bytes: 1 } },
   'post /api/targets': { body: { kind: 'tcp', address: '127.0.0.1:1', name: 'x' } },
   'post /api/targets/probe': { body: { url: '127.0.0.1:1' } },

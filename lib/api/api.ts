@@ -38,6 +38,7 @@ import type { Route } from './route.ts';
 import { accountRoutes } from './routes/accounts.ts';
 import { alertRoutes } from './routes/alerts.ts';
 import { backupRoutes } from './routes/backups.ts';
+import { importRoutes } from './routes/imports.ts';
 import { dashboardRoutes } from './routes/dashboards.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
@@ -95,6 +96,7 @@ export const routes: readonly Route[] = withFormerRoutes([
   ...oidcRoutes,
   ...passkeyRoutes,
   ...backupRoutes,
+  ...importRoutes,
   ...processRoutes,
   route('get /api/v1/openapi.yaml', {
     summary: 'This document, at the place where Prometheus has its own',

@@ -214,6 +214,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     scraping: createScrapingService(scraping, () => config, select, history.remote),
     remoteWrite: guarded(remotes.service, assertReady),
     past: createPastService(select),
+    imports: guarded(storage.importing(scheduler), assertReady),
     admin: guarded(storage.admin, assertReady),
     data: {
       status: () => ({

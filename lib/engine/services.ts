@@ -7,6 +7,7 @@ import type { HistoryReads } from '#lib/events/service/history.ts';
 import type { InfrastructureService } from '#lib/infrastructure/service/infrastructure.ts';
 import type { StoredLogs } from '#lib/logs/service/stored-elsewhere.ts';
 import type { AdminService } from '#lib/metrics/service/admin.ts';
+import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
@@ -52,6 +53,7 @@ export interface DataServices extends Pick<Alerting, 'rules' | 'alerts' | 'recei
   readonly scraping: ScrapingService;
   readonly remoteWrite: RemoteWriteService;
   readonly past: PastService;
+  readonly imports: ImportService;
   readonly admin: AdminService;
   readonly data: DataControl;
 }
@@ -99,6 +101,7 @@ export const connectServices = (
   scraping: serviceOf('scraping', threads.data),
   remoteWrite: serviceOf('remoteWrite', threads.data),
   past: serviceOf('past', threads.data),
+  imports: serviceOf('imports', threads.data),
   admin: serviceOf('admin', threads.data),
   data: serviceOf('data', threads.data),
   detection: serviceOf('detection', threads.watch),

@@ -8,6 +8,7 @@ import { DatabaseKeeper } from './database-keeper.ts';
 import type { FolderOwner } from './database-keeper.ts';
 import type { Databases } from './databases.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
+import type { ImportedBlock } from './samples/imported-block.ts';
 import type { JournalRecord, SealedBlock } from './samples/writer.ts';
 import type { Places } from './stand-ins.ts';
 import { REFUSALS } from './state/state-store.ts';
@@ -54,6 +55,9 @@ export interface StorePeer extends Pick<StateWriter, 'putCheckpoint' | 'putPools
   commit(change: StateChange, until: Ms | null): Promise<Event[]>;
   journal(record: JournalRecord): Promise<void>;
   seal(block: SealedBlock): Promise<void>;
+  /** As in `SampleWriter`. For both, the signal replaces the deadline, but doesn't stop the work. */
+  addImported(block: ImportedBlock, maxBytes: number | null, signal: AbortSignal): Promise<void>;
+  mergeImported(at: Ms, maxBytes: number | null, signal: AbortSignal): Promise<void>;
   /** Records that series have no samples after `at`. */
   end(refs: readonly number[], at: Ms): Promise<void>;
   /** Stores how far a destination of `remote_write` has the samples. */
@@ -119,6 +123,8 @@ export const createStore = (
         await samples.seal(block);
         samples.merge().catch(() => undefined); // tried again after the next block
       }),
+    addImported: (block, maxBytes) => write(({ samples }) => samples.addImported(block, maxBytes, Date.now())),
+    mergeImported: (at, maxBytes) => write(({ samples }) => samples.mergeImported(at, maxBytes, Date.now())),
     end: (refs, at) => write(({ samples }) => samples.end(refs, at)),
     position: (name, position) => write(({ samples }) => samples.position(name, position)),
     bury: (tomb) => write(({ samples }) => samples.bury(tomb, Date.now())),

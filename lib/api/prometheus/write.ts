@@ -1,6 +1,7 @@
 import 'server-only';
 
 import { createWriteGroups } from '#lib/metrics/service/write-groups.ts';
+import { describeRejected } from '#lib/metrics/tsdb/ordered-writes.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { live } from '../live.ts';
@@ -48,10 +49,9 @@ export const receiveWrite = async (
           'x-prometheus-remote-write-exemplars-written': String(exemplars),
         }
       : {};
-    const reasons = rejected.map(([reason, count]) => `${reason} (${count})`);
-    return reasons.length === 0
+    return rejected.length === 0
       ? { status: 204, text: null, headers: written }
-      : { status: 400, text: `not all samples were stored: ${reasons.join(', ')}`, headers: written };
+      : { status: 400, text: `not all samples were stored: ${describeRejected(rejected)}`, headers: written };
   } catch (cause) {
     const { status, body } = problemOf(cause);
     return { status, text: body.message, headers: retryHeaders(status) };

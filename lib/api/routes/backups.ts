@@ -8,6 +8,7 @@ import { currentResponse } from '#lib/runtime/http-server.ts';
 
 import { live } from '../live.ts';
 import { requireLoopback } from '../loopback.ts';
+import { patiently } from '../patiently.ts';
 import { principal } from '../principal.ts';
 import { parameter } from '../query.ts';
 import { bytesOf } from '../request.ts';
@@ -23,14 +24,6 @@ const requireTrusted = (request: Request): void => {
       request,
       'without accounts, backups are made and restored only on the machine that runs Quorate',
     );
-};
-
-/** Keeps the connection open while nothing is sent, however large the data is. */
-const patiently = async <T>(work: Promise<T>): Promise<T> => {
-  const response = currentResponse();
-  const limit = response?.socket?.timeout ?? 0;
-  response?.setTimeout(0);
-  return work.finally(() => response?.setTimeout(limit));
 };
 
 /** A backup contains secrets, and a restore replaces the accounts, so both are for administrators. */

@@ -616,6 +616,11 @@ export const engine: Engine = {
     list: () => [],
     dismiss: () => undefined,
   },
+  imports: {
+    status: async () => ({ copied: null, retentionMs: null }),
+    add: async () => ({ stored: 0, known: 0, recent: 0, deleted: 0, invalid: 0 }),
+    keepProgress: async () => undefined,
+  },
   admin: {
     deleteSeries: async () => undefined,
     cleanTombstones: async () => undefined,

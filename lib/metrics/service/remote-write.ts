@@ -189,7 +189,8 @@ const decodedOtlp = (body: Uint8Array, format: 'protobuf' | 'json'): OtlpRequest
   }
 };
 
-function* decoded<T>(decoding: Task<T>): Task<T> {
+/** @throws Error with code `bad-request` if decoding fails */
+export function* decoded<T>(decoding: Task<T>): Task<T> {
   try {
     return yield* decoding;
   } catch (cause) {

@@ -4,11 +4,14 @@ import type { Config } from '#lib/config/config.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
+import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
 import type { StorePeer } from '#lib/storage/store.ts';
 
 import { createAdmin } from './admin.ts';
 import type { AdminService } from './admin.ts';
+import { createImporting } from './importing.ts';
+import type { ImportService } from './importing.ts';
 import type { Samples } from './samples.ts';
 
 const COMMIT_MS = 1000;
@@ -31,6 +34,7 @@ export interface SampleStorage {
   /** Writes all samples to disk. */
   commitSamples(): Promise<void>;
   readonly admin: AdminService;
+  importing(scheduler: Scheduler): ImportService;
   putPools(pools: Readonly<Record<string, string>>): Promise<void>;
   /** Stores how far a destination of `remote_write` has the samples. */
   keepPosition(name: string, position: string): Promise<void>;
@@ -74,17 +78,26 @@ export const createSampleStorage = (
       await pause(isSealed ? COMMIT_MS : SEAL_AGAIN_MS, signal);
     }
   };
+  const sizeLimit = (): number | null => {
+    const { maxBytes, maxPercentage } = config().storage;
+    const share = maxPercentage === null ? null : (disk.bytes * maxPercentage) / 100;
+    const most = Math.min(maxBytes ?? Number.POSITIVE_INFINITY, share ?? Number.POSITIVE_INFINITY);
+    return Number.isFinite(most) ? most : null;
+  };
+  const limits = () => ({
+    retentionMs: config().storage.samplesMs,
+    maxBytes: sizeLimit(),
+    freeBytes: disk.bytes === 0 ? Number.POSITIVE_INFINITY : disk.freeBytes, // not every disk can be measured
+  });
   const retain = async (): Promise<void> => {
     const now = clock.wall();
     if (now - retainedAt < RETAIN_MS) return;
     retainedAt = now;
-    const { retentionMs, samplesMs, thinnedMs, maxBytes, maxPercentage } = config().storage;
-    const share = maxPercentage === null ? null : (disk.bytes * maxPercentage) / 100;
-    const most = Math.min(maxBytes ?? Number.POSITIVE_INFINITY, share ?? Number.POSITIVE_INFINITY);
+    const { retentionMs, samplesMs, thinnedMs } = config().storage;
     await store()
       .retain(now - retentionMs, {
         before: [samplesMs === null ? 0 : now - samplesMs, ...thinnedMs.map((ms) => now - ms)],
-        maxBytes: Number.isFinite(most) ? most : null,
+        maxBytes: sizeLimit(),
       })
       .catch(() => undefined);
   };
@@ -92,6 +105,7 @@ export const createSampleStorage = (
   return {
     commitSamples,
     admin: createAdmin({ clock, samples, store, commitSamples }),
+    importing: (scheduler) => createImporting({ clock, scheduler, samples, store, limits }),
     putPools: (pools) => store().putPools(pools),
     keepPosition: (name, position) => store().position(name, position),
     freeBytes: () => disk.freeBytes,

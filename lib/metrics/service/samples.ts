@@ -27,7 +27,7 @@ export type SelectSeries = (
 ) => Promise<SeriesPoints[]>;
 
 /** All samples of this monitor: the head in memory, its journal, and sealed blocks on disk. */
-export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'addedSince'> {
+export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'addedSince' | 'newRef'> {
   /**
    * Reads the store's files, which must exist.
    * @param place where `head.db` is, if it has a stand-in
@@ -128,6 +128,7 @@ export const createSamples = (
     },
     appender: head.appender,
     scrapeAppender: head.scrapeAppender,
+    newRef: head.newRef,
     addedSince: head.addedSince,
     *select(name, matching, from, to) {
       const found: SeriesPoints[] = [];

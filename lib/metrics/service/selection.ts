@@ -143,6 +143,9 @@ function* olderOf(
   return refs.length === 0 ? null : yield* reader.samples(refs, span, damaged, MAX_SAMPLES);
 }
 
+const nameTest = (name: string, acceptsLabels: (labels: Labels) => boolean): SeriesTest => ({
+  name, acceptsName: (other) => other === name, required: [], acceptsLabels });
+
 /** Reads the head and the sealed blocks together. */
 export const createSelection = (head: Head, readerOf: () => TolerantReader | null) => {
   function* of(
@@ -222,18 +225,13 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
     /** What the series in memory consist of. */
     stats: (limit: number) => headStats(head, limit),
     /** The samples in `[from, to]` of a metric's series. */
-    named: (name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms): Found =>
-      of(
-        infosOf(
-          { name, acceptsName: (other) => other === name, required: [], acceptsLabels: matching },
-          from,
-        ),
-        {
-          from,
-          to,
-          steps: null,
-        },
-      ),
+    named: (name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms, damaged?: Damaged): Found =>
+      of(infosOf(nameTest(name, matching), from), { from, to, steps: null }, damaged),
+    /** The series of a metric that exist only on disk, and ended at or after `from`. */
+    ended: (name: string, matching: (labels: Labels) => boolean, from: Ms): Iterable<SeriesInfo | null> =>
+      readerOf()?.ended(from, nameTest(name, matching)) ?? [],
+    /** What was deleted, but may still be stored. */
+    tombs: () => readerOf()?.tombs() ?? [],
     /**
      * @param steps samples that no step sees may be omitted; null returns all samples
      * @param wantsStarts also reads start timestamps

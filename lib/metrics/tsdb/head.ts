@@ -32,6 +32,8 @@ export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'r
   samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly?: boolean): SampleColumns;
   /** Whether it is certain that a series has a sample in `[from, to]`, and that `wants` rejects the newest one. */
   endsUnwanted(info: SeriesInfo, from: Ms, to: Ms, wants: (value: number) => boolean): boolean;
+  /** A reference for a series that is only on disk. */
+  readonly newRef: () => number;
   readonly seriesCount: number;
   /** When the oldest sample was added that isn't in the journal yet; null if there is none. */
   readonly changedSince: Ms | null;
@@ -74,6 +76,7 @@ export const createHead = (
   return {
     appender: appenders.appender,
     scrapeAppender: appenders.scrapeAppender,
+    newRef: () => index.newRef(),
     match: (test) => index.match(test),
     addedSince: (record) => segments.addedSince(record),
     get firstRecord() {

@@ -25,6 +25,16 @@ export type Rejection =
   | 'too old sample'
   | 'too many series';
 
+const TIME_REMEDY =
+  'Check the sender’s clock. For late samples, raise storage.tsdb.out_of_order_time_window; for history, use "quorate import --from URL"';
+
+/** Tells a sender how many samples were rejected for each reason, and what to do about old ones. */
+export const describeRejected = (rejected: readonly (readonly [reason: string, count: number])[]): string => {
+  const counts = rejected.map(([reason, count]) => `${reason} (${count})`).join(', ');
+  const isAboutTime = rejected.some(([reason]) => reason === 'out of bounds' || reason === 'too old sample');
+  return isAboutTime ? `${counts}. ${TIME_REMEDY}` : counts;
+};
+
 export interface Written {
   /** Numbers. */
   readonly samples: number;

@@ -20,6 +20,8 @@ export interface Page {
 }
 
 export const PAGE_SERIES = 128;
+/** A page is read as a whole. This many samples are decoded in a few milliseconds. */
+export const MAX_PAGE_SAMPLES = 65_536;
 
 /** A number at every scrape of a clock, as changes. */
 export interface SteadySamples {

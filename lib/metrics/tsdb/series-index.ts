@@ -66,8 +66,12 @@ export class SeriesIndex {
     return this.#next.clock++;
   }
 
+  newRef(): number {
+    return this.#next.ref++;
+  }
+
   create({ clock, report, labels }: Omit<StoredSeries, 'ref'>): SeriesInfo {
-    const info = seriesInfo({ ref: this.#next.ref++, clock, report, labels });
+    const info = seriesInfo({ ref: this.newRef(), clock, report, labels });
     this.#add(info);
     this.#addLabels(info);
     return info;

@@ -1,8 +1,10 @@
 import { DatabaseSync } from 'node:sqlite';
 
 import { encodeRefs } from '#lib/metrics/tsdb/refs.ts';
+import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import type { Page } from '#lib/metrics/tsdb/page.ts';
 
+import { isImported } from './imported-block.ts';
 import { prepare } from './schema.ts';
 
 /** A block that is being written. Nothing of it can be read until `finish`. */
@@ -64,6 +66,8 @@ export const openBlockFile = (file: string, id: number): BlockFile => {
       bytes += page.data.length;
     },
     finish: (refs) => {
+      // A day may have many imported blocks. An empty last page saves queries for later series from decoding a full one.
+      if (isImported(id)) insert.run(id, pages, (refs.at(-1) ?? 0) + 1, 0, null, encodePage([]).data);
       putRefs(db, id, refs);
       db.exec('COMMIT');
       return bytes;

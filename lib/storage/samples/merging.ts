@@ -3,21 +3,21 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-import { decodePage, encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
+import { decodePage, encodePage, MAX_PAGE_SAMPLES, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import { thinned, TIER_WINDOWS_MS } from '#lib/metrics/tsdb/thinning.ts';
 import { SampleColumns } from '#lib/model/points.ts';
+import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 
 import { removeDatabase } from '../sqlite/repair.ts';
 import { inOne, openBlockFile } from './block-file.ts';
 import type { BlockFile } from './block-file.ts';
+import { importedFile } from './imported-block.ts';
 import { listedFiles, pageOfRow } from './rows.ts';
 
 /** What the blocks of each level are merged into. Blocks of the last level are as long as they get. */
 const WINDOWS_MS: readonly Ms[] = [7_200_000, 86_400_000];
-/** A page is read as a whole. This many samples are decoded in a few milliseconds. */
-const MAX_PAGE_SAMPLES = 65_536;
 const ALL = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY, steps: null };
 
 interface StoredBlock {
@@ -28,6 +28,14 @@ interface StoredBlock {
   readonly maxMs: Ms;
 }
 
+const rowToBlock = (row: Readonly<Record<string, unknown>>): StoredBlock => ({
+  id: Number(row.id),
+  file: String(row.file),
+  level: Number(row.level),
+  minMs: Number(row.min_ms),
+  maxMs: Number(row.max_ms),
+});
+
 /** The oldest blocks of one level and window, once later blocks show that the window is complete; null: none. */
 const dueForMerge = (head: DatabaseSync): readonly StoredBlock[] | null => {
   const newest = Number(head.prepare('SELECT max(min_ms) AS newest FROM block').get()?.newest ?? 0);
@@ -36,13 +44,7 @@ const dueForMerge = (head: DatabaseSync): readonly StoredBlock[] | null => {
     const blocks = head
       .prepare('SELECT * FROM block WHERE level = ? AND min_ms < ? ORDER BY min_ms, id')
       .all(level, complete)
-      .map((row): StoredBlock => ({
-        id: Number(row.id),
-        file: String(row.file),
-        level,
-        minMs: Number(row.min_ms),
-        maxMs: Number(row.max_ms),
-      }));
+      .map(rowToBlock);
     const windowOf = ({ minMs }: StoredBlock): number => Math.floor(minMs / windowMs);
     const [first] = blocks;
     if (first !== undefined) return blocks.filter((block) => windowOf(block) === windowOf(first));
@@ -113,7 +115,7 @@ interface MergedBlock {
 
 const newestOf = (blocks: readonly StoredBlock[]): number => Math.max(...blocks.map(({ id }) => id));
 const mergedFileOf = (blocks: readonly StoredBlock[], tier: number): string =>
-  `blk-${blocks[0]?.minMs ?? 0}-${newestOf(blocks)}${tier === 0 ? '' : `-${tier}`}.db`;
+  `blk-${blocks[0]?.minMs ?? 0}-${Math.abs(newestOf(blocks))}${tier === 0 ? '' : `-${tier}`}.db`;
 
 /**
  * Writes the samples of blocks to a new file, and thinned to others.
@@ -136,7 +138,7 @@ const writeMerged = async (
   try {
     const outputs = tiers.map((tier) => {
       // Negative, because journal records and the blocks that replace them have the other numbers.
-      const id = tier === 0 ? newest : -(newest * TIER_WINDOWS_MS.length + tier);
+      const id = tier === 0 ? newest : -(Math.abs(newest) * TIER_WINDOWS_MS.length + tier);
       const file = mergedFileOf(blocks, tier);
       const target = openBlockFile(path.join(folder, file), id);
       targets.push(target);
@@ -195,14 +197,40 @@ export const mergeNext = async (
   const blocks = dueForMerge(head);
   const [first] = blocks ?? [];
   if (blocks === null || first === undefined) return false;
-  const level = first.level + 1;
+  await mergeBlocks(folder, head, inTurn, blocks, first.level + 1);
+  return true;
+};
+
+/** Merges the imported blocks of the day that `at` is in, if there are at least `least` of them. */
+export const mergeImported = async (
+  folder: string,
+  head: DatabaseSync,
+  inTurn: (work: () => Promise<void>) => Promise<void>,
+  { at, now, least }: { readonly at: Ms; readonly now: Ms; readonly least: number },
+): Promise<void> => {
+  const blocks = head
+    .prepare('SELECT * FROM block WHERE file = ? AND level < ? ORDER BY min_ms, id')
+    .all(importedFile(at), WINDOWS_MS.length)
+    .map(rowToBlock);
+  const isOver = Math.floor(at / DAY_MS) < Math.floor(now / DAY_MS);
+  if (blocks.length >= least) await mergeBlocks(folder, head, inTurn, blocks, isOver ? WINDOWS_MS.length : 1);
+};
+
+/** Replaces blocks with one of this level. */
+const mergeBlocks = async (
+  folder: string,
+  head: DatabaseSync,
+  inTurn: (work: () => Promise<void>) => Promise<void>,
+  blocks: readonly StoredBlock[],
+  level: number,
+): Promise<void> => {
   const ids = blocks.map(({ id }) => id);
   const raise = head.prepare('UPDATE block SET level = ? WHERE id = ?');
   const raiseAll = (): void => inOne(head, () => ids.forEach((id) => raise.run(level, id)));
   const isDay = level === WINDOWS_MS.length;
   if (blocks.length === 1 && !isDay) {
     raiseAll();
-    return true;
+    return;
   }
   const tiers = isDay ? [...TIER_WINDOWS_MS.keys()] : [0];
   const sources = blocks.map(({ file }) => file);
@@ -219,5 +247,4 @@ export const mergeNext = async (
       for (const file of involved.difference(listedFiles(head))) removeDatabase(path.join(folder, file));
     });
   }
-  return true;
 };

@@ -27,6 +27,7 @@ import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 
 import { createDamages } from '../damages.ts';
 import { openForReading } from '../sqlite/reading.ts';
+import { isImported } from './imported-block.ts';
 import {
   bytesOf,
   LabelsSchema,
@@ -132,8 +133,8 @@ const THINNED = TIER_WINDOWS_MS.map(
 );
 
 /** Thinned blocks are only read where the better ones of their day are gone. */
-const bestOf = <T extends { readonly tier: number; readonly day: number }>(blocks: readonly T[]): T[] => {
-  const best = new Map<number, number>();
+const bestOf = <T extends { readonly tier: number; readonly day: string }>(blocks: readonly T[]): T[] => {
+  const best = new Map<string, number>();
   for (const { tier, day } of blocks) best.set(day, Math.min(tier, best.get(day) ?? tier));
   return blocks.filter(({ tier, day }) => tier === best.get(day));
 };
@@ -252,7 +253,8 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
         id: Number(row.id),
         file: String(row.file),
         tier: Number(row.tier),
-        day: Math.floor(Number(row.min_ms) / DAY_MS),
+        // Imported blocks have other samples than our own of that day.
+        day: `${Math.floor(Number(row.min_ms) / DAY_MS)} ${isImported(Number(row.id))}`,
       }));
     const blocks = bestOf(rows).flatMap(({ id, file, tier }) => {
       const known = open.get(file);

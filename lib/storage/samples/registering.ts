@@ -10,6 +10,7 @@ import { reportDamage } from '#lib/runtime/troubles.ts';
 import { BLOCK_FILE } from '../backup/contents.ts';
 import { openForReading, withDatabase } from '../sqlite/reading.ts';
 import { inOne } from './block-file.ts';
+import { isImported } from './imported-block.ts';
 import { listedFiles, pageOfRow } from './rows.ts';
 import { nextNumbers, reserveNumbers } from './series.ts';
 
@@ -78,6 +79,7 @@ const rankOf = (
 
 /** Whether all samples of a block are also elsewhere, as after a crash while it was sealed or merged. */
 const isDuplicate = (head: DatabaseSync, { id, minMs, maxMs, samples }: FoundBlock): boolean => {
+  if (isImported(id)) return head.prepare('SELECT 1 FROM block WHERE id = ?').get(id) !== undefined;
   const inJournal =
     'EXISTS (SELECT 1 FROM wal WHERE seq = :id) AND NOT EXISTS (SELECT 1 FROM block WHERE id >= :id)';
   const inMerged = `EXISTS (SELECT 1 FROM block WHERE tier = 0 AND level > 0 AND id >= :id

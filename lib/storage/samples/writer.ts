@@ -14,6 +14,8 @@ import { takeSnapshot } from '../backup/snapshot.ts';
 import { copyDatabaseTo, removeDatabase } from '../sqlite/repair.ts';
 import { inOne, openBlockFile } from './block-file.ts';
 import { removeDeleted } from './cleaning.ts';
+import type { ImportedBlock } from './imported-block.ts';
+import { createImportWriter } from './import-writer.ts';
 import { mergeNext } from './merging.ts';
 import { keepIndexCopy, openHead, repairBlockFile } from './opening.ts';
 import { POSITION } from './schema.ts';
@@ -52,6 +54,10 @@ export interface SampleWriter {
   journal(record: JournalRecord): void;
   /** Commits the block's file, then registers it and deletes the replaced journal records, in one transaction. */
   seal(block: SealedBlock): Promise<void>;
+  /** Stores a block with its new series. @throws Error with code `too-large` if all take more than `maxBytes` already */
+  addImported(block: ImportedBlock, maxBytes: number | null, now: Ms): Promise<void>;
+  /** Merges what was imported for the day that `at` is in. @throws like `addImported`, afterwards */
+  mergeImported(at: Ms, maxBytes: number | null, now: Ms): Promise<void>;
   /** Records that series have no samples after `at`. */
   end(refs: readonly number[], at: Ms): void;
   /** Stores how far a destination of `remote_write` has the samples. */
@@ -129,7 +135,7 @@ export const openSampleWriter = (folder: string): SampleWriter => {
   /** For work that reads or replaces many blocks. It takes longer, and new blocks can be written meanwhile. */
   const rearrange = createQueue();
 
-  const writeBlock = async (id: number, file: string, block: SealedBlock): Promise<number> => {
+  const writeBlock = async (id: number, file: string, block: Pick<SealedBlock, 'pages' | 'refs'>): Promise<number> => {
     const target = openBlockFile(path.join(folder, file), id);
     try {
       for (const [number, page] of block.pages.entries()) {
@@ -171,6 +177,7 @@ export const openSampleWriter = (folder: string): SampleWriter => {
   };
 
   return {
+    ...createImportWriter({ folder, head, alone, inTurn, rearrange, writeBlock, sizeOf }),
     journal: ({ seq, series, data, exemplars }) =>
       inOne(head, () => {
         if (addRecord.run(seq, zstdCompressSync(data, COMPRESSION)).changes === 0) return;

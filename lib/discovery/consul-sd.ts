@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import { z } from 'zod';
 
 import { positive } from '#lib/model/duration-schema.ts';
@@ -45,6 +46,9 @@ const instance = z.object({
     .transform((checks) => checks ?? []),
 });
 type Entry = z.infer<typeof instance>;
+
+/** Consul allows 200 for each client address, which all jobs share. */
+const CONNECTIONS = 8;
 
 /** The checks that fail while a node or a service is in maintenance mode. */
 const MAINTENANCE = /^(?:_node_maintenance$|_service_maintenance:)/;
@@ -142,7 +146,7 @@ export const consulDiscovery = discoveryKind({
           filter === undefined ? [] : [['filter', filter]];
         // Named services are followed without the catalog, which needs more rights.
         const names =
-          services.length > 0 && tags.length === 0
+          services.length > 0 && tags.length === 0 && (settings.filter ?? '') === ''
             ? services
             : Object.entries(catalog.parse(await read('catalog/services', filtered(settings.filter), signal)))
                 .filter(([name, found]) => isWanted(name, found ?? []))
@@ -163,7 +167,9 @@ export const consulDiscovery = discoveryKind({
             return known.get(name) ?? [];
           }
         };
-        known = new Map(await Promise.all(names.map(async (name) => [name, await groupsOf(name)] as const)));
+        known = new Map(
+          await pLimit(CONNECTIONS).map(names, async (name) => [name, await groupsOf(name)] as const),
+        );
         return [...known.values()].flat();
       },
       context,

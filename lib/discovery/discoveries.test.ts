@@ -450,7 +450,7 @@ test('containers are targets, also through the socket of the Docker Engine', asy
   );
   const { targets, labels, errors } = await next();
   assert.deepEqual(errors, []);
-  assert.deepEqual(targets, ['172.17.0.2:80', '172.17.0.2:443', 'localhost:9090', '172.17.0.2:9100']);
+  assert.deepEqual(targets, ['172.17.0.2:80', '172.17.0.2:443', 'localhost', '172.17.0.2:9100']);
   assert.partialDeepStrictEqual(labels[1], {
     __meta_docker_container_name: '/web',
     __meta_docker_container_label_com_example_team: 'db',
@@ -503,4 +503,39 @@ test('an instance or a service that Consul can’t describe is reported, and cos
   const { targets, errors } = await next();
   assert.deepEqual(targets, ['127.0.0.1:1']);
   assert.match(errors.join(), /^service a: entry 1 is left out: Node.*service b: .* answered 500$/);
+});
+
+test('a catalog with more services than Consul allows connections is read whole', async (t) => {
+  const names = Array.from({ length: 250 }, (_, i) => `s${i}`);
+  const catalog = Object.fromEntries(names.map((name) => [name, []]));
+  const server = createServer(({ url = '' }, response) =>
+    response.end(JSON.stringify(url.startsWith('/v1/catalog') ? catalog : [instanceOf('a', [])])),
+  ).listen(0, '127.0.0.1');
+  server.maxConnections = 50;
+  await once(server, 'listening');
+  t.after(() => server.close());
+  const next = await follow(
+    t,
+    entryOf('consul_sd_configs', { server: `127.0.0.1:${(server.address() as AddressInfo).port}` }),
+  );
+  const { targets, errors } = await next();
+  assert.deepEqual([targets.length, errors], [names.length, []]);
+});
+
+test('Consul’s filter also applies to named services', async (t) => {
+  const server = await serve(t, ({ url = '' }) =>
+    url.includes('filter=x') ? { web: [] } : [instanceOf('a', [])],
+  );
+  const next = await follow(
+    t,
+    entryOf('consul_sd_configs', { server, services: ['web', 'db'], filter: 'x' }),
+  );
+  assert.equal((await next()).targets.length, 1);
+});
+
+test('a container in the host’s network has host_networking_host as its address', async (t) => {
+  const containers = { node: { mode: 'host', networks: ['host'] } };
+  assert.deepEqual(await followDocker(t, containers, { host_networking_host: 'localhost:9100' }), [
+    'localhost:9100',
+  ]);
 });

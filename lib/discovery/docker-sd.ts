@@ -111,7 +111,7 @@ const groupsOf = (
     const shared = { ...own, ...labelsOfNetwork.get(id), __meta_docker_network_ip: ip };
     const ports = container.Ports.filter(({ Type: type }) => type === 'tcp');
     if (ports.length === 0)
-      return [{ targets: [`${mode === 'host' ? hostNetworkingHost : ip}:${port}`], labels: shared }];
+      return [{ targets: [mode === 'host' ? hostNetworkingHost : `${ip}:${port}`], labels: shared }];
     return ports.map(({ IP: publicIp, PrivatePort: privatePort, PublicPort: publicPort }) => ({
       targets: [`${ip}:${privatePort}`],
       labels: {
@@ -142,7 +142,12 @@ export const dockerDiscovery = discoveryKind({
   follow: (settings, context) => {
     const [, socketPath] = /^unix:\/\/(.+)$/.exec(settings.host) ?? [];
     const origin = socketPath === undefined ? settings.host.replace(/^tcp:/, 'http:') : 'http://localhost';
-    const filters = Object.fromEntries(settings.filters.map(({ name, values }) => [name, values]));
+    const filters = Object.fromEntries(
+      [...Map.groupBy(settings.filters, ({ name }) => name)].map(([name, same]) => [
+        name,
+        same.flatMap(({ values }) => values),
+      ]),
+    );
     const choice = {
       port: settings.port,
       hostNetworkingHost: settings.host_networking_host,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { required } from '#lib/runtime/network/store-reader.ts';
 import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
 
 import { instantOf } from '../formats/instant.ts';
@@ -41,7 +42,7 @@ const nanoseconds = (ms: number): string => `${Math.floor(ms * 1000)}000`;
 const boundsOf = ({ from, to }: LogRange) => ({ start: nanoseconds(from), end: nanoseconds(to) });
 
 /** Reads what an expression finds (Loki documentation, "Loki HTTP API"). */
-const readRange = async (read: ReadPath, query: LogQuery): Promise<LogResult | null> => {
+const readRange = async (read: ReadPath, query: LogQuery): Promise<LogResult> => {
   const body = await read(
     '/loki/api/v1/query_range',
     {
@@ -53,8 +54,7 @@ const readRange = async (read: ReadPath, query: LogQuery): Promise<LogResult | n
     },
     CATEGORIZED,
   );
-  if (body === null) return null;
-  const { data } = ResultSchema.parse(JSON.parse(body.toString()));
+  const { data } = ResultSchema.parse(JSON.parse(required(body).toString()));
   if (data.resultType === 'matrix')
     return {
       type: 'matrix',
@@ -94,7 +94,7 @@ const readRange = async (read: ReadPath, query: LogQuery): Promise<LogResult | n
 
 const readNames = async (read: ReadPath, path: string, range: LogRange, selector: string | null) => {
   const body = await read(path, { ...boundsOf(range), ...(selector === null ? {} : { query: selector }) });
-  return body === null ? [] : (NamesSchema.parse(JSON.parse(body.toString())).data ?? []);
+  return NamesSchema.parse(JSON.parse(required(body).toString())).data ?? [];
 };
 
 /** Reads Loki, which gets expressions as they are. */
@@ -105,7 +105,7 @@ export const loki: LogStoreApi = {
     readNames(read, `/loki/api/v1/label/${encodeURIComponent(label)}/values`, range, selector),
   streams: async (read, range, selector) => {
     const body = await read('/loki/api/v1/series', { ...boundsOf(range), 'match[]': selector ?? '{}' });
-    return body === null ? [] : (SeriesSchema.parse(JSON.parse(body.toString())).data ?? []);
+    return SeriesSchema.parse(JSON.parse(required(body).toString())).data ?? [];
   },
   volume: async (read, { expression, from, to, stepMs }) => {
     if (to < from + stepMs) return [];
@@ -118,6 +118,6 @@ export const loki: LogStoreApi = {
       newestFirst: false,
       stepMs: spanMs,
     });
-    return result?.type === 'matrix' ? result.series : [];
+    return result.type === 'matrix' ? result.series : [];
   },
 };

@@ -27,6 +27,12 @@ export type ReadPath = (
   headers?: Readonly<Record<string, string>>,
 ) => Promise<Buffer | null>;
 
+/** The response at a path that every such server has. @throws Error if there is none */
+export const required = (body: Buffer | null): Buffer => {
+  if (body === null) throw new Error('answered 404; check its type, and the path in its url');
+  return body;
+};
+
 const MAX_BYTES = 128 * 1024 * 1024;
 /** One that failed isn't asked again for this long, so that pages don't wait for it each time. */
 const AGAIN_MS: Ms = 10_000;

@@ -1,8 +1,8 @@
 import {
   allowInsecureRequests,
   authorizationCodeGrantRequest,
+  AuthorizationResponseError,
   calculatePKCECodeChallenge,
-  ClientSecretBasic,
   ClientSecretPost,
   customFetch,
   discoveryRequest,
@@ -14,9 +14,11 @@ import {
   processAuthorizationCodeResponse,
   processDiscoveryResponse,
   processUserInfoResponse,
+  ResponseBodyError,
   userInfoRequest,
   validateApplicationLevelSignature,
   validateAuthResponse,
+  WWWAuthenticateChallengeError,
 } from 'oauth4webapi';
 import type { AuthorizationServer, ClientAuth } from 'oauth4webapi';
 import type { Dispatcher } from 'undici';
@@ -31,6 +33,7 @@ const REQUEST_MS: Ms = 10_000;
 /** How long a user may take at the provider. */
 const LOGIN_MS: Ms = 15 * 60_000;
 const MAX_STARTED = 10_000;
+const MAX_REASON = 300;
 const MAX_NAME = 63;
 
 /** A login that was started. */
@@ -59,17 +62,39 @@ export interface ExternalUser {
 
 const textsIn = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [value]);
 
+/** A claim by its name, which may have dots, or else by a path such as `realm_access.roles`. */
+const claimAt = (claims: unknown, path: string): unknown => {
+  if (typeof claims !== 'object' || claims === null) return undefined;
+  const all = new Map<string, unknown>(Object.entries(claims));
+  const nested = all
+    .entries()
+    .filter(([name]) => path.startsWith(`${name}.`))
+    .map(([name, inner]) => claimAt(inner, path.slice(name.length + 1)));
+  return all.get(path) ?? nested.find((found) => found !== undefined);
+};
+
+/** Says what has arrived, so that the administrator can correct the configuration or the provider. */
+const noRole = (claims: Readonly<Record<string, unknown>>, claim: string): Error => {
+  const found = claimAt(claims, claim);
+  return refusal(
+    'forbidden',
+    found === undefined
+      ? `the provider sent no claim "${claim}" for ${nameOf(claims)}, only ${JSON.stringify(Object.keys(claims))}; add it to the ID token there (in Keycloak, by a mapper)`
+      : `auth.oidc.roles has none of the ${claim} of ${nameOf(claims)}: ${JSON.stringify(found)}`,
+  );
+};
+
 /** The highest role that the user's claims give. @throws if they give none */
 const roleOf = (settings: OidcSettings, claims: Readonly<Record<string, unknown>>) => {
   const { roles, editorsByCluster, claim, defaultRole } = settings;
-  const values = textsIn(claims[claim]);
+  const values = textsIn(claimAt(claims, claim));
   const hasAny = (wanted: readonly string[]): boolean => wanted.some((value) => values.includes(value));
   const clusters = Object.entries(editorsByCluster).flatMap(([cluster, wanted]) =>
     hasAny(wanted) ? cluster : [],
   );
   const given = ROLES.findLast((role) => hasAny(roles[role]));
   const role = given ?? defaultRole ?? (clusters.length > 0 ? 'viewer' : null);
-  if (role === null) throw refusal('forbidden', `none of the roles in quorate.yml has this user’s ${claim}`);
+  if (role === null) throw noRole(claims, claim);
   return {
     role,
     editorOf: role === 'viewer' ? clusters : [],
@@ -84,6 +109,37 @@ const nameOf = (claims: Readonly<Record<string, unknown>>): string =>
     .map((value) => (typeof value === 'string' ? value.replaceAll(/\p{C}/gu, '').trim() : ''))
     .find((value) => value !== '')
     ?.slice(0, MAX_NAME) ?? '';
+
+const authentication = (
+  { clientId, clientSecret, secretMethod }: OidcSettings,
+  server: AuthorizationServer,
+): ClientAuth => {
+  if (clientSecret === null) return None();
+  const methods = secretMethod === null ? server.token_endpoint_auth_methods_supported : [secretMethod];
+  if (methods?.includes('client_secret_basic') === false) return ClientSecretPost(clientSecret);
+  // The library also escapes `-`, `.` and `_`. That is valid, but some providers don't decode it.
+  const login = btoa([clientId, clientSecret].map(encodeURIComponent).join(':'));
+  return (_server, _client, _body, headers) => headers.set('authorization', `Basic ${login}`);
+};
+
+/** Adds OAuth's error code, which the library's messages lack. */
+const explained = (cause: unknown): unknown => {
+  const sent =
+    cause instanceof WWWAuthenticateChallengeError
+      ? cause.cause[0]?.parameters
+      : cause instanceof ResponseBodyError || cause instanceof AuthorizationResponseError
+        ? cause
+        : undefined;
+  if (sent === undefined) return cause;
+  const { error = 'invalid_client', error_description: description } = sent;
+  const text = JSON.stringify(
+    (description === undefined ? error : `${error}: ${description}`).slice(0, MAX_REASON),
+  );
+  const remedy = error.endsWith('_client')
+    ? '; check client_id, client_secret and token_endpoint_auth_method'
+    : '';
+  return new Error(`the provider answered ${text}${remedy}`);
+};
 
 /**
  * Logs users in at an OpenID provider, by the authorization code flow with PKCE (OpenID Connect Core 1.0, section 3.1).
@@ -115,14 +171,6 @@ export const createOidc = (client: Dispatcher, settings: () => OidcSettings | nu
   };
   const discover = async ({ issuer }: OidcSettings): Promise<AuthorizationServer> =>
     processDiscoveryResponse(new URL(issuer), await discoveryRequest(new URL(issuer), options));
-
-  const authentication = ({ clientSecret }: OidcSettings, server: AuthorizationServer): ClientAuth => {
-    if (clientSecret === null) return None();
-    const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic'];
-    return methods.includes('client_secret_basic')
-      ? ClientSecretBasic(clientSecret)
-      : ClientSecretPost(clientSecret);
-  };
 
   /** Exchanges the code for what the provider knows about the user. */
   const claimsOf = async (
@@ -211,7 +259,9 @@ export const createOidc = (client: Dispatcher, settings: () => OidcSettings | nu
       started.delete(state); // a code works once
       if (login === undefined || login.until <= now())
         throw refusal('invalid-token', 'this login took too long or was started in another browser');
-      const claims = await claimsOf(login, callback, state);
+      const claims = await claimsOf(login, callback, state).catch((cause: unknown) => {
+        throw explained(cause);
+      });
       const identity = { issuer: login.server.issuer, subject: claims.sub };
       return { user: { identity, name: nameOf(claims), ...roleOf(login.settings, claims) }, to: login.to };
     },

@@ -11,6 +11,7 @@ import type { AccessReader } from './access.ts';
 
 const text = z.string().min(1);
 const names = z.array(text).default([]);
+const SECRET_METHODS = ['client_secret_basic', 'client_secret_post'] as const;
 
 /** The block `auth`: who may use Quorate. */
 export const authKeys = z.strictObject({
@@ -44,6 +45,10 @@ export const authKeys = z.strictObject({
       client_id: text,
       client_secret: text.optional(),
       client_secret_file: text.optional(),
+      token_endpoint_auth_method: z
+        .enum(SECRET_METHODS)
+        .optional()
+        .describe('How the secret is sent to the provider. By default in a header, if it offers that.'),
       scopes: z.array(text).default(['openid', 'profile', 'email']),
       /** The role of users who have none of the values below; absent: they can't log in. */
       default_role: z.enum(ROLES).optional(),
@@ -69,6 +74,8 @@ export interface OidcSettings {
   readonly clientId: string;
   /** Null for a public client. */
   readonly clientSecret: string | null;
+  /** Null: by what the provider offers. */
+  readonly secretMethod: (typeof SECRET_METHODS)[number] | null;
   readonly scopes: readonly string[];
   readonly defaultRole: Role | null;
   readonly claim: string;
@@ -133,6 +140,7 @@ export const authConfig = (
             issuer: oidc.issuer,
             clientId: oidc.client_id,
             clientSecret: access.text(oidc, 'client_secret', ['auth', 'oidc']),
+            secretMethod: oidc.token_endpoint_auth_method ?? null,
             scopes: oidc.scopes,
             // Without any rule for roles, everybody whom the provider knows may read.
             defaultRole: oidc.default_role ?? (oidc.roles === undefined ? 'viewer' : null),

@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 
 import Provider from 'oidc-provider';
 
+import { live } from '../live.ts';
 import { AuditSchema, SessionSchema, UsersSchema } from '../schema-accounts.ts';
 import { read, send, startQuorate } from '../testdata/quorate.ts';
 import { serve } from '../testdata/servers.ts';
@@ -13,24 +14,26 @@ const SCOPE = 'openid profile';
 
 /** Who is logged in at the provider, and their groups there. */
 let person = { id: 'u1', name: 'anna', groups: ['ops'] };
+let clientLogin: string | undefined;
 
 /** An OpenID provider that asks nobody for a password or their consent. */
 const startProvider = async () => {
   let provider: Provider | null = null;
   const server = await serve((request, response) => {
     if (provider === null) return;
+    if (request.url === '/token') clientLogin = request.headers.authorization;
     if (request.url?.startsWith('/interaction') === true)
       void provider.interactionFinished(request, response, { login: { accountId: person.id } });
     else void provider.callback()(request, response);
   });
   provider = new Provider(`http://${server.address}`, {
     clients: [{ client_id: CLIENT_ID, client_secret: 'not-so-secret', redirect_uris: [CALLBACK] }],
-    claims: { openid: ['sub'], profile: ['preferred_username', 'groups'] },
+    claims: { openid: ['sub'], profile: ['preferred_username', 'realm_access'] },
     features: { devInteractions: { enabled: false } },
     interactions: { url: (_context, { uid }) => `/interaction/${uid}` },
     findAccount: (_context, id) => ({
       accountId: id,
-      claims: () => ({ sub: id, preferred_username: person.name, groups: person.groups }),
+      claims: () => ({ sub: id, preferred_username: person.name, realm_access: { roles: person.groups } }),
     }),
     loadExistingGrant: async ({ oidc }) => {
       const accountId = oidc.session?.accountId;
@@ -56,7 +59,7 @@ auth:
     client_id: ${CLIENT_ID}
     client_secret: not-so-secret
     scopes: [openid, profile]
-    roles: { administrator: [ops], viewer: [staff], editor_of: { orders: [shop], billing: [finance] } }
+    roles: { claim: realm_access.roles, administrator: [ops], viewer: [staff], editor_of: { orders: [shop], billing: [finance] } }
 `,
 });
 after(quorate.stop);
@@ -150,4 +153,21 @@ test('a code works once, only in the browser that asked for it, and not without 
 
   person = { id: 'u3', name: 'eve', groups: ['guests'] };
   assert.equal(locationOf((await logIn()).finished), '/login?failed=1');
+});
+
+test('the secret is sent without needless escapes, and a failure says what the provider sent', async () => {
+  person = { id: 'u3', name: 'eve', groups: ['/ops'] };
+  const finish = async (change: (callback: string) => string) => {
+    const { url, state } = await live().oidc.start(CALLBACK, '/');
+    return live().oidc.finish(new URL(change(await logInAtProvider(url)), CALLBACK), state);
+  };
+  await assert.rejects(
+    finish((callback) => callback),
+    /realm_access.roles of eve: \["\/ops"\]/,
+  );
+  assert.equal(clientLogin, `Basic ${btoa('quorate:not-so-secret')}`);
+  await assert.rejects(
+    finish((callback) => callback.replace('code=', 'code=x')),
+    /invalid_grant/,
+  );
 });

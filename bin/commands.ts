@@ -70,6 +70,15 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
         ? fail('test-rules needs a file of unit tests')
         : (await import('./rules.ts')).testRules(files),
   },
+  import: {
+    usage: {
+      '--from URL':
+        'Copy the history of a running Prometheus into a running instance. Run it again to continue.',
+    },
+    options: ['from', 'start', 'end', 'match', 'include-recent', 'http.config.file', 'url'],
+    run: async (_args, options) =>
+      (await import('./import.ts')).importHistory(options.url ?? DEFAULT_URL, options),
+  },
   backup: backupCommand(
     'backup',
     'Write all data of a running instance to a new file; with `--data`, of a stopped one.',

@@ -18,16 +18,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';
 
 import type { Range } from './import-source.ts';
-
-/** The options of `quorate import`, as they were typed. */
-export interface ImportFlags {
-  readonly from?: string | undefined;
-  readonly start?: string | undefined;
-  readonly end?: string | undefined;
-  readonly match?: readonly string[] | undefined;
-  readonly 'http.config.file'?: string | undefined;
-  readonly 'include-recent'?: boolean | undefined;
-}
+import type { Options } from './options.ts';
 
 export interface ImportOptions {
   /** Without credentials and a slash at its end. */
@@ -44,14 +35,18 @@ export interface ImportOptions {
 const timeOf = (name: string, text: string, now: Ms): Ms => {
   const ago = parseDuration(text);
   const at = ago === null ? (parseInstant(text) ?? parseInstant(`${text}T00:00:00Z`)) : now - ago;
-  if (at === null) throw new Error(`--${name}: "${text}" isn’t a time. Examples: 2026-01-31T12:00:00Z, 2026-01-31, 7d (ago)`);
+  if (at === null)
+    throw new Error(
+      `--${name}: "${text}" isn’t a time. Examples: 2026-01-31T12:00:00Z, 2026-01-31, 7d (ago)`,
+    );
   return Math.max(0, Math.min(now, Math.floor(at)));
 };
 
 const testOf = (text: string): SeriesTest => {
   try {
     const expr = parsePromql(text);
-    if (expr.kind === 'selector' && expr.offset === null && expr.at === null) return compileMatchers(expr.matchers);
+    if (expr.kind === 'selector' && expr.offset === null && expr.at === null)
+      return compileMatchers(expr.matchers);
     throw new Error('isn’t a selector');
   } catch (cause) {
     throw new Error(`--match ${text}: ${messageOf(cause)}. Example: '{job="node"}'`, { cause });
@@ -76,11 +71,13 @@ const accessIn = (file: string): Access => {
 };
 
 /** @throws Error that names the option that is wrong */
-export const parseImportFlags = (flags: ImportFlags, now: Ms): ImportOptions => {
+export const parseImportFlags = (flags: Partial<Options>, now: Ms): ImportOptions => {
   const { from = '', start, end, match = [], 'http.config.file': file } = flags;
   const url = URL.parse(/^[./]|:\/\//.test(from) ? from : `http://${from}`);
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw new Error('--from needs the address of a running Prometheus, as in: quorate import --from http://localhost:9090');
+    throw new Error(
+      '--from needs the address of a running Prometheus, as in: quorate import --from http://localhost:9090',
+    );
   const range = {
     from: start === undefined ? 0 : timeOf('start', start, now),
     to: end === undefined ? now : timeOf('end', end, now),
@@ -95,6 +92,9 @@ export const parseImportFlags = (flags: ImportFlags, now: Ms): ImportOptions => 
     range,
     tests: match.length === 0 ? [compileMatchers([])] : match.map(testOf),
     withRecent: flags['include-recent'] === true,
-    id: createHash('sha256').update(JSON.stringify([source, match])).digest('hex').slice(0, 16),
+    id: createHash('sha256')
+      .update(JSON.stringify([source, match]))
+      .digest('hex')
+      .slice(0, 16),
   };
 };

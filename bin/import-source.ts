@@ -29,10 +29,16 @@ const READ_HEADERS = {
   'x-prometheus-remote-read-version': '0.1.0',
 };
 
-const NamesSchema = z.array(z.string()).nullish().transform((names) => names ?? []);
+const NamesSchema = z
+  .array(z.string())
+  .nullish()
+  .transform((names) => names ?? []);
 const TextsSchema = z.record(z.string(), z.string());
 
-const boundsOf = ({ from, to }: Range) => ({ start: new Date(from).toISOString(), end: new Date(to).toISOString() });
+const boundsOf = ({ from, to }: Range) => ({
+  start: new Date(from).toISOString(),
+  end: new Date(to).toISOString(),
+});
 
 /** Reads a running Prometheus. All methods throw an Error that names the request that failed. */
 export const openSource = (url: string, access: Access) => {
@@ -67,7 +73,8 @@ export const openSource = (url: string, access: Access) => {
       throw new Error(`${url}/api/v1/${path} doesn’t answer like Prometheus; ${ADDRESS}`, { cause });
     }
   };
-  const hasAny = async (range: Range): Promise<boolean> => (await get(NamesSchema, 'labels', boundsOf(range))).length > 0;
+  const hasAny = async (range: Range): Promise<boolean> =>
+    (await get(NamesSchema, 'labels', boundsOf(range))).length > 0;
 
   return {
     /** A time shortly before the oldest sample in a range; null: it has none. */
@@ -87,11 +94,17 @@ export const openSource = (url: string, access: Access) => {
       const [build, flags] = await Promise.all(
         ['buildinfo', 'flags'].map((name) => get(TextsSchema, `status/${name}`).catch((): Labels => ({}))),
       );
-      return /^2\.4[0-3]\./.test(build?.version ?? '') && /native-histograms/.test(flags?.['enable-feature'] ?? '');
+      return (
+        /^2\.4[0-3]\./.test(build?.version ?? '') && /native-histograms/.test(flags?.['enable-feature'] ?? '')
+      );
     },
     names: (range: Range): Promise<string[]> => get(NamesSchema, 'label/__name__/values', boundsOf(range)),
     /** The samples of a metric, as one request of remote write 1.0 for each series. */
-    async *read(name: string, isWanted: (labels: Labels) => boolean, range: Range): AsyncGenerator<Uint8Array> {
+    async *read(
+      name: string,
+      isWanted: (labels: Labels) => boolean,
+      range: Range,
+    ): AsyncGenerator<Uint8Array> {
       const selector = `{__name__=${JSON.stringify(name)}}`;
       const all = await get(z.array(TextsSchema), 'series', { 'match[]': selector, ...boundsOf(range) });
       const names = new Set(all.values().flatMap((labels) => Object.keys(labels)));

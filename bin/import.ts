@@ -9,9 +9,10 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { call } from './client.ts';
 import { parseImportFlags } from './import-options.ts';
-import type { ImportFlags, ImportOptions } from './import-options.ts';
+import type { ImportOptions } from './import-options.ts';
 import { openSource } from './import-source.ts';
 import type { Range, Source } from './import-source.ts';
+import type { Options } from './options.ts';
 
 /** Before compression. Quorate decodes a part in one go, between its scrapes. */
 const PART_BYTES = 1536 * 1024;
@@ -36,13 +37,22 @@ function* daysOf({ from, to }: Range): Generator<Range> {
 }
 
 /** The samples of a day, in requests. @param onProgress gets the share of the metrics that were read */
-async function* partsOf(source: Source, { tests }: ImportOptions, day: Range, onProgress: (share: number) => void): AsyncGenerator<Buffer> {
+async function* partsOf(
+  source: Source,
+  { tests }: ImportOptions,
+  day: Range,
+  onProgress: (share: number) => void,
+): AsyncGenerator<Buffer> {
   const names = (await source.names(day)).filter((name) => tests.some((test) => test.acceptsName(name)));
   const part: Uint8Array[] = [];
   let bytes = 0;
   for (const [i, name] of names.entries()) {
     const named = tests.filter((test) => test.acceptsName(name));
-    for await (const series of source.read(name, (labels) => named.some((test) => test.acceptsLabels(labels)), day)) {
+    for await (const series of source.read(
+      name,
+      (labels) => named.some((test) => test.acceptsLabels(labels)),
+      day,
+    )) {
       part.push(series);
       bytes += series.length;
       if (bytes < PART_BYTES) continue;
@@ -69,10 +79,20 @@ const rangeToCopy = async (source: Source, wanted: Range, retentionMs: Ms | null
 };
 
 /** Copies the days that aren't `copied`, and adds what becomes of their samples to `total`. */
-const copy = async (url: string, source: Source, options: ImportOptions, { copied }: ImportProgress, total: ImportCounts): Promise<void> => {
+const copy = async (
+  url: string,
+  source: Source,
+  options: ImportOptions,
+  { copied }: ImportProgress,
+  total: ImportCounts,
+): Promise<void> => {
   const { range, id, withRecent } = options;
   const keep = (progress: ImportProgress): Promise<unknown> =>
-    call(url, `/api/imports/${id}`, { method: 'PUT', headers: { 'content-type': 'application/json' }, body: JSON.stringify(progress) });
+    call(url, `/api/imports/${id}`, {
+      method: 'PUT',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(progress),
+    });
   const path = `/api/imported-samples${withRecent ? '?recent=include' : ''}`;
   const bar = new SingleBar({
     format: '{bar} {percentage}% | {samples} samples | {eta_formatted} left',
@@ -88,7 +108,9 @@ const copy = async (url: string, source: Source, options: ImportOptions, { copie
       const show = (share: number): void => bar.update(range.to - day.to + share * (day.to - day.from));
       if (copied === null || day.from < copied.fromMs || day.to > copied.toMs - RECENT_MS) {
         for await (const part of partsOf(source, options, day, show)) {
-          const counts = ImportCountsSchema.parse(await call(url, path, { method: 'PUT', body: await compress(part) }));
+          const counts = ImportCountsSchema.parse(
+            await call(url, path, { method: 'PUT', body: await compress(part) }),
+          );
           for (const outcome of OUTCOMES) total[outcome] += counts[outcome];
           bar.update({ samples: total.stored.toLocaleString('en') });
         }
@@ -111,7 +133,7 @@ const copy = async (url: string, source: Source, options: ImportOptions, { copie
  * @returns the exit code
  * @throws Error if one of them fails, or there is nothing to copy
  */
-export const importHistory = async (url: string, flags: ImportFlags): Promise<number> => {
+export const importHistory = async (url: string, flags: Options): Promise<number> => {
   const options = parseImportFlags(flags, Date.now());
   const status = ImportStatusSchema.parse(await call(url, `/api/imports/${options.id}`));
   const source = openSource(options.source, options.access);
@@ -120,16 +142,20 @@ export const importHistory = async (url: string, flags: ImportFlags): Promise<nu
     const range = await rangeToCopy(source, options.range, status.retentionMs);
     if (range === null) throw new Error(`${options.source} has no samples to copy in that time`);
     if (await source.omitsHistograms())
-      console.error('Native histograms are left out: Prometheus sends them since version 2.44. Upgrade it, and run this again.');
+      console.error(
+        'Native histograms are left out: Prometheus sends them since version 2.44. Upgrade it, and run this again.',
+      );
     console.log(`Copying ${timeText(range.from)} to ${timeText(range.to)} from ${options.source}.`);
-    if (status.copied !== null) console.log(`Continuing an import that got back to ${timeText(status.copied.fromMs)}.`);
+    if (status.copied !== null)
+      console.log(`Continuing an import that got back to ${timeText(status.copied.fromMs)}.`);
     await copy(url, source, { ...options, range }, status, total);
     if (status.copied === null && OUTCOMES.every((outcome) => total[outcome] === 0))
       throw new Error(`${options.source} has no such samples; check --match, --start and --end`);
     return 0;
   } finally {
     for (const outcome of OUTCOMES)
-      if (total[outcome] > 0) console.log(`${total[outcome].toLocaleString('en')} samples ${SENTENCES[outcome]}`);
+      if (total[outcome] > 0)
+        console.log(`${total[outcome].toLocaleString('en')} samples ${SENTENCES[outcome]}`);
     await source.close();
   }
 };

@@ -49,6 +49,28 @@ export const OPTIONS = {
     value: 'URL',
     about: `The running instance, by default \`${DEFAULT_URL}\`. If it has accounts, set \`QUORATE_TOKEN\` to an API token.`,
   },
+  from: { type: 'string', value: 'URL', about: 'The Prometheus to copy from.' },
+  start: {
+    type: 'string',
+    value: 'TIME',
+    about: 'Copy from this time on: `2026-01-31T12:00:00Z`, `2026-01-31`, or `7d` ago. By default, all.',
+  },
+  end: { type: 'string', value: 'TIME', about: 'Copy up to this time, by default now.' },
+  match: {
+    type: 'string',
+    multiple: true,
+    value: 'SELECTOR',
+    about: 'Copy only these series. May be repeated.',
+  },
+  'include-recent': {
+    type: 'boolean',
+    about: 'Also copy the last five minutes of series that Quorate doesn’t collect. Rules may fire on them.',
+  },
+  'http.config.file': {
+    type: 'string',
+    value: 'FILE',
+    about: 'Credentials and TLS settings for Prometheus, as for promtool.',
+  },
   version: { type: 'boolean', about: 'Show the version and the commit.' },
   help: { type: 'boolean', short: 'h', about: 'Show the commands and options.' },
 } as const satisfies Record<string, Option>;

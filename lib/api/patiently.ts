@@ -7,4 +7,3 @@ export const patiently = async <T>(work: Promise<T>): Promise<T> => {
   response?.setTimeout(0);
   return work.finally(() => response?.setTimeout(limit));
 };
-

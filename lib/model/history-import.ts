@@ -13,7 +13,13 @@ export const ImportCountsSchema = z.object({
 });
 export type ImportCounts = z.infer<typeof ImportCountsSchema>;
 
-export const NOTHING_IMPORTED: Readonly<ImportCounts> = { stored: 0, known: 0, recent: 0, deleted: 0, invalid: 0 };
+export const NOTHING_IMPORTED: Readonly<ImportCounts> = {
+  stored: 0,
+  known: 0,
+  recent: 0,
+  deleted: 0,
+  invalid: 0,
+};
 
 export const ImportProgressSchema = z.object({
   copied: z
@@ -24,6 +30,9 @@ export const ImportProgressSchema = z.object({
 export type ImportProgress = z.infer<typeof ImportProgressSchema>;
 
 export const ImportStatusSchema = ImportProgressSchema.extend({
-  retentionMs: z.number().nullable().describe('how long all samples are kept; null: until they take too much space'),
+  retentionMs: z
+    .number()
+    .nullable()
+    .describe('how long all samples are kept; null: until they take too much space'),
 });
 export type ImportStatus = z.infer<typeof ImportStatusSchema>;

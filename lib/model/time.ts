@@ -1,6 +1,8 @@
 /** Milliseconds. Timestamps are named `at` (Unix epoch unless marked as monotonic), durations end in `Ms`. */
 export type Ms = number;
 
+export const DAY_MS: Ms = 86_400_000;
+
 /** The two clocks. Domain code receives them instead of reading the time itself. */
 export interface Clock {
   /** Milliseconds since the Unix epoch. May jump. */

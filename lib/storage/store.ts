@@ -123,7 +123,8 @@ export const createStore = (
         await samples.seal(block);
         samples.merge().catch(() => undefined); // tried again after the next block
       }),
-    addImported: (block, maxBytes) => write(({ samples }) => samples.addImported(block, maxBytes, Date.now())),
+    addImported: (block, maxBytes) =>
+      write(({ samples }) => samples.addImported(block, maxBytes, Date.now())),
     mergeImported: (at, maxBytes) => write(({ samples }) => samples.mergeImported(at, maxBytes, Date.now())),
     end: (refs, at) => write(({ samples }) => samples.end(refs, at)),
     position: (name, position) => write(({ samples }) => samples.position(name, position)),

@@ -148,7 +148,10 @@ test('data points with impossible timestamps cost no more than others, and donâ€
   // Each is rejected with its sample of `target_info`.
   const rejectedDataPoints = String(2 * (times.length - 1));
   assert.deepEqual(JSON.parse(text), {
-    partialSuccess: { rejectedDataPoints, errorMessage: `out of bounds (${rejectedDataPoints})` },
+    partialSuccess: {
+      rejectedDataPoints,
+      errorMessage: `out of bounds (${rejectedDataPoints}). Check the senderâ€™s clock. For late samples, raise storage.tsdb.out_of_order_time_window; for history, use "quorate import --from URL"`,
+    },
   });
   assert.deepEqual(await seriesOf('times'), ['a{} 7', 'target_info{"zone":"north"} 1']);
 });

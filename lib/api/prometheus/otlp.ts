@@ -2,6 +2,7 @@ import 'server-only';
 
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
+import { describeRejected } from '#lib/metrics/tsdb/ordered-writes.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
@@ -55,7 +56,7 @@ const receive = async (request: Request): Promise<Response> => {
   try {
     const { rejected } = await store(request, format);
     const count = rejected.reduce((sum, [, points]) => sum + points, 0);
-    const reason = rejected.map(([text, points]) => `${text} (${points})`).join(', ');
+    const reason = describeRejected(rejected);
     return new Response(Buffer.from(answerOf(format, count, reason)), {
       headers: { 'content-type': TYPES[format] },
     });

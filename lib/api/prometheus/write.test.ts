@@ -113,7 +113,7 @@ test('samples that can’t be stored are refused in Prometheus’s words, and th
   assert.equal(await post(await requestAt(now, 1)), '204 ', 'a repeated request');
   assert.match(await post(await requestAt(now, 2)), /^400 .*duplicate sample for timestamp/);
   assert.match(await post(await requestAt(now - 1000, 2)), /^400 .*out of order sample/);
-  assert.match(await post(await requestAt(now + 3_600_000, 2)), /^400 .*out of bounds/);
+  assert.match(await post(await requestAt(now + 3_600_000, 2)), /^400 .*out of bounds.*quorate import/);
   const { body } = await answer('GET /api/v1/query?query=m');
   assert.deepEqual(valuesOf(body as Result), ['{"__name__":"m"} 1']);
 });

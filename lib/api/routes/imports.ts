@@ -1,6 +1,11 @@
 import 'server-only';
 
-import { ImportCountsSchema, ImportProgressSchema, ImportStatusSchema, MAX_IMPORT_BYTES } from '#lib/model/history-import.ts';
+import {
+  ImportCountsSchema,
+  ImportProgressSchema,
+  ImportStatusSchema,
+  MAX_IMPORT_BYTES,
+} from '#lib/model/history-import.ts';
 
 import { live } from '../live.ts';
 import { patiently } from '../patiently.ts';

@@ -15,7 +15,9 @@ const SPECIAL = /[\\.+*?()|[\]{}^$]/g;
 export const exactMatchers = (labels: Labels, names: Iterable<string>): Matcher[] =>
   Array.from(names, (name) => {
     const value = labelOf(labels, name);
-    return value === '' || name === '__name__' ? { name, op: '=', value } : { name, op: '=~', value: value.replaceAll(SPECIAL, '\\$&') };
+    return value === '' || name === '__name__'
+      ? { name, op: '=', value }
+      : { name, op: '=~', value: value.replaceAll(SPECIAL, '\\$&') };
   });
 
 /** Splits a message into the values of its first field, which encoders write first, and the rest. */
@@ -34,9 +36,12 @@ const split = (message: Uint8Array): { readonly first: Uint8Array[]; readonly re
  */
 export const asWriteRequests = (response: Uint8Array, series: readonly Labels[]): Uint8Array[] => {
   const results = split(response).first;
-  if (results.length !== series.length) throw new Error(`${series.length} queries got ${results.length} results`);
+  if (results.length !== series.length)
+    throw new Error(`${series.length} queries got ${results.length} results`);
   return results.flatMap((result, i) => {
-    const found = split(result).first.map((each) => split(each).rest).filter(({ length }) => length > 0);
+    const found = split(result)
+      .first.map((each) => split(each).rest)
+      .filter(({ length }) => length > 0);
     if (found.length > 1) throw new Error(`several series match ${JSON.stringify(series[i])}`);
     return found.map((samples) => {
       const out = new BinaryWriter().tag(1, WireType.LengthDelimited).fork();

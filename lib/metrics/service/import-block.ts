@@ -29,7 +29,11 @@ const isOneOf = (series: readonly SeriesPoints[]): ((labels: Labels) => boolean)
 };
 
 /** What is stored of a metric's series around their time, by `labelsKey`. */
-function* storedOf(selection: Selection, name: string, series: readonly SeriesPoints[]): Task<Map<string, Iterable<Sample>>> {
+function* storedOf(
+  selection: Selection,
+  name: string,
+  series: readonly SeriesPoints[],
+): Task<Map<string, Iterable<Sample>>> {
   const { minMs, maxMs } = boundsOf(series);
   const stored = new Map<string, Iterable<Sample>>();
   const warnings: string[] = [];
@@ -45,7 +49,12 @@ function* storedOf(selection: Selection, name: string, series: readonly SeriesPo
  * The samples that should be stored. All are added to `counts`.
  * @param presentFrom a later sample is left out if it would be the newest one of its series
  */
-export function* missingOf(selection: Selection, all: readonly SeriesPoints[], presentFrom: Ms, counts: ImportCounts): Task<SeriesPoints[]> {
+export function* missingOf(
+  selection: Selection,
+  all: readonly SeriesPoints[],
+  presentFrom: Ms,
+  counts: ImportCounts,
+): Task<SeriesPoints[]> {
   const deletedOf = compileTombs(selection.tombs());
   const missing: SeriesPoints[] = [];
   for (const [name, series] of byName(all)) {
@@ -69,7 +78,10 @@ export function* missingOf(selection: Selection, all: readonly SeriesPoints[], p
 }
 
 /** Encodes series as a block. Those that a later day has brought keep their references. */
-export function* blockOf({ selection, newRef }: Pick<Samples, 'selection' | 'newRef'>, all: readonly SeriesPoints[]): Task<ImportedBlock> {
+export function* blockOf(
+  { selection, newRef }: Pick<Samples, 'selection' | 'newRef'>,
+  all: readonly SeriesPoints[],
+): Task<ImportedBlock> {
   const bounds = boundsOf(all);
   const known = new Map<string, number>();
   for (const [name, same] of byName(all))

@@ -11,7 +11,6 @@ import type { Task } from '#lib/model/task.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
-import { flags } from '#lib/runtime/flags.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import type { ImportedBlock } from '#lib/storage/samples/imported-block.ts';
@@ -48,6 +47,8 @@ interface ImportOptions {
 }
 
 const PACKING = { encoding: 'snappy', maxBytes: MAX_IMPORT_BYTES, countValues: valuesInProtobuf } as const;
+/** How far back a rule looks for the value of a series. */
+const PRESENT_MS: Ms = 300_000;
 /** Monitoring needs the rest of the disk. */
 const MIN_FREE_MIB = 256;
 
@@ -67,11 +68,19 @@ type Copied = NonNullable<ImportProgress['copied']>;
 
 /** An import that continues begins with the newest day again, and must not forget the older ones. */
 const joined = (now: Copied, before: Copied | null): Copied =>
-  before !== null && before.toMs >= now.fromMs ? { ...now, fromMs: Math.min(now.fromMs, before.fromMs) } : now;
+  before !== null && before.toMs >= now.fromMs
+    ? { ...now, fromMs: Math.min(now.fromMs, before.fromMs) }
+    : now;
 
 const positionOf = (source: string): string => `import:${source}`;
 
-export const createImporting = ({ clock, scheduler, samples, store, limits }: ImportOptions): ImportService => {
+export const createImporting = ({
+  clock,
+  scheduler,
+  samples,
+  store,
+  limits,
+}: ImportOptions): ImportService => {
   /** Each request must see what the one before has stored. */
   const inTurn = pLimit(1);
   const progressOf = (source: string): ImportProgress => {
@@ -94,7 +103,7 @@ export const createImporting = ({ clock, scheduler, samples, store, limits }: Im
         if (freeBytes < MIN_FREE_MIB * 2 ** 20)
           throw refusal('too-large', `less than ${MIN_FREE_MIB} MiB of Quorate’s disk are free; enlarge it`);
         const counts = { ...NOTHING_IMPORTED };
-        const presentFrom = withRecent ? Infinity : clock.wall() - flags().lookbackMs;
+        const presentFrom = withRecent ? Infinity : clock.wall() - PRESENT_MS;
         const block = await withUnpacked(body, PACKING, (plain) =>
           scheduler.run('query', prepare(plain, presentFrom, counts)),
         );

@@ -144,7 +144,11 @@ function* olderOf(
 }
 
 const nameTest = (name: string, acceptsLabels: (labels: Labels) => boolean): SeriesTest => ({
-  name, acceptsName: (other) => other === name, required: [], acceptsLabels });
+  name,
+  acceptsName: (other) => other === name,
+  required: [],
+  acceptsLabels,
+});
 
 /** Reads the head and the sealed blocks together. */
 export const createSelection = (head: Head, readerOf: () => TolerantReader | null) => {
@@ -225,8 +229,13 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
     /** What the series in memory consist of. */
     stats: (limit: number) => headStats(head, limit),
     /** The samples in `[from, to]` of a metric's series. */
-    named: (name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms, damaged?: Damaged): Found =>
-      of(infosOf(nameTest(name, matching), from), { from, to, steps: null }, damaged),
+    named: (
+      name: string,
+      matching: (labels: Labels) => boolean,
+      from: Ms,
+      to: Ms,
+      damaged?: Damaged,
+    ): Found => of(infosOf(nameTest(name, matching), from), { from, to, steps: null }, damaged),
     /** The series of a metric that exist only on disk, and ended at or after `from`. */
     ended: (name: string, matching: (labels: Labels) => boolean, from: Ms): Iterable<SeriesInfo | null> =>
       readerOf()?.ended(from, nameTest(name, matching)) ?? [],

@@ -29,7 +29,15 @@ interface Shared {
 const BLOCKS_PER_MERGE = 256;
 
 /** The part of `SampleWriter` that stores imported blocks. */
-export const createImportWriter = ({ folder, head, alone, inTurn, rearrange, writeBlock, sizeOf }: Shared) => {
+export const createImportWriter = ({
+  folder,
+  head,
+  alone,
+  inTurn,
+  rearrange,
+  writeBlock,
+  sizeOf,
+}: Shared) => {
   const assertRoom = (maxBytes: number | null): void => {
     if (maxBytes === null) return;
     const files = ['head.db', ...listedFiles(head)];
@@ -51,7 +59,9 @@ export const createImportWriter = ({ folder, head, alone, inTurn, rearrange, wri
         const bytes = await writeBlock(id, file, block);
         inOne(head, () => {
           addEnded(head, block.series, maxMs);
-          head.prepare('INSERT INTO block VALUES (?, ?, 1, 0, ?, ?, ?, ?, 1)').run(id, file, minMs, maxMs, block.samples, bytes);
+          head
+            .prepare('INSERT INTO block VALUES (?, ?, 1, 0, ?, ?, ?, ?, 1)')
+            .run(id, file, minMs, maxMs, block.samples, bytes);
         });
       });
       await rearrange(() => mergeImported(folder, head, inTurn, { at: minMs, now, least: BLOCKS_PER_MERGE }));

@@ -135,7 +135,11 @@ export const openSampleWriter = (folder: string): SampleWriter => {
   /** For work that reads or replaces many blocks. It takes longer, and new blocks can be written meanwhile. */
   const rearrange = createQueue();
 
-  const writeBlock = async (id: number, file: string, block: Pick<SealedBlock, 'pages' | 'refs'>): Promise<number> => {
+  const writeBlock = async (
+    id: number,
+    file: string,
+    block: Pick<SealedBlock, 'pages' | 'refs'>,
+  ): Promise<number> => {
     const target = openBlockFile(path.join(folder, file), id);
     try {
       for (const [number, page] of block.pages.entries()) {

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -58,4 +58,11 @@ export const startPrometheus = async (
     (await fetch(`${base}/-/ready`).catch(() => null))?.ok ?? false;
   while (!(await isReady())) await setTimeout(50);
   return base;
+};
+
+/** Creates a data folder of Prometheus. @param lines samples in OpenMetrics, with their timestamps */
+export const backfill = (data: string, lines: readonly string[]): void => {
+  const file = `${data}.txt`;
+  writeFileSync(file, `${lines.join('\n')}\n# EOF\n`);
+  execFileSync('promtool', ['tsdb', 'create-blocks-from', '--max-block-duration=54h', 'openmetrics', file, data]);
 };

@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
 /** The major version of a command on the path; 0 if it isn't installed. */
@@ -29,7 +28,7 @@ const freePort = async (): Promise<number> => {
  * @returns the address of its API
  */
 export const startPrometheus = async (
-  t: TestContext,
+  t: { after(cleanup: () => Promise<void>): void },
   config: string,
   fill: (folder: string) => void = () => undefined,
   features: readonly string[] = [],

@@ -8,6 +8,7 @@ import { after, test } from 'node:test';
 import { compress } from 'snappy';
 import { z } from 'zod';
 
+import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
 import { labelsKey } from '#lib/model/labels.ts';
@@ -15,8 +16,8 @@ import type { Sample } from '#lib/model/sample.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
-import { serveApi, startQuorate } from '../testdata/quorate.ts';
-import { serve } from '../testdata/servers.ts';
+import { eventually, serveApi, startQuorate } from '../testdata/quorate.ts';
+import { serve, serveMetrics } from '../testdata/servers.ts';
 
 const NOW = Math.floor(Date.now() / 1000);
 const quorate = await startQuorate({ config: 'storage: { retention: { time: 5d }, max_series: 1000 }' });
@@ -88,6 +89,28 @@ test(
     const expected = await ask(theirs, query);
     assert.equal(expected.size, 1205, 'more than storage.max_series');
     assert.deepEqual(await ask(ours, query), expected);
+  },
+);
+
+test(
+  'native histograms are copied with their end, or said to be left out',
+  { skip: versionOf('prometheus') === 0 },
+  async (t) => {
+    let scrapes = 0;
+    const target = await serveMetrics(() => ((scrapes += 1) > 3 ? null : histogramBody()), PROTOBUF_TYPE);
+    t.after(target.stop);
+    const job = `{ job_name: app, scrape_interval: 300ms, static_configs: [{ targets: ['${target.address}'] }] }`;
+    const theirs = await startPrometheus(t, `scrape_configs: [${job}]`, undefined, ['native-histograms']);
+    await eventually('the series has ended', async () => scrapes > 4);
+    const time = Date.now() / 1000;
+    const output = await run('--from', theirs, '--include-recent');
+    assert.match(output, /^exit 0/);
+    const expected = output.includes('Native histograms are left out')
+      ? new Map()
+      : await ask(theirs, 'latency[1h]', time);
+    t.diagnostic(`${expected.size} series of histograms`);
+    assert.deepEqual(await ask(ours, 'latency[1h]', time), expected);
+    assert.equal((await ask(ours, 'latency', time)).size, 0);
   },
 );
 

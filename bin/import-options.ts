@@ -2,15 +2,18 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { unescape } from 'node:querystring';
 
-import { parse } from 'yaml';
 import { z } from 'zod';
 
 import { createAccessReader } from '#lib/config/access.ts';
+import { problemText } from '#lib/config/config.ts';
+import type { ConfigProblem } from '#lib/config/config.ts';
 import { httpKeys, httpOptionsOf } from '#lib/config/http-keys.ts';
+import { createReading, parseConfig, parseKeys } from '#lib/config/reading.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/scalar.ts';
 import { parseDuration, parseInstant } from '#lib/model/time.ts';
@@ -53,21 +56,22 @@ const testOf = (text: string): SeriesTest => {
   }
 };
 
+const invalid = (problems: readonly ConfigProblem[]): Error =>
+  new Error(problems.map(problemText).join('\n'));
+
 /** Reads the file that promtool takes for the same option. */
 const accessIn = (file: string): Access => {
-  const report = (at: readonly PropertyKey[], message: string): never => {
-    throw new Error(at.length === 0 ? message : `${at.join('.')}: ${message}`);
-  };
-  try {
-    const { data, error } = z
-      .strictObject({ ...httpKeys, enable_http2: flag.optional() })
-      .safeParse(parse(readFileSync(file, 'utf8'), { schema: 'failsafe', prettyErrors: false }) ?? {});
-    if (data === undefined) return report(error.issues[0]?.path ?? [], error.issues[0]?.message ?? '');
-    const reader = createAccessReader(file, report);
-    return { ...reader.read(data, []), http: httpOptionsOf(data, [], reader) };
-  } catch (cause) {
-    throw new Error(`${file}: ${messageOf(cause)}`, { cause });
-  }
+  const parsed = parseConfig(decodeText(readFileSync(file)), file);
+  if (!parsed.ok) throw invalid(parsed.problems);
+  const reading = createReading(parsed, file, (report) => createAccessReader(file, report));
+  const keys = parseKeys(
+    z.strictObject({ ...httpKeys, enable_http2: flag.optional() }),
+    reading.writtenAt([]),
+    reading,
+  );
+  const access = keys && { ...reading.access.read(keys, []), http: httpOptionsOf(keys, [], reading.access) };
+  if (access === null || reading.problems.length > 0) throw invalid(reading.problems);
+  return access;
 };
 
 /** @throws Error that names the option that is wrong */

@@ -130,6 +130,7 @@ const searchRoutes = async (
     receiver: 'file:file/0',
     token: secret('ping-token'),
     signal: '0',
+    source: 'x',
   };
   const query = new URLSearchParams({
     query: '{__name__=~".+"}',

@@ -1,10 +1,9 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
 /** The major version of a command on the path; 0 if it isn't installed. */
@@ -29,7 +28,7 @@ const freePort = async (): Promise<number> => {
  * @returns the address of its API
  */
 export const startPrometheus = async (
-  t: TestContext,
+  t: { after(cleanup: () => Promise<void>): void },
   config: string,
   fill: (folder: string) => void = () => undefined,
   features: readonly string[] = [],
@@ -58,4 +57,11 @@ export const startPrometheus = async (
     (await fetch(`${base}/-/ready`).catch(() => null))?.ok ?? false;
   while (!(await isReady())) await setTimeout(50);
   return base;
+};
+
+/** Creates a data folder of Prometheus. @param lines samples in OpenMetrics, with their timestamps */
+export const backfill = (data: string, lines: readonly string[]): void => {
+  const file = `${data}.txt`;
+  writeFileSync(file, `${lines.join('\n')}\n# EOF\n`);
+  execFileSync('promtool', ['tsdb', 'create-blocks-from', '--max-block-duration=54h', 'openmetrics', file, data]);
 };

@@ -45,6 +45,14 @@ const setUp = (t: TestContext, names: readonly string[], refreshMs: number | nul
   };
 };
 
+test('reports files that Kubernetes has changed behind their links', async (t) => {
+  const files = setUp(t, ['token']);
+  files.watch();
+  files.replace('..data');
+  await files.next();
+  assert.equal(files.count(), 1);
+});
+
 test('reports a file that an editor wrote or replaced, and several writes at once as one change', async (t) => {
   const files = setUp(t, ['quorate.yml']);
   files.write('quorate.yml');

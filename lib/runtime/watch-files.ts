@@ -4,6 +4,8 @@ import path from 'node:path';
 import type { Ms } from '#lib/model/time.ts';
 
 const SETTLE_MS = 200;
+/** Kubernetes changes all files of a ConfigMap, Secret or service account at once, by replacing this link. */
+const KUBERNETES_LINK = '..data';
 
 /**
  * Calls back after a change to any of the files, and at every refresh interval, until the signal aborts. Watches
@@ -32,7 +34,7 @@ export const watchFiles = (
   for (const [folder, wanted] of names) {
     try {
       const watcher = watch(folder, { signal, persistent: false }, (_event, name) => {
-        if (wanted === null || name === null || wanted.has(name)) changed();
+        if (wanted === null || name === null || name === KUBERNETES_LINK || wanted.has(name)) changed();
       });
       watcher.on('error', () => undefined); // the refresh interval still detects changes
     } catch {

@@ -1,85 +1,12 @@
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
-import { generateKeyPairSync } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { after, describe, test } from 'node:test';
-import { setTimeout as pause } from 'node:timers/promises';
+import { describe, test } from 'node:test';
 
 import type { Access } from '#lib/model/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from '../discoveries.ts';
 import type { DiscoveryConfig } from '../discovery.ts';
-
-const isInstalled = (program: string): boolean => spawnSync('which', [program]).status === 0;
-const missing = ['kube-apiserver', 'etcd'].filter((program) => !isInstalled(program));
-
-const freePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  return port;
-};
-
-const eventually = async <T>(what: string, check: () => Promise<T | null> | T | null): Promise<T> => {
-  const end = performance.now() + 90_000;
-  for (;;) {
-    const found = await check();
-    if (found !== null) return found;
-    if (performance.now() > end) assert.fail(`not seen: ${what}`);
-    await pause(50);
-  }
-};
-
-const TOKEN = 'a-token';
-
-/** A real API server with its own etcd, but no nodes: the tests create the objects that kubelets would. */
-const startApi = async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'quorate-kubernetes-'));
-  const [client, peer, secure] = [await freePort(), await freePort(), await freePort()];
-  const { privateKey } = generateKeyPairSync('rsa', {
-    modulusLength: 2048,
-    privateKeyEncoding: { type: 'pkcs1', format: 'pem' },
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-  });
-  const at = (name: string): string => path.join(folder, name);
-  writeFileSync(at('key'), privateKey);
-  writeFileSync(at('tokens'), `${TOKEN},admin,admin,system:masters\n`);
-  const started = [
-    spawn('etcd', [
-      ...['--data-dir', at('etcd'), '--listen-client-urls', `http://127.0.0.1:${client}`],
-      ...['--advertise-client-urls', `http://127.0.0.1:${client}`],
-      ...['--listen-peer-urls', `http://127.0.0.1:${peer}`],
-      ...['--initial-advertise-peer-urls', `http://127.0.0.1:${peer}`],
-      ...['--initial-cluster', `default=http://127.0.0.1:${peer}`],
-    ]),
-    spawn('kube-apiserver', [
-      ...['--etcd-servers', `http://127.0.0.1:${client}`, '--cert-dir', at('certificates')],
-      ...['--secure-port', String(secure), '--bind-address', '127.0.0.1', '--token-auth-file', at('tokens')],
-      ...[
-        '--service-account-issuer',
-        'https://kubernetes.default.svc',
-        '--service-account-key-file',
-        at('key'),
-      ],
-      ...['--service-account-signing-key-file', at('key'), '--authorization-mode', 'RBAC'],
-      ...['--service-cluster-ip-range', '10.0.0.0/24', '--disable-admission-plugins', 'ServiceAccount'],
-    ]),
-  ];
-  for (const child of started) for (const stream of [child.stdout, child.stderr]) stream.resume();
-  after(async () => {
-    for (const child of started) child.kill('SIGKILL');
-    await Promise.all(started.map((child) => child.exitCode ?? child.signalCode ?? once(child, 'exit')));
-    rmSync(folder, { recursive: true, force: true });
-  });
-  return `https://127.0.0.1:${secure}`;
-};
+import { eventually, skipWithout, startApi, TOKEN } from './testdata/api-server.ts';
 
 const access: Access = {
   authorization: `Bearer ${TOKEN}`,
@@ -94,114 +21,106 @@ const access: Access = {
   },
 };
 
-describe(
-  'Kubernetes',
-  { skip: missing.length === 0 ? false : `not installed: ${missing.join(', ')}` },
-  () => {
-    test('the targets of each role follow the objects in the API', { timeout: 180_000 }, async (t) => {
-      const { CoreV1Api, KubeConfig } = await import('@kubernetes/client-node');
-      const server = await startApi();
-      const config = new KubeConfig();
-      config.loadFromOptions({
-        clusters: [{ name: 'a', server, skipTLSVerify: true }],
-        users: [{ name: 'a', token: TOKEN }],
-        contexts: [{ name: 'a', cluster: 'a', user: 'a' }],
-        currentContext: 'a',
-      });
-      const api = config.makeApiClient(CoreV1Api);
-      await eventually('the API responds', () =>
-        api.readNamespace({ name: 'default' }).then(
-          () => true,
-          () => null,
-        ),
-      );
-
-      const stopping = new AbortController();
-      t.after(() => stopping.abort());
-      const discoveries = createDiscoveries({
-        connector: createConnector(),
-        onChange: () => undefined,
-        signal: stopping.signal,
-      });
-      const entry = (role: string, more: object = {}): DiscoveryConfig => ({
-        key: 'kubernetes_sd_configs',
-        settings: { role, api_server: server, ...more },
-        access,
-        folder: '/',
-        areAddresses: false,
-      });
-      const nodes = entry('node');
-      const services = entry('service');
-      const pods = entry('pod', { namespaces: { names: ['default'] }, attach_metadata: { node: true } });
-      const selected = entry('pod', { selectors: [{ role: 'pod', label: 'app=other' }] });
-      await discoveries.configure([nodes, services, pods, selected]);
-      const labelsOf = (which: DiscoveryConfig, target: string) =>
-        eventually(
-          target,
-          () => discoveries.groupsOf(which).find(({ targets }) => targets.includes(target))?.labels ?? null,
-        );
-
-      const own = await labelsOf(services, 'kubernetes.default.svc:443');
-      assert.equal(own.__meta_kubernetes_namespace, 'default');
-      assert.equal(own.__meta_kubernetes_service_label_component, 'apiserver');
-
-      const node = await api.createNode({
-        body: { metadata: { name: 'n1', labels: { 'example.com/rack': 'r1' } } },
-      });
-      node.status = {
-        addresses: [
-          { type: 'Hostname', address: 'n1' },
-          { type: 'InternalIP', address: '10.1.0.1' },
-        ],
-        daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
-      };
-      await api.replaceNodeStatus({ name: 'n1', body: node });
-      const ofNode = await labelsOf(nodes, '10.1.0.1:10250');
-      assert.deepEqual(
-        [ofNode.instance, ofNode.__meta_kubernetes_node_name, ofNode.__meta_kubernetes_node_address_Hostname],
-        ['n1', 'n1', 'n1'],
-      );
-      assert.equal(ofNode.__meta_kubernetes_node_label_example_com_rack, 'r1');
-
-      const ports = [{ name: 'web', containerPort: 8080 }];
-      const pod = await api.createNamespacedPod({
-        namespace: 'default',
-        body: {
-          metadata: { name: 'p1', labels: { app: 'web' } },
-          spec: { nodeName: 'n1', containers: [{ name: 'main', image: 'web:1', ports }] },
-        },
-      });
-      pod.status = {
-        phase: 'Running',
-        podIP: '10.2.0.1',
-        podIPs: [{ ip: '10.2.0.1' }],
-        conditions: [{ type: 'Ready', status: 'True' }],
-      };
-      await api.replaceNamespacedPodStatus({ name: 'p1', namespace: 'default', body: pod });
-      const ofPod = await labelsOf(pods, '10.2.0.1:8080');
-      assert.deepEqual(
-        Object.fromEntries(
-          [
-            'pod_name',
-            'pod_ready',
-            'pod_phase',
-            'pod_container_port_name',
-            'node_label_example_com_rack',
-          ].map((name) => [name, ofPod[`__meta_kubernetes_${name}`]]),
-        ),
-        {
-          pod_name: 'p1',
-          pod_ready: 'true',
-          pod_phase: 'Running',
-          pod_container_port_name: 'web',
-          node_label_example_com_rack: 'r1',
-        },
-      );
-      assert.deepEqual(discoveries.groupsOf(selected), [], 'other pods aren’t selected');
-
-      await api.deleteNamespacedPod({ name: 'p1', namespace: 'default', gracePeriodSeconds: 0 });
-      await eventually('the pod is gone', () => (discoveries.groupsOf(pods).length === 0 ? true : null));
-      assert.deepEqual([nodes, services, pods].flatMap(discoveries.errorsOf), []);
+describe('Kubernetes', { skip: skipWithout('kube-apiserver', 'etcd') }, () => {
+  test('the targets of each role follow the objects in the API', { timeout: 180_000 }, async (t) => {
+    const { CoreV1Api, KubeConfig } = await import('@kubernetes/client-node');
+    const server = await startApi();
+    const config = new KubeConfig();
+    config.loadFromOptions({
+      clusters: [{ name: 'a', server, skipTLSVerify: true }],
+      users: [{ name: 'a', token: TOKEN }],
+      contexts: [{ name: 'a', cluster: 'a', user: 'a' }],
+      currentContext: 'a',
     });
-  },
-);
+    const api = config.makeApiClient(CoreV1Api);
+    await eventually('the API responds', () =>
+      api.readNamespace({ name: 'default' }).then(
+        () => true,
+        () => null,
+      ),
+    );
+
+    const stopping = new AbortController();
+    t.after(() => stopping.abort());
+    const discoveries = createDiscoveries({
+      connector: createConnector(),
+      onChange: () => undefined,
+      signal: stopping.signal,
+    });
+    const entry = (role: string, more: object = {}): DiscoveryConfig => ({
+      key: 'kubernetes_sd_configs',
+      settings: { role, api_server: server, ...more },
+      access,
+      folder: '/',
+      areAddresses: false,
+    });
+    const nodes = entry('node');
+    const services = entry('service');
+    const pods = entry('pod', { namespaces: { names: ['default'] }, attach_metadata: { node: true } });
+    const selected = entry('pod', { selectors: [{ role: 'pod', label: 'app=other' }] });
+    await discoveries.configure([nodes, services, pods, selected]);
+    const labelsOf = (which: DiscoveryConfig, target: string) =>
+      eventually(
+        target,
+        () => discoveries.groupsOf(which).find(({ targets }) => targets.includes(target))?.labels ?? null,
+      );
+
+    const own = await labelsOf(services, 'kubernetes.default.svc:443');
+    assert.equal(own.__meta_kubernetes_namespace, 'default');
+    assert.equal(own.__meta_kubernetes_service_label_component, 'apiserver');
+
+    const node = await api.createNode({
+      body: { metadata: { name: 'n1', labels: { 'example.com/rack': 'r1' } } },
+    });
+    node.status = {
+      addresses: [
+        { type: 'Hostname', address: 'n1' },
+        { type: 'InternalIP', address: '10.1.0.1' },
+      ],
+      daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
+    };
+    await api.replaceNodeStatus({ name: 'n1', body: node });
+    const ofNode = await labelsOf(nodes, '10.1.0.1:10250');
+    assert.deepEqual(
+      [ofNode.instance, ofNode.__meta_kubernetes_node_name, ofNode.__meta_kubernetes_node_address_Hostname],
+      ['n1', 'n1', 'n1'],
+    );
+    assert.equal(ofNode.__meta_kubernetes_node_label_example_com_rack, 'r1');
+
+    const ports = [{ name: 'web', containerPort: 8080 }];
+    const pod = await api.createNamespacedPod({
+      namespace: 'default',
+      body: {
+        metadata: { name: 'p1', labels: { app: 'web' } },
+        spec: { nodeName: 'n1', containers: [{ name: 'main', image: 'web:1', ports }] },
+      },
+    });
+    pod.status = {
+      phase: 'Running',
+      podIP: '10.2.0.1',
+      podIPs: [{ ip: '10.2.0.1' }],
+      conditions: [{ type: 'Ready', status: 'True' }],
+    };
+    await api.replaceNamespacedPodStatus({ name: 'p1', namespace: 'default', body: pod });
+    const ofPod = await labelsOf(pods, '10.2.0.1:8080');
+    assert.deepEqual(
+      Object.fromEntries(
+        ['pod_name', 'pod_ready', 'pod_phase', 'pod_container_port_name', 'node_label_example_com_rack'].map(
+          (name) => [name, ofPod[`__meta_kubernetes_${name}`]],
+        ),
+      ),
+      {
+        pod_name: 'p1',
+        pod_ready: 'true',
+        pod_phase: 'Running',
+        pod_container_port_name: 'web',
+        node_label_example_com_rack: 'r1',
+      },
+    );
+    assert.deepEqual(discoveries.groupsOf(selected), [], 'other pods aren’t selected');
+
+    await api.deleteNamespacedPod({ name: 'p1', namespace: 'default', gracePeriodSeconds: 0 });
+    await eventually('the pod is gone', () => (discoveries.groupsOf(pods).length === 0 ? true : null));
+    assert.deepEqual([nodes, services, pods].flatMap(discoveries.errorsOf), []);
+  });
+});

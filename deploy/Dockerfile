@@ -1,0 +1,25 @@
+# In the root of a checkout:
+#   docker build -f deploy/Dockerfile --build-arg QUORATE_COMMIT=$(git rev-parse --short=8 HEAD) -t quorate:0.2.0 .
+FROM node:24-bookworm-slim AS build
+WORKDIR /src
+COPY .npmrc package.json package-lock.json ./
+RUN npm ci --ignore-scripts
+COPY . .
+ARG QUORATE_COMMIT=unknown
+ARG QUORATE_BASE_PATH=/
+RUN npm pack && npm install --global --prefix /opt/quorate ./quorate-*.tgz
+# The image has its own Node.js.
+RUN rm -rf /opt/quorate/lib/node_modules/quorate/node_modules/node-linux-*
+
+FROM node:24-bookworm-slim
+COPY --from=build /opt/quorate /opt/quorate
+ENV PATH=/opt/quorate/bin:$PATH
+RUN install -d -o 1000 -g 1000 -m 755 /var/lib/quorate
+# A number, so that Kubernetes can tell that it isn't root.
+USER 1000:1000
+WORKDIR /var/lib/quorate
+VOLUME /var/lib/quorate
+EXPOSE 9320
+HEALTHCHECK --start-period=2m CMD ["node", "-e", "fetch('http://127.0.0.1:9320/-/healthy').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+ENTRYPOINT ["quorate"]
+CMD ["serve", "--listen=0.0.0.0:9320", "--data=/var/lib/quorate/data"]

@@ -11,11 +11,15 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 
 /** Who may open and frame our pages. `lib/api/listener.ts` checks requests of the API. */
 export const proxy = (request: NextRequest): NextResponse => {
-  const { pathname } = request.nextUrl;
+  const { origin, pathname } = request.nextUrl; // without the sub-path, unlike `request.url`
   const malformed = malformedPath(pathname);
   if (malformed !== null) return NextResponse.json(malformed, { status: 400 });
   const engine = engineOrNull();
-  const rejection = guard(request, engine?.config().externalUrl ?? null, engine?.accounts.settings() ?? null);
+  const rejection = guard(
+    { method: request.method, url: origin + pathname, headers: request.headers },
+    engine?.config().externalUrl ?? null,
+    engine?.accounts.settings() ?? null,
+  );
   const elsewhere = mayOpenPage(request, pathname)
     ? currentPageUrl(request.nextUrl)
     : loginUrl(request.nextUrl);
@@ -35,5 +39,6 @@ export const proxy = (request: NextRequest): NextResponse => {
 };
 
 export const config = {
-  matcher: ['/((?!_next/static|_next/image).*)', '/:path(.*%.*)'],
+  // Below a sub-path, the first page has no slash at its end, so that only `/` matches it.
+  matcher: ['/', '/((?!_next/static|_next/image).*)', '/:path(.*%.*)'],
 };

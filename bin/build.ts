@@ -1,8 +1,17 @@
 import { spawnSync } from 'node:child_process';
-import { globSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { builtCommit, COMMIT_FILE, DIST, ROOT } from '#lib/runtime/installation.ts';
+import { parseBasePath } from '#lib/model/base-path.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import {
+  BASE_PATH_FILE,
+  builtBasePath,
+  builtCommit,
+  COMMIT_FILE,
+  DIST,
+  ROOT,
+} from '#lib/runtime/installation.ts';
 
 import { writeNotices } from './build/notices.ts';
 import { buildPages } from './build/pages.ts';
@@ -21,12 +30,18 @@ const currentCommit = (): string => {
   return process.env.QUORATE_COMMIT ?? (git.status === 0 ? git.stdout.trim() : 'unknown');
 };
 
+/** Without the setting, that of the last build stays, so that an update doesn't move the pages. */
+const wantedBasePath = (): string => parseBasePath(process.env.QUORATE_BASE_PATH ?? builtBasePath());
+
 /** Makes `dist`, which is what both a checkout and the package run. */
 const build = async (): Promise<void> => {
-  console.error('Building …');
+  const basePath = wantedBasePath();
+  console.error(basePath === '' ? 'Building …' : `Building for the sub-path ${basePath} …`);
   rmSync(DIST, { recursive: true, force: true });
-  await buildServer();
-  buildPages();
+  mkdirSync(DIST);
+  writeFileSync(BASE_PATH_FILE, `${basePath}\n`);
+  await buildServer(basePath);
+  buildPages(basePath);
   writeNotices();
   writeFileSync(COMMIT_FILE, `${currentCommit()}\n`);
 };
@@ -34,18 +49,23 @@ const build = async (): Promise<void> => {
 const changedAt = (file: string): number => statSync(path.resolve(ROOT, file)).mtimeMs;
 
 const isCurrent = (): boolean => {
-  if (builtCommit() !== currentCommit()) return false;
+  if (builtCommit() !== currentCommit() || builtBasePath() !== wantedBasePath()) return false;
   const builtAt = changedAt(COMMIT_FILE);
   return globSync(SOURCES, { cwd: ROOT }).every((file) => changedAt(file) <= builtAt);
 };
 
-/** Builds if the sources have changed since the last build. @throws Error if that fails */
+/** Builds if the sources or the sub-path have changed since the last build. @throws Error if that fails */
 export const ensureBuild = async (): Promise<void> => {
   if (!isCurrent()) await build();
 };
 
 if (import.meta.main) {
-  // `--server` takes seconds, and keeps the pages of the last build.
-  if (process.argv.includes('--server')) await buildServer();
-  else await (process.argv.includes('--if-changed') ? ensureBuild() : build());
+  try {
+    // `--server` takes seconds, and keeps the pages of the last build.
+    if (process.argv.includes('--server')) await buildServer(builtBasePath());
+    else await (process.argv.includes('--if-changed') ? ensureBuild() : build());
+  } catch (cause) {
+    console.error(`quorate: ${messageOf(cause)}`);
+    process.exitCode = 1;
+  }
 }

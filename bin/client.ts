@@ -51,7 +51,7 @@ export const send = async (url: string, path: string, init: RequestInit = {}): P
   const headers = new Headers(init.headers);
   if (token !== undefined) headers.set('authorization', `Bearer ${token}`);
   try {
-    response = await fetch(new URL(path, url), { ...init, headers });
+    response = await fetch(new URL(`.${path}`, url.replace(/\/?$/, '/')), { ...init, headers });
   } catch {
     throw new Error(`can’t reach Quorate at ${url}; start it with "npm run up", or name it with --url`);
   }

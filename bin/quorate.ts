@@ -8,6 +8,7 @@ import {
   PERMANENT_FEATURES,
   PROMQL_FEATURES,
 } from '#lib/query/promql/features.ts';
+import { builtBasePath } from '#lib/runtime/installation.ts';
 
 import { COMMANDS } from './commands.ts';
 import { fail } from './fail.ts';
@@ -38,6 +39,9 @@ const main = async (): Promise<number> => {
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   return command?.run(args, values) ?? fail(`there is no command "${name}"; see "quorate --help"`, 2);
 };
+
+// In a checkout, commands run from their sources, but must check a configuration for the server that was built.
+Object.assign(process.env, { QUORATE_BUILT_BASE_PATH: builtBasePath() });
 
 main().then(
   (code) => {

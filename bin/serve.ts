@@ -1,5 +1,6 @@
 import path from 'node:path';
 
+import { BASE_PATH, parseBasePath } from '#lib/model/base-path.ts';
 import { builtCommit, DIST } from '#lib/runtime/installation.ts';
 import { NODE_FLAGS } from '#lib/runtime/node-flags.ts';
 
@@ -57,6 +58,11 @@ export const serve = async (options: Options): Promise<number> => {
   if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
     return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
   if (builtCommit() === null) fail('it isn’t built yet; run "npm run build"');
+  const basePath = process.env.QUORATE_BASE_PATH;
+  if (basePath !== undefined && parseBasePath(basePath) !== BASE_PATH)
+    console.error(
+      `quorate: QUORATE_BASE_PATH has no effect at the start; set it when you build Quorate. This build serves its pages at ${BASE_PATH || '/'}`,
+    );
   const env = {
     ...GLIBC_MEMORY,
     NODE_COMPILE_CACHE: COMPILED,

@@ -19,7 +19,8 @@ const close = () => {
 const open = () => {
   close();
   const resume = lastEventId === null ? '' : `&lastEventId=${lastEventId}`;
-  const mine = new EventSource(`/api/stream?scope=overview&lang=${lang}${resume}`);
+  // Relative to this file, which may be below a sub-path.
+  const mine = new EventSource(`api/stream?scope=overview&lang=${lang}${resume}`);
   source = mine;
   mine.onerror = () => {
     if (mine !== source) return;

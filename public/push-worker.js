@@ -1,4 +1,5 @@
 /** The service worker that shows the messages of Web Push receivers (`lib/alerting/receivers/web-push.ts`). */
+// Addresses are relative to this file, which may be below a sub-path.
 
 const SILENCE_MS = 3_600_000;
 
@@ -13,7 +14,7 @@ self.addEventListener('push', (event) => {
   event.waitUntil(
     self.registration.showNotification(title, {
       body: text,
-      icon: '/icon.svg',
+      icon: 'icon.svg',
       tag,
       renotify: isFiring,
       requireInteraction: token !== undefined,
@@ -25,7 +26,7 @@ self.addEventListener('push', (event) => {
 
 /** @returns whether Quorate accepted it */
 const respond = (action, { receiver, token }) =>
-  fetch(`/api/responses/${token}`, {
+  fetch(`api/responses/${token}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({
@@ -43,7 +44,7 @@ const follow = async ({ action, notification }) => {
   const { token } = notification.data;
   notification.close();
   if (action !== '' && (await respond(action, notification.data))) return;
-  await self.clients.openWindow(token === undefined ? '/alerts' : `/respond/${token}`);
+  await self.clients.openWindow(token === undefined ? 'alerts' : `respond/${token}`);
 };
 
 self.addEventListener('notificationclick', (event) => event.waitUntil(follow(event)));

@@ -33,14 +33,14 @@ const isUsed = (file: string): boolean => {
 };
 
 /** Builds the pages, and copies them into `dist` with what serves them. @throws Error if Next.js fails */
-export const buildPages = (): void => {
+export const buildPages = (basePath: string): void => {
   execFileSync(process.execPath, ['node_modules/next/dist/bin/next', 'build'], {
     cwd: ROOT,
     stdio: ['ignore', process.stderr, process.stderr], // scripts read the output of `npm pack`
-    env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1' },
+    env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1', QUORATE_BUILT_BASE_PATH: basePath },
   });
   const modules = [...PACKAGES, ...FONTS].map((name) => `node_modules/${name}`);
-  for (const name of ['.next', 'next.config.mjs', 'public', ...modules])
+  for (const name of ['.next', 'public', ...modules])
     cpSync(path.join(ROOT, name), path.join(DIST, name), {
       recursive: true,
       dereference: true,

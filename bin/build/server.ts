@@ -15,10 +15,10 @@ const ENTRY_POINTS = [
 ];
 
 /** Bundles all but the pages into `dist`. Only `dependencies` stay outside: they have native code. */
-export const buildServer = async (): Promise<void> => {
+export const buildServer = async (basePath: string): Promise<void> => {
   await build({
     absWorkingDir: ROOT,
-    entryPoints: ENTRY_POINTS,
+    entryPoints: [...ENTRY_POINTS, 'next.config.mjs'], // Next.js reads that again when it starts
     entryNames: '[name]',
     outdir: DIST,
     bundle: true,
@@ -27,6 +27,7 @@ export const buildServer = async (): Promise<void> => {
     platform: 'node',
     target: 'node24',
     conditions: ['react-server'],
+    define: { 'process.env.QUORATE_BUILT_BASE_PATH': JSON.stringify(basePath) },
     external: ['next', ...Object.keys(manifest.dependencies)],
     // Each thread keeps the text of its code in memory. Names stay, for stack traces.
     minifyWhitespace: true,

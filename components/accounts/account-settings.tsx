@@ -6,6 +6,7 @@ import { DialogButton } from '#components/shell/dialog.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { Passkeys } from './passkeys.tsx';
@@ -16,7 +17,7 @@ import { Tokens } from './tokens.tsx';
 import { Users } from './users.tsx';
 
 const logOut = (): void => {
-  request('delete /api/session').then(() => location.assign('/login'), showFailure);
+  request('delete /api/session').then(() => location.assign(withBasePath('/login')), showFailure);
 };
 
 /** The reader's own account; for administrators also all accounts and API tokens. */

@@ -10,6 +10,7 @@ import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { LanguageButton, ThemeButton } from '#components/shell/preference-buttons.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
 import { useCanUsePasskeys } from './use-can-use-passkeys.ts';
@@ -17,7 +18,8 @@ import { useCanUsePasskeys } from './use-can-use-passkeys.ts';
 /** Opens the page that the user wanted. Only our own: `to` may come from a link elsewhere. */
 const goOn = (to: string): void => {
   const wanted = new URL(to, location.origin);
-  location.assign(wanted.origin === location.origin ? wanted : '/');
+  wanted.pathname = withBasePath(wanted.pathname);
+  location.assign(wanted.origin === location.origin ? wanted : withBasePath('/'));
 };
 
 /** Unless the user is already typing elsewhere. */
@@ -78,7 +80,10 @@ const PasswordForm = ({ provider, to, hasFailed }: Options) => {
       <h1 className="verdict">{t('accounts.log-in')}</h1>
       {provider !== null && (
         <>
-          <a className="btn justify-self-start" href={`/login/oidc?to=${encodeURIComponent(to)}`}>
+          <a
+            className="btn justify-self-start"
+            href={withBasePath(`/login/oidc?to=${encodeURIComponent(to)}`)}
+          >
             {t('accounts.log-in-with', { name: provider })}
           </a>
           {hasFailed && <Failure message={t('accounts.provider-failed', { name: provider })} />}

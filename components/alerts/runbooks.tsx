@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from '#components/translations.tsx';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { RUNBOOKS } from '#lib/model/runbooks.ts';
 
 /** What to do about each built-in alert. Notifications link to its section. */
@@ -18,7 +19,7 @@ export const Runbooks = () => {
           <h2 className="font-semibold">{name}</h2>
           <p className="text-ink-2">
             {t(`runbook.${name}`)}{' '}
-            <a className="underline" href={`/rules/ready-${name}`}>
+            <a className="underline" href={withBasePath(`/rules/ready-${name}`)}>
               {t('runbooks.rule')}
             </a>
           </p>

@@ -6,6 +6,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useClock } from '#components/shell/use-now.ts';
 import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 /** The metadata of a panel's snapshot: when it was received, and which past time it shows, if any. */
@@ -79,7 +80,7 @@ export const PanelFrame = ({
             {href === null ? (
               title
             ) : (
-              <a href={href} target="_blank" rel="noopener">
+              <a href={withBasePath(href)} target="_blank" rel="noopener">
                 {title}
               </a>
             )}

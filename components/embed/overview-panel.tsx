@@ -4,6 +4,7 @@ import { useHeadline } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
 import type { ClusterRowDto } from '#lib/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 
 import { overviewPage, pastOf, topologyPage } from './addresses.ts';
 import { Leader, levelBands, Margin } from './cluster-facts.tsx';
@@ -23,7 +24,7 @@ const Row = ({ cluster, data }: { cluster: ClusterRowDto; data: EmbedOf<'overvie
         </span>
         <a
           className="truncate font-head hover:underline"
-          href={topologyPage(cluster.id, pastOf(data))}
+          href={withBasePath(topologyPage(cluster.id, pastOf(data)))}
           target="_blank"
           rel="noopener"
         >

@@ -8,6 +8,7 @@ import { useRange } from '#components/shell/time-range.ts';
 import { LangProvider, useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import { EMBED_PANELS } from '#lib/api/schema-embed.ts';
+import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
 import { localeOf } from '#lib/messages/lang.ts';
 import { parseDuration } from '#lib/model/time.ts';
@@ -241,7 +242,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
   const named = choice.node ?? choice.cluster ?? choice.query;
   const title =
     named === null ? t(`embed.panel.${form.panel}`) : `${named}: ${t(`embed.panel.${form.panel}`)}`;
-  const base = (status?.embed.externalUrl ?? location.origin).replace(/\/$/, '');
+  const base = (status?.embed.externalUrl ?? location.origin + BASE_PATH).replace(/\/$/, '');
   return (
     <Overlay open onClose={onClose} title={t('embed.title')} note={t('embed.note')} shape="sheet">
       <div className="grid grid-cols-1 gap-8 lg:grid-cols-[280px_minmax(0,1fr)]">

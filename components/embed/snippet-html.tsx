@@ -7,6 +7,7 @@ import { CopyButton } from '#components/shell/copy-button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { request } from '#lib/view/client/http.ts';
 import { embedSnippet, SNIPPET_FORMATS } from '#lib/view/format/embed-snippet.ts';
@@ -79,8 +80,8 @@ export const SnippetHtml = ({
         // oxlint-disable-next-line nextjs/no-img-element -- it shows the very image that other pages get
         <img
           className="mt-3 max-w-full"
-          src={html.slice(base.length)}
-          srcSet={`${html.slice(base.length)} 2x`}
+          src={withBasePath(html.slice(base.length))}
+          srcSet={`${withBasePath(html.slice(base.length))} 2x`}
           alt={size.title}
         />
       )}

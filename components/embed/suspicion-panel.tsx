@@ -8,6 +8,7 @@ import { useNodeSentence } from '#components/node/sentence.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
 import type { NodeRowDto } from '#lib/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
@@ -101,7 +102,7 @@ const MostSuspect = ({ data }: { data: Data }) => {
             </span>
             <a
               className="min-w-0 flex-1 truncate font-strong hover:underline"
-              href={nodePage(row.id, pastOf(data))}
+              href={withBasePath(nodePage(row.id, pastOf(data)))}
               target="_blank"
               rel="noopener"
             >

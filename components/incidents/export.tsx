@@ -5,6 +5,7 @@ import { DialogButton } from '#components/shell/dialog.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { useLang, useTranslations, useTranslatorFor } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { incidentMarkdown } from '#lib/view/client/incident-markdown.ts';
 
 const Markdown = ({ incident }: { incident: IncidentPageDto }) => {
@@ -15,7 +16,7 @@ const Markdown = ({ incident }: { incident: IncidentPageDto }) => {
     lang,
     translatorFor,
     zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
-    url: location.origin + incidentHref(incident.id),
+    url: location.origin + withBasePath(incidentHref(incident.id)),
   });
   return (
     <>

@@ -1,19 +1,19 @@
 import { Headline } from '#components/shell/headline.tsx';
 import { Snippets } from '#components/shell/snippets.tsx';
-import { useOrigin } from '#components/shell/use-origin.ts';
+import { useBaseUrl } from '#components/shell/use-base-url.ts';
 import { useTranslations } from '#components/translations.tsx';
 
 /** What to enter in an application or an agent, so that it sends its log here. */
-const linesFor = (origin: string) =>
+const linesFor = (base: string) =>
   [
     [
       'traces.send-otel',
-      `export OTEL_EXPORTER_OTLP_ENDPOINT=${origin}\nexport OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf\nexport OTEL_LOGS_EXPORTER=otlp`,
+      `export OTEL_EXPORTER_OTLP_ENDPOINT=${base}\nexport OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf\nexport OTEL_LOGS_EXPORTER=otlp`,
     ],
-    ['logs.send-loki', `${origin}/loki/api/v1/push`],
+    ['logs.send-loki', `${base}/loki/api/v1/push`],
     [
       'traces.send-try',
-      `curl ${origin}/loki/api/v1/push -H 'content-type: application/json' -d '{"streams": [
+      `curl ${base}/loki/api/v1/push -H 'content-type: application/json' -d '{"streams": [
   {"stream": {"service_name": "terminal"}, "values": [["'$(date +%s)000000000'", "hello"]]}
 ]}'`,
     ],
@@ -26,7 +26,7 @@ export const NoLogs = () => {
     <>
       <Headline>{t('logs.none-yet')}</Headline>
       <p className="lede mt-1 mb-5">{t('logs.none-yet-lede')}</p>
-      <Snippets snippets={linesFor(useOrigin())} />
+      <Snippets snippets={linesFor(useBaseUrl())} />
     </>
   );
 };

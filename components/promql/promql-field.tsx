@@ -13,6 +13,8 @@ import { tags } from '@lezer/highlight';
 import { PromQLExtension } from '@prometheus-io/codemirror-promql';
 import { useEffect, useRef } from 'react';
 
+import { BASE_PATH } from '#lib/model/base-path.ts';
+
 /** An error in an expression, as reported by the server. Line and column start at 1. */
 export interface ExprFault {
   readonly message: string;
@@ -87,7 +89,7 @@ const extensions = (
   // The server validates the text with Prometheus's own messages. A second linter would only disagree.
   new PromQLExtension()
     .activateLinter(false)
-    .setComplete({ remote: { url: '' } })
+    .setComplete({ remote: { url: BASE_PATH } })
     .asExtension(),
   syntaxHighlighting(HIGHLIGHT),
   keymap.of([...closeBracketsKeymap, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),

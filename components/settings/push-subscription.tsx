@@ -4,6 +4,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
@@ -12,7 +13,9 @@ type Settings = Readonly<Record<'endpoint' | 'p256dh' | 'auth', string>>;
 /** @param buttons the texts of the buttons in notifications */
 const subscribe = async (buttons: Readonly<Record<'acknowledge' | 'silence', string>>): Promise<Settings> => {
   const { publicKey } = await getJson(address('/api/receivers/push-key'));
-  await navigator.serviceWorker.register(`/push-worker.js?${new URLSearchParams(buttons)}`);
+  await navigator.serviceWorker.register(withBasePath(`/push-worker.js?${new URLSearchParams(buttons)}`), {
+    scope: withBasePath('/'),
+  });
   const { pushManager } = await navigator.serviceWorker.ready;
   const options = { userVisibleOnly: true, applicationServerKey: publicKey };
   const subscription = await pushManager.subscribe(options).catch(async (cause: unknown) => {

@@ -9,6 +9,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { SearchDto } from '#lib/api/schema-search.ts';
+import { withoutBasePath } from '#lib/model/base-path.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -167,7 +168,7 @@ const SaveView = ({ onClose }: { onClose: () => void }) => {
       className="mt-2 grid gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        const href = `${location.pathname}${location.search}`;
+        const href = withoutBasePath(location.pathname + location.search);
         request('post /api/views', { body: { name, href } })
           .then(() => mutate(address('/api/views')))
           .then(() => toast(t('palette.saved', { name })))

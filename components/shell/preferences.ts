@@ -1,8 +1,10 @@
+import { withBasePath } from '#lib/model/base-path.ts';
+
 const YEAR_S = 31_536_000;
 
 /** Stored in cookies, so that the server renders the right theme and language immediately. */
 const remember = (name: string, value: string): void => {
-  document.cookie = `${name}=${value};path=/;max-age=${YEAR_S};samesite=lax`;
+  document.cookie = `${name}=${value};path=${withBasePath('/')};max-age=${YEAR_S};samesite=lax`;
 };
 
 export const toggleTheme = (): void => {

@@ -2,6 +2,7 @@ import { networkInterfaces } from 'node:os';
 
 import type { Config } from '#lib/config/config.ts';
 import { isLoopbackListen } from '#lib/config/open-pushes.ts';
+import { BASE_PATH } from '#lib/model/base-path.ts';
 
 import type { Accounts, AccountSettings } from './accounts.ts';
 
@@ -74,7 +75,7 @@ export const createAnnouncement = (
     const secret = isPrinted || !settings().isRequired ? null : users.firstInvitation();
     if (secret === null) return;
     isPrinted = true;
-    const url = (externalUrl ?? reachable(listen)).replace(/\/$/, '');
+    const url = (externalUrl ?? reachable(listen) + BASE_PATH).replace(/\/$/, '');
     console.log(
       `\n  There is no administrator yet. Create the first account by this link, which is valid once, at any address of Quorate:\n  ${url}/login#${secret}\n`,
     );

@@ -10,6 +10,7 @@ import type { Principal } from '#lib/accounts/principal.ts';
 import type { User } from '#lib/accounts/store.ts';
 import { isLoopbackListen } from '#lib/config/open-pushes.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
 import { currentResponse } from '#lib/runtime/http-server.ts';
 
 import { cookieName } from './authenticate.ts';
@@ -46,7 +47,7 @@ export const clientOf = ({ headers }: Request): Client => ({
 export const cookieOf = (name: string, value: string | null, maxAgeS: number, isHttps: boolean): string =>
   [
     `${name}=${value ?? ''}`,
-    'Path=/',
+    `Path=${withBasePath('/')}`,
     `Max-Age=${value === null ? 0 : maxAgeS}`,
     'HttpOnly',
     'SameSite=Lax',
@@ -142,10 +143,14 @@ export const userDto = (user: User): UserDto => {
   };
 };
 
-/** Our own address, as the browser knows it. */
-export const originOf = ({ headers, url }: Request): string =>
-  live().config().externalUrl?.replace(/\/$/, '') ?? headers.get('origin') ?? new URL(url).origin;
+/** Our own address, as the browser knows it: with the sub-path, and without a slash at the end. */
+export const baseUrlOf = ({ headers, url }: Request): string =>
+  live().config().externalUrl?.replace(/\/$/, '') ??
+  (headers.get('origin') ?? new URL(url).origin) + BASE_PATH;
+
+/** The same without the sub-path. */
+export const originOf = (request: Request): string => new URL(baseUrlOf(request)).origin;
 
 /** The address where somebody chooses a password. */
 export const invitationLink = (request: Request, secret: string): string =>
-  `${originOf(request)}/login#${secret}`;
+  `${baseUrlOf(request)}/login#${secret}`;

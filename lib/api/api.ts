@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 import { z } from 'zod';
 
 import { anonymous } from '#lib/accounts/principal.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 
 import { refusalOf } from './access.ts';
 import { audited, isAudited } from './audit.ts';
@@ -238,7 +239,10 @@ export const handle = async (
   if (found !== null) return respondFor(...found, request);
   const bare = pathname.replace(/\/$/, '');
   if (find(bare) !== null)
-    return new Response(null, { status: 308, headers: { location: bare + new URL(request.url).search } });
+    return new Response(null, {
+      status: 308,
+      headers: { location: withBasePath(bare + new URL(request.url).search) },
+    });
   return respond(async () => {
     throw new Problem('not-found', `the API has no ${pathname}; /api/openapi.json lists what it has`);
   });

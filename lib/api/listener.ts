@@ -9,6 +9,7 @@ import { Hono } from 'hono';
 import { compress } from 'hono/compress';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { handle, isApiPath } from './api.ts';
@@ -113,16 +114,18 @@ const hasLargeBody = ({ headers }: IncomingMessage): boolean =>
 
 /**
  * Responds to the requests of the API in place of Next.js, which would spend milliseconds of CPU on each.
- * @returns false for pages and their files
+ * @returns false for pages and their files. Their `url` then has the sub-path, even if a proxy had removed it
  */
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
-  incoming.url = withoutPrefix(incoming.url ?? '');
+  incoming.url = withoutPrefix(withoutBasePath(incoming.url ?? ''));
   if (respondDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
   if (
     !isApiPath(incoming.url.split('?', 1)[0] ?? '') &&
     (incoming.method === 'GET' || !hasLargeBody(incoming))
-  )
+  ) {
+    incoming.url = withBasePath(incoming.url);
     return false;
+  }
   void listen(incoming, outgoing);
   return true;
 };

@@ -1,3 +1,5 @@
+import { withBasePath } from '#lib/model/base-path.ts';
+
 import { authenticate } from './authenticate.ts';
 import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
 
@@ -21,7 +23,7 @@ export const mayOpenPage = (request: Request, pathname: string): boolean =>
 
 /** The login page, which leads back to the page that was requested. */
 export const loginUrl = ({ pathname, search, origin }: URL): URL => {
-  const url = new URL(LOGIN, origin);
+  const url = new URL(withBasePath(LOGIN), origin);
   if (pathname !== '/') url.searchParams.set('to', `${pathname}${search}`);
   return url;
 };

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import { withBasePath } from '#lib/model/base-path.ts';
+
 import { formerNameOf } from './deprecated.ts';
 import type { Parameters } from './query.ts';
 import type { Description } from './route.ts';
@@ -76,5 +78,10 @@ export const openApi = (version: string, routes: readonly Description[]): Record
       responses: { ...content(answer, status), default: problem },
     };
   }
-  return { openapi: '3.1.0', info: { title: 'Quorate', version }, paths };
+  return {
+    openapi: '3.1.0',
+    info: { title: 'Quorate', version },
+    servers: [{ url: withBasePath('/') }],
+    paths,
+  };
 };

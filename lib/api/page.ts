@@ -1,5 +1,5 @@
 import 'server-only';
-import { cookies, headers } from 'next/headers';
+import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
@@ -7,7 +7,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { sessionOf } from './accounts.ts';
-import { authenticate } from './authenticate.ts';
+import { authenticate, cookieIn } from './authenticate.ts';
 import { readIncident } from './incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from './infrastructure.ts';
 import { mayReadPages } from './login-page.ts';
@@ -25,9 +25,11 @@ import { readTrace } from './traces.ts';
 
 /** The language and theme from the cookies, or else the browser's preferences. */
 export const readPreferences = async (): Promise<{ lang: Lang; theme: 'light' | 'dark' | 'auto' }> => {
-  const [jar, sent] = await Promise.all([cookies(), headers()]);
-  const lang = langIn(`${jar.get('lang')?.value ?? ''},${sent.get('accept-language') ?? ''}`) ?? 'en';
-  const theme = jar.get('theme')?.value;
+  const sent = await headers();
+  // Not `cookies()`, which prefers another application's cookie for `/` to ours for a sub-path.
+  const cookies = sent.get('cookie');
+  const lang = langIn(`${cookieIn(cookies, 'lang') ?? ''},${sent.get('accept-language') ?? ''}`) ?? 'en';
+  const theme = cookieIn(cookies, 'theme');
   return { lang, theme: theme === 'dark' || theme === 'light' ? theme : 'auto' };
 };
 

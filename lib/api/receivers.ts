@@ -7,6 +7,7 @@ import { shownSettings } from '#lib/alerting/receivers/secrets.ts';
 import { previewOf } from '#lib/alerting/service/receiver-preview.ts';
 import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { iso, visibleOrNull } from './dto.ts';
@@ -100,7 +101,7 @@ export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => 
     draft.name,
     { kind: draft.kind, settings: draft },
     Date.now(),
-    externalUrl ?? `http://${listen}`,
+    externalUrl?.replace(/\/$/, '') ?? `http://${listen}${BASE_PATH}`,
   );
 };
 

@@ -7,6 +7,7 @@ import type { z } from 'zod';
 import { listsMembers } from '#lib/consensus/adapter.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { HeartbeatJob } from '#lib/detection/config.ts';
+import { basePathMismatch } from '#lib/model/base-path.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
 import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
@@ -324,6 +325,8 @@ const configIn = (document: Document, lines: LineCounter, file: string | null, t
     if (blocked !== null) warnings.push(places(at, blocked));
   }
   const { files } = access;
+  const mismatch = basePathMismatch(config.self.externalUrl);
+  if (mismatch !== null) warnings.push(places(['self', 'external_url'], mismatch));
   if (config.embed.allowUnsigned && config.auth.accounts === true)
     warnings.push(
       places(['embed', 'allow_unsigned'], 'has no effect: with accounts, every embed needs a token'),

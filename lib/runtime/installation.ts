@@ -11,12 +11,17 @@ export const ROOT: string = path.join(import.meta.dirname, IS_BUNDLED ? '..' : '
 export const DIST: string = path.join(ROOT, 'dist');
 /** A build writes it last. */
 export const COMMIT_FILE: string = path.join(DIST, 'COMMIT');
+export const BASE_PATH_FILE: string = path.join(DIST, 'BASE_PATH');
 
 export const VERSION: string = manifest.version;
 
 /** The commit that was built; null: there is no build. */
 export const builtCommit = (): string | null =>
   existsSync(COMMIT_FILE) ? readFileSync(COMMIT_FILE, 'utf8').trim() : null;
+
+/** The sub-path of the build, also for commands that run from the sources; empty: none. */
+export const builtBasePath = (): string =>
+  existsSync(BASE_PATH_FILE) ? readFileSync(BASE_PATH_FILE, 'utf8').trim() : '';
 
 /** The file to run for a thread or process. @param source its entry point, as `bin/build/server.ts` lists it */
 export const entryFile = (source: string): string =>

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import { BASE_PATH } from '#lib/model/base-path.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
@@ -255,7 +256,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   let isRestored = false;
   let configuring: Promise<void> = Promise.resolve();
 
-  const externalUrl = (): string => (config.self.externalUrl ?? options.ownUrl).replace(/\/$/, '');
+  const externalUrl = (): string =>
+    (config.self.externalUrl ?? options.ownUrl + BASE_PATH).replace(/\/$/, '');
   const settings = { config: () => config, externalUrl };
   const { parsed, query, templates } = createExpressions(queryable, settings);
   let currentTemplates = templates();

@@ -8,6 +8,8 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
 
+import { withoutBasePath } from '#lib/model/base-path.ts';
+
 const PATH = /^\/loki\/api\/v1\/tail\/?(?:\?|$)/;
 /** A client that reads more slowly than lines arrive is disconnected. */
 const MAX_WAITING_BYTES = 1024 * 1024;
@@ -19,7 +21,7 @@ const FoundSchema = z.object({
   data: z.object({ result: z.array(z.object({ stream: z.unknown(), values: z.array(z.unknown()) })) }),
 });
 
-export const isTail = ({ url = '' }: IncomingMessage): boolean => PATH.test(url);
+export const isTail = ({ url = '' }: IncomingMessage): boolean => PATH.test(withoutBasePath(url));
 
 const send = (socket: WebSocket, streams: readonly unknown[]): void => {
   if (socket.bufferedAmount > MAX_WAITING_BYTES) socket.terminate();

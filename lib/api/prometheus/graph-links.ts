@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { withBasePath } from '#lib/model/base-path.ts';
 import { parseDuration, parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -59,7 +60,7 @@ const redirect = (address: (link: URLSearchParams) => string) =>
     handle: async ({ request }: { readonly request: Request }): Promise<Response> =>
       new Response(null, {
         status: 302,
-        headers: { location: address(new URL(request.url).searchParams), 'content-type': HTML },
+        headers: { location: withBasePath(address(new URL(request.url).searchParams)), 'content-type': HTML },
       }),
   }) as const;
 

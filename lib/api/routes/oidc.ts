@@ -1,9 +1,11 @@
 import 'server-only';
 
+import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import {
   accounts,
+  baseUrlOf,
   clientOf,
   COOKIE_S,
   cookieOf,
@@ -33,7 +35,7 @@ const failed = (cause: unknown): Response => {
   console.error(
     `quorate: logging in with ${live().oidc.name() ?? 'OpenID Connect'} failed: ${messageOf(cause)}`,
   );
-  return redirect('/login?failed=1', [cookieOf(stateCookie(), null, 0, false)]);
+  return redirect(withBasePath('/login?failed=1'), [cookieOf(stateCookie(), null, 0, false)]);
 };
 
 /** Login at the OpenID provider. The provider sends browsers back, so these paths are outside of `/api`. */
@@ -48,7 +50,10 @@ export const oidcRoutes = [
       accounts();
       const origin = originOf(request);
       try {
-        const { url, state } = await live().oidc.start(`${origin}/login/callback`, query.to ?? '/');
+        const { url, state } = await live().oidc.start(
+          `${baseUrlOf(request)}/login/callback`,
+          query.to ?? '/',
+        );
         return redirect(url, [cookieOf(stateCookie(), state, STATE_S, origin.startsWith('https:'))]);
       } catch (cause) {
         return failed(cause);
@@ -70,7 +75,7 @@ export const oidcRoutes = [
         recordLogin(request, secret);
         const wanted = new URL(to, origin);
         const page = wanted.pathname.replace(/^\/+/, '/'); // browsers read `//name` as another host
-        return redirect(wanted.origin === origin ? `${page}${wanted.search}` : '/', [
+        return redirect(withBasePath(wanted.origin === origin ? `${page}${wanted.search}` : '/'), [
           cookieOf(cookieName(live()), secret, COOKIE_S, origin.startsWith('https:')),
           cookieOf(stateCookie(), null, 0, false),
         ]);

@@ -2,6 +2,7 @@ import { fill } from '#lib/api/client.ts';
 import type { Address, Changes, Sent } from '#lib/api/client.ts';
 import { ProblemSchema } from '#lib/api/schema.ts';
 import type { ProblemDto } from '#lib/api/schema.ts';
+import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 
 /** An API error with the server's message and, if there is one, the position of the error. */
 export class ApiError extends Error {
@@ -18,7 +19,7 @@ export class ApiError extends Error {
 /** Opens the login page after the session has ended. */
 const logIn = (): void => {
   const { pathname, search } = location;
-  location.assign(`/login?to=${encodeURIComponent(pathname + search)}`);
+  location.assign(withBasePath(`/login?to=${encodeURIComponent(withoutBasePath(pathname + search))}`));
 };
 
 const problemOf = async (response: Response): Promise<ApiError> => {
@@ -33,7 +34,7 @@ export const getJson = async <Answer>(
   address: Address<Answer>,
   options: RequestInit = {},
 ): Promise<Answer> => {
-  const response = await fetch(address, options);
+  const response = await fetch(withBasePath(address), options);
   if (!response.ok) throw await problemOf(response);
   return (await response.json()) as Answer; // same build on both ends
 };
@@ -49,7 +50,7 @@ export const request = async <Name extends keyof Changes>(
 ): Promise<Changes[Name]['answer']> => {
   const [method = '', path = ''] = change.split(' ');
   const { body, version, ...parameters }: Readonly<Record<string, unknown>> = sent ?? {};
-  const response = await fetch(fill(path, parameters), {
+  const response = await fetch(withBasePath(fill(path, parameters)), {
     method,
     headers: {
       ...(body === undefined ? {} : { 'content-type': 'application/json' }),

@@ -8,6 +8,7 @@ import type {
   StreamSnapshot,
 } from '#lib/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 
 /** The state that every page shows. Each frame creates a new object, so that React detects the change. */
@@ -166,7 +167,7 @@ const take = ({ kind, data = '' }: Frame): void => {
 /** Joins the stream that all tabs share. Without shared workers, this tab opens its own. */
 const join = (lang: Lang): (() => void) => {
   if (typeof SharedWorker === 'function') {
-    const worker = new SharedWorker('/live-worker.js', { name: 'quorate-live' });
+    const worker = new SharedWorker(withBasePath('/live-worker.js'), { name: 'quorate-live' });
     worker.port.onmessage = (event: MessageEvent<Frame>) => take(event.data);
     worker.port.start();
     worker.port.postMessage({ kind: 'join', lang });
@@ -190,7 +191,7 @@ const join = (lang: Lang): (() => void) => {
 
 /** Opens a stream for this tab only. Browsers reconnect after a broken connection, but not after a rejection. */
 const openStream = (lang: Lang): (() => void) => {
-  const source = new EventSource(`/api/stream?scope=overview&lang=${lang}`);
+  const source = new EventSource(withBasePath(`/api/stream?scope=overview&lang=${lang}`));
   let leave = (): void => source.close();
   source.onerror = () => {
     const rejected = source.readyState === EventSource.CLOSED;

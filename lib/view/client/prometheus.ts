@@ -1,4 +1,5 @@
 import type { MatrixSeriesDto } from '#lib/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Requests to our own Prometheus API, with its texts converted to numbers. */
@@ -78,7 +79,11 @@ const ask = async <Data>(
   signal: AbortSignal | null = null,
 ): Promise<Success<Data>> =>
   successOf(
-    await fetch(`/api/v1/${path}`, { method: 'POST', body: new URLSearchParams(parameters), signal }),
+    await fetch(withBasePath(`/api/v1/${path}`), {
+      method: 'POST',
+      body: new URLSearchParams(parameters),
+      signal,
+    }),
   );
 
 const isSample = (result: Wire['result']): result is Sample => typeof result[0] === 'number';
@@ -155,7 +160,8 @@ const SUFFIX = /_(?:bucket|sum|count|total|created|info)$/;
 
 type Metadata = Record<string, readonly Readonly<Record<'type' | 'help' | 'unit', string>>[]>;
 
-const readMetadata = (): Promise<Success<Metadata>> => fetch('/api/v1/metadata').then(successOf<Metadata>);
+const readMetadata = (): Promise<Success<Metadata>> =>
+  fetch(withBasePath('/api/v1/metadata')).then(successOf<Metadata>);
 
 /** The unit of each metric family that declares one. */
 export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
@@ -168,7 +174,7 @@ export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
 /** All metrics that have series, with their types and descriptions. */
 export const readMetrics = async (): Promise<Metric[]> => {
   const [names, metadata] = await Promise.all([
-    fetch('/api/v1/label/__name__/values').then(successOf<string[]>),
+    fetch(withBasePath('/api/v1/label/__name__/values')).then(successOf<string[]>),
     readMetadata(),
   ]);
   return names.data.map((name) => {
@@ -181,7 +187,7 @@ export const readMetrics = async (): Promise<Metric[]> => {
 export const labelValues = async (label: string, selector: string): Promise<readonly string[]> => {
   const query = selector === '' ? '' : `?${new URLSearchParams({ 'match[]': selector }).toString()}`;
   const { data } = await successOf<string[]>(
-    await fetch(`/api/v1/label/${encodeURIComponent(label)}/values${query}`),
+    await fetch(withBasePath(`/api/v1/label/${encodeURIComponent(label)}/values${query}`)),
   );
   return data;
 };

@@ -6,6 +6,7 @@ import {
   PERMANENT_FEATURES,
   PROMQL_FEATURES,
 } from '#lib/query/promql/features.ts';
+import { builtBasePath } from '#lib/runtime/installation.ts';
 
 import { readCommandLine } from './command-line.ts';
 import { COMMANDS } from './commands.ts';
@@ -47,6 +48,9 @@ const main = async (): Promise<number> => {
   enableFeatures(features);
   return command.run(args, options);
 };
+
+// In a checkout, commands run from their sources, but must check a configuration for the server that was built.
+Object.assign(process.env, { QUORATE_BUILT_BASE_PATH: builtBasePath() });
 
 main().then(
   (code) => {

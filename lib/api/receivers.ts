@@ -7,6 +7,7 @@ import { shownSettings } from '#lib/alerting/receivers/secrets.ts';
 import { previewOf } from '#lib/alerting/service/receiver-preview.ts';
 import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownOrigin } from '#lib/runtime/flags.ts';
 
@@ -101,7 +102,7 @@ export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => 
     draft.name,
     { kind: draft.kind, settings: draft },
     Date.now(),
-    externalUrl ?? ownOrigin(listen),
+    externalUrl?.replace(/\/$/, '') ?? `${ownOrigin(listen)}${BASE_PATH}`,
   );
 };
 

@@ -1,0 +1,33 @@
+// Writes the parts of the manual that follow from the code. With `--check`, it only names those that are outdated.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+import { ROOT } from '#lib/runtime/installation.ts';
+
+import { configurationPage } from './docs/configuration.ts';
+import { configSchema, withDefinitions } from './docs/json-schema.ts';
+import { alertsPage, apiPage, eventsPage, systemsPage } from './docs/lists.ts';
+import { seriesPage } from './docs/series.ts';
+
+const { schema, keys } = configSchema();
+const files: Readonly<Record<string, string>> = {
+  'docs/reference/configuration.md': configurationPage(keys),
+  'docs/reference/quorate.schema.json': `${JSON.stringify(withDefinitions(schema), null, 1)}\n`,
+  'docs/reference/alerts.md': alertsPage(),
+  'docs/reference/api.md': apiPage(),
+  'docs/reference/events.md': eventsPage(),
+  'docs/reference/series.md': await seriesPage(),
+  'docs/systems/README.md': systemsPage(),
+};
+
+for (const [name, text] of Object.entries(files)) {
+  const file = path.join(ROOT, name);
+  if (existsSync(file) && readFileSync(file, 'utf8') === text) continue;
+  if (process.argv.includes('--check')) {
+    console.error(`${name} is outdated; run "npm run docs"`);
+    process.exitCode = 1;
+  } else {
+    writeFileSync(file, text);
+    console.log(`wrote ${name}`);
+  }
+}

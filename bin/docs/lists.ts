@@ -1,0 +1,117 @@
+import { ROLE_PERMISSIONS, SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
+import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
+import { routes } from '#lib/api/api.ts';
+import { accessOf } from '#lib/api/route.ts';
+import type { Access, Description } from '#lib/api/route.ts';
+import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
+import { RUNBOOKS } from '#lib/model/runbooks.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
+import { TRIED } from '#lib/systems/tried.ts';
+
+import { code, codes, page, table } from './markdown.ts';
+import { checkMeanings, MEANINGS } from './meanings.ts';
+
+/** The page of a system in `docs/systems`. */
+const pageOf = (id: string): string =>
+  `${id in TRIED ? id.replace(/^kafka-.*/, 'kafka') : 'own-services'}.md`;
+
+export const systemsPage = (): string =>
+  page('Systems', [
+    'Each page has a configuration, what Quorate reads, and the settings that decide whether the system accepts writes. Versions that aren’t listed were never tried. With `system: auto`, the default, Quorate detects the system.',
+    table(
+      ['System', '`system`', 'Tried on a real cluster'],
+      SYSTEMS.toSorted((a, b) => a.id.localeCompare(b.id, 'en')).map(({ id, name }) => [
+        `[${name}](${pageOf(id)})`,
+        code(id),
+        id in TRIED ? (TRIED[id] ?? '**never**') : 'the sample cluster',
+      ]),
+    ),
+    'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](own-services.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
+  ]);
+
+const withRunbook = (alert: string): string =>
+  RUNBOOKS.some((name) => name === alert) ? `[${alert}](../runbooks.md#${alert.toLowerCase()})` : alert;
+
+export const alertsPage = (): string =>
+  page('Built-in alerts', [
+    'The general rules are active from the start, and those of a system while it is monitored. See [Rules](../rules.md#built-in-alerts) for what their messages say, and [Series](series.md) for what they read.',
+    ...builtinGroups(new Set(SYSTEMS.map(({ id }) => id))).flatMap(({ name, intervalMs, rules }) => {
+      const system = systemOf(name);
+      const more = system === null ? '' : ` See also [${system.name}](../systems/${pageOf(name)}).`;
+      return [
+        `## ${system?.name ?? 'General'}`,
+        `Evaluated every ${formatDuration(intervalMs)}.${more}`,
+        table(
+          ['Alert', 'Severity', 'For', 'Summary', 'Expression'],
+          rules
+            .filter((rule) => rule.kind === 'alert')
+            .map((rule) => [
+              withRunbook(rule.name),
+              rule.labels.severity ?? '',
+              formatDuration(rule.forMs),
+              (rule.annotations.summary ?? '').replaceAll(
+                /\{\{ (?:\w+ )?\$(?:labels\.)?(\w+)[^}]*\}\}/g,
+                '_$1_',
+              ),
+              code(rule.expr),
+            ]),
+        ),
+      ];
+    }),
+  ]);
+
+export const eventsPage = (): string => {
+  checkMeanings('events', EVENT_KINDS);
+  return page('Events', [
+    `Quorate records changes as events. \`GET /api/events?kind=node.down,leader.elected\` lists them, and also filters by \`cluster\`, \`node\`, \`from\` and \`to\`. Each has a time, a title and a severity: ${codes(SEVERITIES)}. A release may add kinds, so ignore those that you don’t know.`,
+    table(
+      ['Kind', 'Meaning'],
+      EVENT_KINDS.map((kind) => [code(kind), MEANINGS.events[kind] ?? '']),
+    ),
+  ]);
+};
+
+const holders = (permission: string): string => {
+  const among = (all: Readonly<Record<string, readonly string[]>>): string =>
+    codes(Object.keys(all).filter((name) => all[name]?.includes(permission)));
+  return `Roles: ${among(ROLE_PERMISSIONS)}. Scopes of tokens: ${among(SCOPE_PERMISSIONS)}`;
+};
+
+const ACCESS: Readonly<Record<Access, string>> = {
+  read: holders('read'),
+  ingest: holders('ingest'),
+  write: holders('write'),
+  administer: holders('administer'),
+  open: 'Everybody, without logging in',
+  user: 'Everybody with an account',
+  loopback: 'Those who may write, but only on Quorate’s machine',
+  push: 'Senders that a push job accepts',
+  embed: 'Also the sites that may [embed panels](../embeds.md)',
+};
+
+const routeRow = (route: Description): string[] => [
+  code(`${route.method.toUpperCase()} ${route.path}`),
+  `${code(accessOf(route))}${route.isByCluster === true ? ' ¹' : ''}${route.isForClusterEditors === true ? ' ²' : ''}`,
+  route.successor === undefined ? (route.summary ?? '') : `Deprecated: use ${code(route.successor)}`,
+];
+
+export const apiPage = (): string =>
+  page('API', [
+    'A running Quorate describes all parameters, bodies and responses at `/api/openapi.json`. Add `?at=2026-01-31T12:00:00Z` to read the past; `/api/stream` sends live updates as server-sent events. `/api/v1` is the API of Prometheus, and `/api/v2` has those of Alertmanager and Zipkin.',
+    '## Permissions',
+    'If Quorate has [accounts](../accounts.md), send an API token as `Authorization: Bearer TOKEN`.',
+    table(
+      ['Permission', 'Who has it'],
+      Object.entries(ACCESS).map(([name, who]) => [code(name), who]),
+    ),
+    '¹ Also for tokens that are limited to one cluster. ² Also for editors of the clusters that the change concerns.',
+    '## Routes',
+    table(
+      ['Route', 'Permission', 'Purpose'],
+      routes
+        .filter(({ summary }) => summary !== null)
+        .toSorted((a, b) => a.path.localeCompare(b.path, 'en'))
+        .map(routeRow),
+    ),
+  ]);

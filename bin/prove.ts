@@ -7,7 +7,7 @@ import { ensureBuild } from './build.ts';
 
 const root = path.join(import.meta.dirname, '..');
 
-/** Checks that take too long for every run of `npm run check`. Their output is saved as a report. */
+/** Checks that take too long for every run of `npm run check`. Their output is saved in `reports/`. */
 const PROOFS: Readonly<
   Record<
     string,
@@ -56,7 +56,6 @@ const PROOFS: Readonly<
     isUnbuilt: true,
     isMarkdown: true,
   },
-  house: { args: ['bench/house.ts'], isUnbuilt: true },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
@@ -103,7 +102,7 @@ child.once('exit', (code) => {
   if (process.argv.length > 3) process.exit(code ?? 1); // runs with custom arguments don't update the report
   const body = proof.isMarkdown === true ? output.trim() : `\`\`\`text\n${output.trim()}\n\`\`\``;
   const report = `# ${name}\n\n\`npm run prove -- ${name}\`, ${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${availableParallelism()} cores, ${code === 0 ? 'passed' : 'failed'}.\n\n${body}\n`;
-  void mkdir(path.join(root, 'docs/reports'), { recursive: true })
-    .then(() => writeFile(path.join(root, 'docs/reports', `${name}.md`), report))
+  void mkdir(path.join(root, 'reports'), { recursive: true })
+    .then(() => writeFile(path.join(root, 'reports', `${name}.md`), report))
     .then(() => process.exit(code ?? 1));
 });

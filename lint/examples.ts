@@ -83,12 +83,16 @@ const problemsOf = (value: unknown): string[] | null => {
   return null;
 };
 
+/** Gives each `!env NAME` a value that suits its key. */
+const withVariables = (text: string): string =>
+  text.replaceAll('url: !env ', 'url: https://hooks.example/').replaceAll('!env ', 'secret-of-the-example-');
+
 /**
  * Loads a YAML example of the manual as the product would.
  * @returns its problems; null if it is valid YAML, but neither configuration nor rules
  */
 export const exampleProblems = (text: string): string[] | null => {
-  const results = parseAllDocuments(text, { merge: true })
+  const results = parseAllDocuments(withVariables(text), { merge: true })
     .map((document) =>
       document.errors.length > 0 ? document.errors.map(String) : problemsOf(document.toJS()),
     )

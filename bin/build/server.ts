@@ -2,7 +2,7 @@ import { build } from 'esbuild';
 
 import { DIST, ROOT } from '#lib/runtime/installation.ts';
 
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 
 /** Each process and thread. Their file names must differ. */
 const ENTRY_POINTS = [

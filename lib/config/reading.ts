@@ -93,7 +93,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** What is wrong with a value of another type than its key needs. */
-const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
+export const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
   if (code !== 'invalid_type') return undefined;
   return input === undefined
     ? 'is missing; add it'

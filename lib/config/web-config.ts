@@ -3,13 +3,14 @@ import { readFileSync } from 'node:fs';
 
 import { z } from 'zod';
 
+import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/scalar.ts';
 import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
 import { assertUsable, isKnownCipher } from '#lib/runtime/network/server-tls.ts';
 import type { ServerTls } from '#lib/runtime/network/server-tls.ts';
 
-import { tlsVersion } from './access.ts';
+import { createAccessReader, tlsVersion } from './access.ts';
 import { problemText } from './config.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Reading } from './reading.ts';
@@ -153,9 +154,9 @@ const tlsOf = (keys: z.infer<typeof tlsKeys>, { access }: Reading): ServerTls | 
  */
 export const readWebConfig = (file: string | undefined): WebConfig => {
   if (!file) return { tls: null, headers: {}, warnings: [], files: [] };
-  const parsed = parseConfig(readFileSync(file, 'utf8'), file);
+  const parsed = parseConfig(decodeText(readFileSync(file)), file);
   if (!parsed.ok) throw new Error(parsed.problems.map(problemText).join('\n'));
-  const reading = createReading(parsed.document, parsed.lines, file);
+  const reading = createReading(parsed, file, (report) => createAccessReader(file, report));
   const { problems, warnings, places, access } = reading;
   const { data, error } = webKeys.safeParse(parsed.document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
   problems.push(...(error?.issues ?? []).flatMap((issue) => issueProblems(issue, places)));

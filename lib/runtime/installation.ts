@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 
 /** The build puts all code side by side in `dist`. Tests and development run the sources. */
 const IS_BUNDLED = import.meta.filename.endsWith('.js');

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { lintConfig } from './config.ts';
+import config from '../oxlint.config.ts';
 import { LAYERS } from './layers.ts';
 
 const root = path.join(import.meta.dirname, '..');
@@ -16,7 +16,7 @@ after(() => rmSync(folder, { recursive: true }));
 const lint = (files: Readonly<Record<string, string>>): string => {
   rmSync(folder, { recursive: true });
   mkdirSync(folder, { recursive: true });
-  cpSync(path.join(root, '.oxlintrc.json'), path.join(folder, '.oxlintrc.json'));
+  writeFileSync(path.join(folder, '.oxlintrc.json'), JSON.stringify(config));
   writeFileSync(
     path.join(folder, 'package.json'),
     JSON.stringify({ type: 'module', imports: { '#lib/*': './lib/*' } }),
@@ -35,13 +35,6 @@ const lint = (files: Readonly<Record<string, string>>): string => {
     return cause instanceof Error && 'stdout' in cause ? String(cause.stdout) : '';
   }
 };
-
-test('.oxlintrc.json matches the generated configuration', () => {
-  assert.deepEqual(
-    JSON.parse(readFileSync(path.join(root, '.oxlintrc.json'), 'utf8')),
-    JSON.parse(JSON.stringify(lintConfig())),
-  );
-});
 
 test('LAYERS lists every folder of lib', () => {
   const known = [...LAYERS.map(({ folder }) => folder), 'view'];

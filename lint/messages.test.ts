@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { LANGS } from '#lib/messages/lang.ts';
 
-import { faultsIn, paramsSource } from './messages.ts';
+import { faultsIn } from './messages.ts';
 
 const folder = path.join(import.meta.dirname, '../lib/messages');
 const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');
@@ -35,8 +35,4 @@ test('reports what a translation lacks', () => {
       'new: unknown code',
     ],
   );
-});
-
-test('the parameters of messages are up to date', () => {
-  assert.equal(read('params.ts'), paramsSource(messagesOf('en')), 'run `npm run types`');
 });

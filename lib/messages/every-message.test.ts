@@ -1,28 +1,25 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { QUORUM_RULES } from '#lib/model/node.ts';
 import type { TextParam } from '#lib/model/text.ts';
 
+import { paramsSource } from '../../lint/messages.ts';
 import en from './en.json' with { type: 'json' };
 import { LANGS } from './lang.ts';
 import { renderText } from './render.ts';
 
 /** Names and types of the parameters of each message. */
 const PARAMS = new Map(
-  Array.from(
-    readFileSync(new URL('params.ts', import.meta.url), 'utf8').matchAll(/^ {2}'(.+?)': \{ (.*) \};$/gm),
-    ([, code = '', params = '']) => [
-      code,
-      Array.from(params.matchAll(/(\w+): (string|number)( \| null)?/g), ([, name = '', type = '', or]) => ({
-        name,
-        isNumber: type === 'number',
-        canBeUnknown: or !== undefined,
-        format: new RegExp(`\\{${name}, (\\w+)`).exec(new Map(Object.entries(en)).get(code) ?? '')?.[1],
-      })),
-    ],
-  ),
+  Array.from(paramsSource(en).matchAll(/^ {2}'(.+?)': \{ (.*) \};$/gm), ([, code = '', params = '']) => [
+    code,
+    Array.from(params.matchAll(/(\w+): (string|number)( \| null)?/g), ([, name = '', type = '', or]) => ({
+      name,
+      isNumber: type === 'number',
+      canBeUnknown: or !== undefined,
+      format: new RegExp(`\\{${name}, (\\w+)`).exec(new Map(Object.entries(en)).get(code) ?? '')?.[1],
+    })),
+  ]),
 );
 
 /** Texts that stand for something else than themselves. */

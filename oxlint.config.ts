@@ -1,7 +1,8 @@
-import { layerOverrides } from './layers.ts';
+import { defineConfig } from 'oxlint';
 
-/** The oxlint configuration, which `lint/write-config.ts` writes to `.oxlintrc.json`. */
-export const lintConfig = () => ({
+import { layerOverrides } from './lint/layers.ts';
+
+export default defineConfig({
   plugins: ['import', 'typescript', 'react', 'nextjs', 'jsx-a11y', 'unicorn', 'oxc'],
   categories: { correctness: 'error' },
   rules: {

@@ -5,14 +5,15 @@ const executablePath = process.env.PLAYWRIGHT_CHROMIUM_PATH;
 export default defineConfig({
   testDir: 'e2e',
   timeout: 300_000,
-  globalTimeout: 2_700_000,
+  globalTimeout: 3_600_000,
   expect: { timeout: 60_000 }, // only what fails waits so long
   // A page, the product and its sample cluster keep two cores busy: two tests at once take as long, and starve each other.
   workers: 1,
   fullyParallel: false,
-  testMatch: '**/*.spec.ts',
-  // A busy machine may once be slower than a test waits; `npm run verify` tells which tests needed their second try.
-  retries: process.env.CI === undefined ? 0 : 1,
+  projects: [
+    { name: 'stories', testMatch: '*.story.spec.ts' },
+    { name: 'rest', testMatch: '*.spec.ts', testIgnore: '*.story.spec.ts' },
+  ],
   reporter: [['list']],
   outputDir: 'test-results',
   use: {

@@ -40,7 +40,7 @@ const PROOFS: Readonly<
   etcd: { args: ['bench/etcd-leaders.ts', '20', '5'] },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
   kafka: {
-    args: ['--test', '--conditions=react-server', 'lib/systems/kafka/real-kafka.test.ts'],
+    args: ['--test', '--conditions=react-server', 'lib/systems/kafka/real-kafka.real.test.ts'],
     isUnbuilt: true,
     needsKafka: true,
   },
@@ -59,7 +59,6 @@ const PROOFS: Readonly<
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
-  browsers: { args: ['node_modules/@playwright/test/cli.js', 'test', '--grep=@long'] },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],
     env: { QUORATE_KILLS: '20' },

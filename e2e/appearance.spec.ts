@@ -1,7 +1,6 @@
 import { instantOf } from '#lib/api/testdata/outage.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
-import { longIf } from './long.ts';
 import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
 
@@ -38,57 +37,55 @@ const PATHS = [
   `/settings/notifications?${PAST}`,
 ];
 
-/** Without the long tests, each page is still checked in one of the two settings. */
-for (const [theme, lang, width, half, isLong] of [
-  ['light', 'en', 1440, 0, false],
-  ['dark', 'zh', 390, 1, false],
-  ['light', 'en', 1440, 1, true],
-  ['dark', 'zh', 390, 0, true],
+for (const [theme, lang, width, half] of [
+  ['light', 'en', 1440, 0],
+  ['dark', 'zh', 390, 1],
+  ['light', 'en', 1440, 1],
+  ['dark', 'zh', 390, 0],
 ] as const)
-  test(
-    `${theme}, ${lang}, ${width} px, half ${half + 1} of the pages: none has a serious accessibility fault, an error in the console, or scrolls sideways, down to 360 px`,
-    longIf(isLong),
-    async ({ page, sample }) => {
-      await page.context().addCookies([
-        { name: 'theme', value: theme, url: sample.url },
-        { name: 'lang', value: lang, url: sample.url },
-      ]);
-      const errors: string[] = [];
-      page.on('pageerror', (error) => errors.push(error.message));
-      page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-      const check = async (what: string): Promise<void> => {
-        await expect(page.locator('h1'), what).not.toBeEmpty();
-        await expect(page.locator('.skeleton'), what).toHaveCount(0);
-        expect(await seriousFaultsOf(page), what).toEqual([]);
-      };
-      for (const path of PATHS.filter((_path, i) => i % 2 === half)) {
-        await page.setViewportSize({ width, height: 900 });
-        await openPage(page, sample.url + path);
-        await check(path);
-        for (const narrower of [width, 360]) {
-          await page.setViewportSize({ width: narrower, height: 900 });
-          await expect
-            .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
-              message: `${path} at ${narrower} px`,
-            })
-            .toBeLessThanOrEqual(0);
-        }
-      }
+  test(`${theme}, ${lang}, ${width} px, half ${half + 1} of the pages: none has a serious accessibility fault, an error in the console, or scrolls sideways, down to 360 px`, async ({
+    page,
+    sample,
+  }) => {
+    await page.context().addCookies([
+      { name: 'theme', value: theme, url: sample.url },
+      { name: 'lang', value: lang, url: sample.url },
+    ]);
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+    const check = async (what: string): Promise<void> => {
+      await expect(page.locator('h1'), what).not.toBeEmpty();
+      await expect(page.locator('.skeleton'), what).toHaveCount(0);
+      expect(await seriousFaultsOf(page), what).toEqual([]);
+    };
+    for (const path of PATHS.filter((_path, i) => i % 2 === half)) {
       await page.setViewportSize({ width, height: 900 });
-      await openPage(page, sample.url);
-      for (const [key, what] of [
-        ['f', 'fault drawer'],
-        ['t', 'time field'],
-        ['?', 'help'],
-      ] as const) {
-        await page.keyboard.press(key);
-        await expect(page.getByRole('dialog')).toBeVisible();
-        await check(what);
-        await page.keyboard.press('Escape');
+      await openPage(page, sample.url + path);
+      await check(path);
+      for (const narrower of [width, 360]) {
+        await page.setViewportSize({ width: narrower, height: 900 });
+        await expect
+          .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
+            message: `${path} at ${narrower} px`,
+          })
+          .toBeLessThanOrEqual(0);
       }
-      expect(errors).toEqual([]);
-    },
-  );
+    }
+    await page.setViewportSize({ width, height: 900 });
+    await openPage(page, sample.url);
+    for (const [key, what] of [
+      ['f', 'fault drawer'],
+      ['t', 'time field'],
+      ['?', 'help'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await check(what);
+      await page.keyboard.press('Escape');
+    }
+    expect(errors).toEqual([]);
+  });
 
 test('the top bar fits every width and the headline keeps its room, now and in the past', async ({
   page,

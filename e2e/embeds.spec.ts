@@ -9,7 +9,6 @@ import type { NodesDto } from '#lib/api/schema.ts';
 
 import { faultsOf, seriousFaultsOf } from './accessibility.ts';
 import { createSnippet, createSnippets, dataOf, hostPage, PANEL_NAMES, PANELS } from './frames.ts';
-import { longIf } from './long.ts';
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';
 import type { Product } from './product.ts';
@@ -101,7 +100,7 @@ test('Chromium: every panel renders and reads its data on allowed pages, whateve
   }
 });
 
-test('Firefox: the same', longIf(true), async () => {
+test('Firefox: the same', async () => {
   test.skip(!existsSync(FIREFOX), `${FIREFOX} is not installed`);
   const browser = await puppeteer.launch({ browser: 'firefox', executablePath: FIREFOX });
   try {

@@ -5,7 +5,6 @@ import type { ClustersDto, NodesDto } from '#lib/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';
-import { longIf } from './long.ts';
 import { openPage, untilAlive } from './open-page.ts';
 import { eventually, startProduct } from './product.ts';
 import type { Product } from './product.ts';
@@ -162,40 +161,38 @@ for (const [theme, lang, width] of [
   ['light', 'en', 1440],
   ['dark', 'zh', 390],
 ] as const)
-  test(
-    `${theme}, ${lang}, ${width} px: no serious accessibility fault, no error, no sideways scroll`,
-    longIf(true),
-    async ({ page }) => {
-      const errors: string[] = [];
-      page.on('pageerror', (error) => errors.push(error.message));
-      page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-      await page.context().addCookies([
-        { name: 'theme', value: theme, url: product.url },
-        { name: 'lang', value: lang, url: product.url },
-      ]);
-      for (const address of [
-        '/',
-        '/?view=table',
-        '/clusters/edge',
-        '/topology?cluster=edge',
-        '/topology?cluster=edge&view=table',
-      ]) {
-        await page.setViewportSize({ width, height: 900 });
-        await openPage(page, product.url + address);
-        await expect(page.locator('[data-testid="fleet-map"], [data-testid="fleet-table"]')).toBeVisible();
-        await expect(page.locator('.skeleton')).toHaveCount(0);
-        if (address === '/') await page.getByTestId('fleet-map').click({ position: { x: 10, y: 52 } });
-        expect(await seriousFaultsOf(page), address).toEqual([]);
-        await page.setViewportSize({ width: 390, height: 900 });
-        await expect
-          .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
-            message: address,
-          })
-          .toBeLessThanOrEqual(0);
-      }
-      expect(errors).toEqual([]);
-    },
-  );
+  test(`${theme}, ${lang}, ${width} px: no serious accessibility fault, no error, no sideways scroll`, async ({
+    page,
+  }) => {
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+    await page.context().addCookies([
+      { name: 'theme', value: theme, url: product.url },
+      { name: 'lang', value: lang, url: product.url },
+    ]);
+    for (const address of [
+      '/',
+      '/?view=table',
+      '/clusters/edge',
+      '/topology?cluster=edge',
+      '/topology?cluster=edge&view=table',
+    ]) {
+      await page.setViewportSize({ width, height: 900 });
+      await openPage(page, product.url + address);
+      await expect(page.locator('[data-testid="fleet-map"], [data-testid="fleet-table"]')).toBeVisible();
+      await expect(page.locator('.skeleton')).toHaveCount(0);
+      if (address === '/') await page.getByTestId('fleet-map').click({ position: { x: 10, y: 52 } });
+      expect(await seriousFaultsOf(page), address).toEqual([]);
+      await page.setViewportSize({ width: 390, height: 900 });
+      await expect
+        .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
+          message: address,
+        })
+        .toBeLessThanOrEqual(0);
+    }
+    expect(errors).toEqual([]);
+  });
 
 test('nothing on the page shifts when the nodes load', async ({ page }) => {
   // A font that arrives late moves text too, and so does the age of the canary when it gets another digit.

@@ -9,7 +9,6 @@ import type { EventsDto, NodesDto, StatusDto } from '#lib/api/schema.ts';
 import { BROWSERS } from './browsers.ts';
 import { requestInEveryWay } from './foreign-requests.ts';
 import { createSnippet } from './frames.ts';
-import { longIf } from './long.ts';
 import { eventually, startProduct } from './product.ts';
 import type { Product } from './product.ts';
 import { startDoor, startSite } from './servers.ts';
@@ -92,26 +91,22 @@ for (const name of Object.keys(BROWSERS))
     };
 
     for (const [first, from] of (['crossSite', 'sameSite'] as const).entries())
-      test(
-        `a page of another ${from === 'crossSite' ? 'site' : 'port'} reads and changes nothing`,
-        longIf(name === 'Firefox' || from === 'crossSite'),
-        async () => {
-          const [paths, before] = [await routes(), await state()];
-          expect(paths.length).toBeGreaterThan(40);
-          const page = await openTab(`${site[from]}/`);
-          expect(await page.evaluate(requestInEveryWay, door.url, paths, first)).toEqual([]);
-          for (const kind of SENT)
-            await eventually(`${kind}: every route was asked`, () => {
-              const requests = door.seen().map(({ path }) => new URL(path, door.url));
-              return (
-                requests.filter(({ searchParams }) => searchParams.get('by') === kind).length >= paths.length
-              );
-            });
-          await page.close();
-          expect(door.seen().filter((answer) => !isHarmless(answer))).toEqual([]);
-          expect(await state()).toEqual(before);
-        },
-      );
+      test(`a page of another ${from === 'crossSite' ? 'site' : 'port'} reads and changes nothing`, async () => {
+        const [paths, before] = [await routes(), await state()];
+        expect(paths.length).toBeGreaterThan(40);
+        const page = await openTab(`${site[from]}/`);
+        expect(await page.evaluate(requestInEveryWay, door.url, paths, first)).toEqual([]);
+        for (const kind of SENT)
+          await eventually(`${kind}: every route was asked`, () => {
+            const requests = door.seen().map(({ path }) => new URL(path, door.url));
+            return (
+              requests.filter(({ searchParams }) => searchParams.get('by') === kind).length >= paths.length
+            );
+          });
+        await page.close();
+        expect(door.seen().filter((answer) => !isHarmless(answer))).toEqual([]);
+        expect(await state()).toEqual(before);
+      });
 
     test('links from another site open our pages, and they work', async () => {
       const embed = await createSnippet(product.url, 'overview', 'lang=en');

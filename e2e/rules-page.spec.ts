@@ -6,7 +6,6 @@ import path from 'node:path';
 import type { RuleDto, RuleGroupDto, RuleGroupVersionsDto, RulesDto } from '#lib/api/schema-rules.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
-import { longIf } from './long.ts';
 import { openPage, untilAlive } from './open-page.ts';
 import { eventually } from './product.ts';
 import { expect, test } from './sample.ts';
@@ -152,53 +151,51 @@ for (const [theme, width, lang] of [
   ['light', 1440, 'zh'],
   ['dark', 390, 'en'],
 ] as const)
-  test(
-    `every tab, the group and the past view of a rule: no serious axe findings or sideways scroll: ${theme}, ${width} px, ${lang}`,
-    longIf(true),
-    async ({ browser }) => {
-      const context = await browser.newContext({ viewport: { width, height: 900 } });
-      await context.addCookies([
-        { name: 'theme', value: theme, url: product.url },
-        { name: 'lang', value: lang, url: product.url },
-      ]);
-      const tests = `tests: [{alert_rule_test: [{alertname: A, exp_alerts: [{exp_labels: {some_label_that_is_long: and_a_value_that_is_longer}}]}]}]`;
-      const rule = await product.change<RuleDto>('POST /api/rules', {
-        group: 'own',
-        name: 'A',
-        expr: 'up == 0',
-        tests,
-      });
-      const page = await context.newPage();
-      const checkPage = async (what: string): Promise<void> => {
-        await expect(page.locator('.skeleton'), what).toHaveCount(0);
-        expect(await seriousFaultsOf(page), what).toEqual([]);
-        await expect
-          .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
-            message: what,
-          })
-          .toBeLessThanOrEqual(0);
-      };
-      await openPage(page, `${product.url}/rules/${rule.id}`);
-      for (const tab of ['rule', 'tests', 'yaml', 'history']) {
-        await page.locator(`#tab-${tab}`).click();
-        if (tab === 'tests') await expect(page.getByTestId('test-failure')).toBeVisible();
-        await checkPage(tab);
-      }
-      await openPage(page, `${product.url}/rules`);
-      const { version } = await product.get<RuleGroupDto>('/api/rules/groups/own');
-      await product.change('PUT /api/rules/groups/own', { intervalMs: 5000 + version * 1000 }, version);
-      await page.reload();
-      await untilAlive(page);
-      await page.locator('[data-group="own"] .head button').click();
-      await page.getByRole('dialog').locator('ol button').first().click();
-      await expect(page.getByRole('dialog').getByTestId('diff')).toBeVisible();
-      await checkPage('group');
-      await openPage(page, `${product.url}/rules?at=${rule.changedAt}`);
-      await expect(page.locator('h1')).toContainText(lang === 'zh' ? '条规则' : 'rules');
-      await checkPage('past');
-      await context.close();
-    },
-  );
+  test(`every tab, the group and the past view of a rule: no serious axe findings or sideways scroll: ${theme}, ${width} px, ${lang}`, async ({
+    browser,
+  }) => {
+    const context = await browser.newContext({ viewport: { width, height: 900 } });
+    await context.addCookies([
+      { name: 'theme', value: theme, url: product.url },
+      { name: 'lang', value: lang, url: product.url },
+    ]);
+    const tests = `tests: [{alert_rule_test: [{alertname: A, exp_alerts: [{exp_labels: {some_label_that_is_long: and_a_value_that_is_longer}}]}]}]`;
+    const rule = await product.change<RuleDto>('POST /api/rules', {
+      group: 'own',
+      name: 'A',
+      expr: 'up == 0',
+      tests,
+    });
+    const page = await context.newPage();
+    const checkPage = async (what: string): Promise<void> => {
+      await expect(page.locator('.skeleton'), what).toHaveCount(0);
+      expect(await seriousFaultsOf(page), what).toEqual([]);
+      await expect
+        .poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth), {
+          message: what,
+        })
+        .toBeLessThanOrEqual(0);
+    };
+    await openPage(page, `${product.url}/rules/${rule.id}`);
+    for (const tab of ['rule', 'tests', 'yaml', 'history']) {
+      await page.locator(`#tab-${tab}`).click();
+      if (tab === 'tests') await expect(page.getByTestId('test-failure')).toBeVisible();
+      await checkPage(tab);
+    }
+    await openPage(page, `${product.url}/rules`);
+    const { version } = await product.get<RuleGroupDto>('/api/rules/groups/own');
+    await product.change('PUT /api/rules/groups/own', { intervalMs: 5000 + version * 1000 }, version);
+    await page.reload();
+    await untilAlive(page);
+    await page.locator('[data-group="own"] .head button').click();
+    await page.getByRole('dialog').locator('ol button').first().click();
+    await expect(page.getByRole('dialog').getByTestId('diff')).toBeVisible();
+    await checkPage('group');
+    await openPage(page, `${product.url}/rules?at=${rule.changedAt}`);
+    await expect(page.locator('h1')).toContainText(lang === 'zh' ? '条规则' : 'rules');
+    await checkPage('past');
+    await context.close();
+  });
 
 test('a past time shows the rules that were active then', async ({ page }) => {
   const before = new Date().toISOString();

@@ -14,7 +14,7 @@ import type { DiscoveryConfig } from '../discovery.ts';
 
 /*
  * The part of the Kubernetes API that lists services and reports their changes (Kubernetes documentation, "Kubernetes API
- * Concepts": "Efficient detection of changes"). `kubernetes-sd.test.ts` uses a real API server, if one is installed.
+ * Concepts": "Efficient detection of changes"). `kubernetes-sd.real.test.ts` uses a real API server, if one is installed.
  */
 
 const serviceOf = (name: string, version: number, port = 80) => ({

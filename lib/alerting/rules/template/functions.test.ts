@@ -7,7 +7,7 @@ import { createTemplates } from './alert-template.ts';
 
 /**
  * The results that the documentation of Prometheus ("Template reference") and Go (packages text/template, fmt and time)
- * give. `alert-template.test.ts` compares many more with an installed promtool.
+ * give. `alert-template.real.test.ts` compares many more with an installed promtool.
  */
 
 const templates = createTemplates({

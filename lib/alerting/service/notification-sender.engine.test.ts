@@ -4,10 +4,9 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, test } from 'node:test';
 
-import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
-
-import { createNotificationSender } from './notification-sender.ts';
+import { firing } from '../receivers/testdata/vendor.ts';
 import type { Delivery } from './delivery.ts';
+import { createNotificationSender } from './notification-sender.ts';
 
 const sender = createNotificationSender();
 after(() => sender.close());

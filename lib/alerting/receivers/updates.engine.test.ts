@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import { createNotificationSender, isPassing } from '#lib/alerting/service/notification-sender.ts';
-import type { Delivery, Posted } from '#lib/alerting/service/delivery.ts';
-
+import type { WebhookPayload } from '../routing/payload.ts';
+import type { Delivery, Posted } from '../service/delivery.ts';
+import { createNotificationSender, isPassing } from '../service/notification-sender.ts';
 import { startChat } from './testdata/chat.ts';
 import { firing, flood } from './testdata/vendor.ts';
 

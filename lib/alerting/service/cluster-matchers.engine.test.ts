@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { json } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import { parseMatchers } from '#lib/alerting/routing/matcher.ts';
-import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
+
+import { parseMatchers } from '../routing/matcher.ts';
+import type { WebhookPayload } from '../routing/payload.ts';
+import { ALL_ACTIVE } from '../testdata/all-active.ts';
 
 type Running = Awaited<ReturnType<typeof start>>;
 

@@ -7,9 +7,8 @@ import type { TestContext } from 'node:test';
 
 import fc from 'fast-check';
 
-import { DashboardDraftSchema } from '#lib/dashboards/dashboard.ts';
-import type { DashboardDraft } from '#lib/dashboards/dashboard.ts';
-
+import { DashboardDraftSchema } from '../dashboard.ts';
+import type { DashboardDraft } from '../dashboard.ts';
 import { openDashboards } from './dashboards.ts';
 import type { Dashboard } from './dashboards.ts';
 

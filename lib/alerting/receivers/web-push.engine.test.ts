@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
-import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
 import { isBackedUp } from '#lib/storage/backup/contents.ts';
 
+import { createNotificationSender } from '../service/notification-sender.ts';
+import { openPushKeys } from '../service/push-keys.ts';
 import { startPushService } from './testdata/push-service.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';
 

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { hostname } from 'node:os';
 import { test } from 'node:test';
 
-import { gatewaysIn, withCanaries } from './canaries.ts';
-import { createMonitor } from '#lib/detection/monitor.ts';
 import { loadConfig } from '#lib/config/load.ts';
+
+import { createMonitor } from '../monitor.ts';
+import { gatewaysIn, withCanaries } from './canaries.ts';
 
 test('reads default gateways from the Linux routing table', () => {
   const routes = [

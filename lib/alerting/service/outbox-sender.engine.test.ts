@@ -1,17 +1,17 @@
-import { zstdCompressSync } from 'node:zlib';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, test } from 'node:test';
 import type { TestContext } from 'node:test';
+import { zstdCompressSync } from 'node:zlib';
 
-import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
-import type { Receiver } from '#lib/alerting/routing/route.ts';
+import { createStateLog } from '#lib/storage/state-log.ts';
 import type { Attempt, OutboxRow } from '#lib/storage/state/state-store.ts';
 
+import { firing } from '../receivers/testdata/vendor.ts';
+import type { Receiver } from '../routing/route.ts';
 import { createNotificationSender } from './notification-sender.ts';
 import { createOutboxSender } from './outbox-sender.ts';
-import { createStateLog } from '#lib/storage/state-log.ts';
 
 const START = Date.parse('2026-03-01T00:00:00Z');
 const sender = createNotificationSender();

@@ -8,9 +8,9 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
 
-import { checkExpr } from '#lib/alerting/rules/expr.ts';
-import { readRuleFile } from '#lib/alerting/rules/file.ts';
-import { ruleProblemText } from '#lib/alerting/rules/problem.ts';
+import { checkExpr } from '../expr.ts';
+import { readRuleFile } from '../file.ts';
+import { ruleProblemText } from '../problem.ts';
 import { failureText, runTestFile } from './run.ts';
 import { parseMetric, parseValues } from './series-notation.ts';
 import { readTestFile } from './test-file.ts';

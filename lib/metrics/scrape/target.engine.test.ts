@@ -3,12 +3,12 @@ import { test } from 'node:test';
 
 import type { Labels } from '#lib/model/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { createHead } from '#lib/metrics/tsdb/head.ts';
-import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
-import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
 import { enableFeatures } from '#lib/query/promql/features.ts';
-import { scrapeTarget } from '#lib/metrics/service/testdata/scrape-target.ts';
 
+import { DEFAULT_EXPOSITION } from '../exposition/settings.ts';
+import { scrapeTarget } from '../service/testdata/scrape-target.ts';
+import { createHead } from '../tsdb/head.ts';
+import { compileMatchers } from '../tsdb/matcher.ts';
 import { createTargetIngest, type ScrapeTarget } from './target.ts';
 
 const AT = 60_000;

@@ -5,16 +5,16 @@ import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
 import { loadConfig } from '#lib/config/load.ts';
-import { federationText } from '#lib/metrics/exposition/format.ts';
-import { targetsOf } from '#lib/metrics/service/targets.ts';
-import { createHead } from '#lib/metrics/tsdb/head.ts';
-import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 import { formatValue } from '#lib/query/promql/format-value.ts';
 import { printLabels } from '#lib/query/promql/label-set.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
+import { federationText } from '../exposition/format.ts';
+import { targetsOf } from '../service/targets.ts';
+import { createHead } from '../tsdb/head.ts';
+import { compileMatchers } from '../tsdb/matcher.ts';
 import { createTargetIngest } from './target.ts';
 import type { ScrapeTarget } from './target.ts';
 

@@ -5,6 +5,11 @@ import path from 'node:path';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
+import type { Matcher } from '#lib/model/matcher.ts';
+import { runSync } from '#lib/model/task.ts';
+import { enableFeatures } from '#lib/query/promql/features.ts';
+import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+
 import {
   bodyOf,
   CLASSIC,
@@ -16,13 +21,8 @@ import {
   PROTOBUF_TYPE,
   SUMMARY,
   uint,
-} from '#lib/metrics/exposition/testdata/families.ts';
-import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { runSync } from '#lib/model/task.ts';
-import { enableFeatures } from '#lib/query/promql/features.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
-
+} from '../exposition/testdata/families.ts';
+import { createTargetIngest } from '../scrape/target.ts';
 import type { Disk } from './journal-writer.ts';
 import { createSamples } from './samples.ts';
 import { scrapeTarget } from './testdata/scrape-target.ts';

@@ -4,11 +4,11 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import { createNotificationSender, isPassing } from '#lib/alerting/service/notification-sender.ts';
-import { previewOf } from '#lib/alerting/service/receiver-preview.ts';
 import { loadConfig } from '#lib/config/load.ts';
 
+import type { WebhookPayload } from '../routing/payload.ts';
+import { createNotificationSender, isPassing } from '../service/notification-sender.ts';
+import { previewOf } from '../service/receiver-preview.ts';
 import { startDestinations } from './testdata/destinations.ts';
 import { firing, flood, startVendor } from './testdata/vendor.ts';
 

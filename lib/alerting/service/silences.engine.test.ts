@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { silenceMatchers } from '#lib/alerting/routing/silence.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
 import { serveWebhook } from '#lib/api/testdata/servers.ts';
 import type { Delivery } from '#lib/api/testdata/servers.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+
+import { silenceMatchers } from '../routing/silence.ts';
+import type { SilenceDraft } from '../routing/silence.ts';
 
 type Monitor = Awaited<ReturnType<typeof start>>;
 

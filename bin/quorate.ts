@@ -5,7 +5,7 @@ import {
   INGESTION_FEATURES,
   PERMANENT_FEATURES,
   PROMQL_FEATURES,
-} from '#lib/query/promql/features.ts';
+} from '#lib/model/features.ts';
 import { builtBasePath } from '#lib/runtime/installation.ts';
 
 import { readCommandLine } from './command-line.ts';

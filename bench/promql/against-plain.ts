@@ -1,6 +1,6 @@
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import { labelsKey } from '#lib/model/labels.ts';
-import { enableFeatures } from '#lib/query/promql/features.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
 import { Random } from '../random.ts';

@@ -1,4 +1,4 @@
-import { enableFeatures } from '#lib/query/promql/features.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 
 import { compareAnswers } from './compare.ts';
 import { FROM, makeDataSet, makeHistograms, TO } from './data-set.ts';

@@ -8,7 +8,7 @@ import type { Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self-monitoring.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';

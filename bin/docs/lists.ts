@@ -3,7 +3,7 @@ import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
 import { routes } from '#lib/api/api.ts';
 import { accessOf } from '#lib/api/route.ts';
 import type { Access, Description } from '#lib/api/route.ts';
-import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
+import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 import { RUNBOOKS } from '#lib/model/runbooks.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';

@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 
 import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-import type { Event, JsonObject } from '#lib/events/event.ts';
+import type { Event, JsonObject } from '#lib/model/event.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import { LEVELS } from '#lib/model/node.ts';
 

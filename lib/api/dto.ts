@@ -1,5 +1,5 @@
 import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import type { HeartbeatTarget } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event, EventKind, JsonObject } from '#lib/events/event.ts';
+import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { closedIncidentOf } from '#lib/events/reduce.ts';
 import type { ClosedIncident } from '#lib/events/reduce.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';

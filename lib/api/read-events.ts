@@ -1,7 +1,7 @@
 import 'server-only';
 
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const MAX_EVENTS = 5000;

@@ -3,7 +3,7 @@ import 'server-only';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import { EVENT_KINDS } from '#lib/events/event.ts';
+import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { compareNaturally } from '#lib/model/natural.ts';

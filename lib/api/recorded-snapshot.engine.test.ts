@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';

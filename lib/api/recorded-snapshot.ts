@@ -6,7 +6,7 @@ import { deliveryOf } from '#lib/alerting/service/past-receivers.ts';
 import type { LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { DataStatus } from '#lib/engine/services.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
 import type { PastScrapeTarget } from '#lib/metrics/service/past-targets.ts';

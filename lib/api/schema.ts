@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
 import { CANARY_STAGES } from '#lib/model/canary.ts';
-import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
+import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
 import { QuorumSchema, TermSchema } from '#lib/events/projection.ts';
 import { unseenIn } from '#lib/messages/visible.ts';

@@ -6,7 +6,7 @@ import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { EPOCH, playMonitor } from '#lib/diagnosis/testdata/monitor.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
 import type { Ms } from '#lib/model/time.ts';

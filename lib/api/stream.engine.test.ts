@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 
 import type { StreamDelta } from './schema.ts';
 import { createFrames, liveStream, parseScope } from './stream.ts';

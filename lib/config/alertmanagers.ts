@@ -1,5 +1,5 @@
-import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
-import type { RelabelRule } from '#lib/metrics/relabel/relabel.ts';
+import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
+import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
 import type { Access } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -1,24 +1,22 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import { watchFiles } from '#lib/runtime/watch-files.ts';
-import { message } from '#lib/messages/message.ts';
-import type { Text } from '#lib/model/text.ts';
-import type { Ms } from '#lib/model/time.ts';
-import type { MainEvent } from '#lib/events/main-event.ts';
-
-import type { Config } from './config.ts';
-import { problemText } from './config.ts';
-
-import type { MemberConfig, TargetGroup } from '#lib/detection/config.ts';
-import { decodeText } from '#lib/model/decode-text.ts';
-import { messageOf } from '#lib/model/message-of.ts';
 import { withDiscoveredMembers } from '#lib/discovery/discovered-members.ts';
 import { createDiscoveries } from '#lib/discovery/discoveries.ts';
 import type { DiscoveredGroup, DiscoveryConfig } from '#lib/discovery/discovery.ts';
 import { relabelledGroups } from '#lib/discovery/relabelled-groups.ts';
+import type { MainEvent } from '#lib/events/main-event.ts';
+import { message } from '#lib/messages/message.ts';
+import { decodeText } from '#lib/model/decode-text.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { watchFiles } from '#lib/runtime/watch-files.ts';
 
+import { problemText } from './config.ts';
+import type { Config } from './config.ts';
 import { loadConfig } from './load.ts';
 import type { Loaded } from './load.ts';
 import { maskedText } from './masked-text.ts';

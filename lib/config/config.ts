@@ -2,7 +2,7 @@ import type { HeartbeatJob, MonitorConfig } from '#lib/detection/config.ts';
 import type { DiscoveredGroup, DiscoveryConfig } from '#lib/discovery/discovery.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import type { OtlpSettings } from '#lib/metrics/otlp/series.ts';
-import type { RelabelRule } from '#lib/metrics/relabel/relabel.ts';
+import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
 import type { Access } from '#lib/model/access.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';

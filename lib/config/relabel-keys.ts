@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { DEFAULT_REGEX, RELABEL_ACTIONS, relabelProblem } from '#lib/metrics/relabel/relabel.ts';
-import type { RelabelRule } from '#lib/metrics/relabel/relabel.ts';
+import { DEFAULT_REGEX, RELABEL_ACTIONS, relabelProblem } from '#lib/discovery/relabel/relabel.ts';
+import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
 import { numeric } from '#lib/model/scalar.ts';
 
 /** An entry of `relabel_configs` or `metric_relabel_configs` (Prometheus documentation, `<relabel_config>`). */

@@ -2,13 +2,13 @@ import path from 'node:path';
 
 import type { z } from 'zod';
 
-import type { TargetGroup } from '#lib/detection/config.ts';
 import { SCRAPE_PROTOCOLS } from '#lib/metrics/exposition/negotiate.ts';
 import { TEXT_PROTOCOLS } from '#lib/metrics/exposition/settings.ts';
-import { readsStarts } from '#lib/query/promql/features.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
+import { readsStarts } from '#lib/model/features.ts';
 import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/histogram.ts';
 import { parseHostPort, parseScrapeAddress } from '#lib/model/host-port.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
 import type { Path } from './access.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { LogUnit, NodeId, QuorumRule, Role } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { NodeId, NodeState } from '#lib/model/node.ts';

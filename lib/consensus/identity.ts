@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterSize, ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { isByView } from '#lib/model/node.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';

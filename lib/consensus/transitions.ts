@@ -1,4 +1,4 @@
-import type { EventDraft, EventKind, JsonObject, Severity } from '#lib/events/event.ts';
+import type { EventDraft, EventKind, JsonObject, Severity } from '#lib/model/event.ts';
 import type { ClusterStatus, BrokenLink, MemberStatus } from '#lib/events/projection.ts';
 import type { Level, NodeId, NodeState } from '#lib/model/node.ts';
 import { compareTerm } from '#lib/model/term.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { ClusterId } from '#lib/model/node.ts';
 import type { Reading } from '#lib/model/reading.ts';

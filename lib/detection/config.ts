@@ -1,7 +1,7 @@
 import type { Access } from '#lib/model/access.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { HttpCheck } from '#lib/model/http-check.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The part of the configuration that the monitor needs. */
@@ -24,18 +24,6 @@ export interface DefaultCanaries {
   readonly addresses: readonly HostPort[];
   /** The name and the IP addresses of this machine. */
   readonly ownHosts: readonly string[];
-}
-
-export interface TargetGroup {
-  readonly targets: readonly HostPort[];
-  readonly labels: Labels;
-}
-
-export interface MemberConfig {
-  readonly node: string;
-  readonly address: HostPort;
-  readonly zone: string | null;
-  readonly host: string | null;
 }
 
 export interface ClusterConfig {

@@ -1,14 +1,15 @@
-import type { EventDraft, NewEvent } from '#lib/events/event.ts';
 import type { ProjectionJson } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { EventDraft, NewEvent } from '#lib/model/event.ts';
 import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Symptom } from '#lib/model/symptom.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import type { MonitorConfig, TargetGroup } from './config.ts';
+import type { MonitorConfig } from './config.ts';
 import type { SeriesReading } from './from-series/readings.ts';
 import type { Found } from './plan.ts';
 import type { ArrivedHeartbeat, Rejected } from './pushes.ts';

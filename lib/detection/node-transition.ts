@@ -1,4 +1,4 @@
-import type { EventDraft, EventKind, Severity } from '#lib/events/event.ts';
+import type { EventDraft, EventKind, Severity } from '#lib/model/event.ts';
 import type { NodeState } from '#lib/model/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';

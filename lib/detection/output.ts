@@ -1,4 +1,4 @@
-import type { EventDraft, JsonObject, NewEvent } from '#lib/events/event.ts';
+import type { EventDraft, JsonObject, NewEvent } from '#lib/model/event.ts';
 import { apply, liveProjection, reduceAll } from '#lib/events/reduce.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/node.ts';

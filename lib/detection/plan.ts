@@ -1,8 +1,6 @@
 import { requestTo, statementEndpoint } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
-import { systemOf } from '#lib/systems/registry.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { MEMBER_RECONNECT_MS } from '#lib/model/certificate.ts';
@@ -13,9 +11,12 @@ import { toNodeId } from '#lib/model/node.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { ProbeSpec } from '#lib/model/probe.ts';
 import type { FieldValue } from '#lib/model/reading.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import { systemOf } from '#lib/systems/registry.ts';
 
-import type { ClusterConfig, HeartbeatJob, MemberConfig, MonitorConfig, TargetGroup } from './config.ts';
+import type { ClusterConfig, HeartbeatJob, MonitorConfig } from './config.ts';
 
 /** A node to monitor. */
 export interface NodePlan {

@@ -1,8 +1,9 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { ClusterId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 
-import type { MonitorConfig, TargetGroup } from './config.ts';
+import type { MonitorConfig } from './config.ts';
 import { createFallbacks } from './fallbacks.ts';
 import { planOf } from './plan.ts';
 import type { Found, Plan } from './plan.ts';

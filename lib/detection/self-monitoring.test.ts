@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
+import { IDLE_MS } from '#lib/model/loop-intervals.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createOutput } from './output.ts';
-import { IDLE_MS, createSelfMonitoring, TICK_MS } from './self-monitoring.ts';
+import { createSelfMonitoring, TICK_MS } from './self-monitoring.ts';
 
 const PUSHES = { liveness: null, etaMs: 1000 };
 const PROBED = { liveness: 'kv/a/liveness', etaMs: 1000 };

@@ -1,19 +1,16 @@
 import { message } from '#lib/messages/message.ts';
+import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/model/loop-intervals.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { createMonitorHealth } from './monitor-health.ts';
+import type { MonitoredNode } from './monitored-node.ts';
 import type { Output } from './output.ts';
 import type { NodePlan } from './plan.ts';
 import { createStallLog } from './stall-log.ts';
 import { createStallWatch } from './stall-watch.ts';
-import type { MonitoredNode } from './monitored-node.ts';
 
 /** How often the monitor expects a `tick` input. */
 export const TICK_MS = 50;
-/** How often the other threads advance their event-loop heartbeat. */
-export const LOOP_HEARTBEAT_MS = 250;
-/** Both intervals while there is nothing to monitor. */
-export const IDLE_MS = 3000;
 /** The thread that evaluates nodes, and the thread that receives pushed heartbeats. */
 const OWN = 'watch';
 const PUSHED_THROUGH = 'main';

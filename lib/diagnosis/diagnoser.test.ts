@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { LogSymptom, Symptom } from '#lib/model/symptom.ts';
 import type { Instant } from '#lib/model/time.ts';

@@ -1,5 +1,5 @@
 import type { MonitorState } from '#lib/detection/state.ts';
-import type { EventDraft, JsonObject } from '#lib/events/event.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
 import type { ClusterId } from '#lib/model/node.ts';
 import { message } from '#lib/messages/message.ts';

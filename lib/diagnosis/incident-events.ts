@@ -1,4 +1,4 @@
-import type { EventKind, Severity } from '#lib/events/event.ts';
+import type { EventKind, Severity } from '#lib/model/event.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import type { LiveProjection } from '#lib/events/reduce.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, QuorumStatus } from '#lib/events/projection.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft, JsonObject } from '#lib/events/event.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import { message } from '#lib/messages/message.ts';

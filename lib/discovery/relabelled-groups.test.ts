@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { DEFAULT_REGEX } from '#lib/metrics/relabel/relabel.ts';
-import type { RelabelRule } from '#lib/metrics/relabel/relabel.ts';
-
+import { DEFAULT_REGEX } from './relabel/relabel.ts';
+import type { RelabelRule } from './relabel/relabel.ts';
 import { relabelledGroups } from './relabelled-groups.ts';
 
 const rule = (keys: Partial<RelabelRule>): RelabelRule => ({

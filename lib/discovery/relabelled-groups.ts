@@ -1,9 +1,9 @@
-import type { TargetGroup } from '#lib/detection/config.ts';
-import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
-import type { RelabelRule } from '#lib/metrics/relabel/relabel.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 
 import type { DiscoveredGroup } from './discovery.ts';
+import { compileRelabel } from './relabel/relabel.ts';
+import type { RelabelRule } from './relabel/relabel.ts';
 
 export interface RelabelledGroups {
   readonly groups: readonly TargetGroup[];

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { createEventLog } from '#lib/events/service/event-log.ts';
 import { createSampleStorage } from '#lib/metrics/service/sample-storage.ts';
 import type { SampleStorageOptions } from '#lib/metrics/service/sample-storage.ts';

@@ -1,17 +1,16 @@
 import { randomUUID } from 'node:crypto';
 
+import type { Discovered } from '#lib/config/config-manager.ts';
 import type { Config } from '#lib/config/config.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
-import type { WatchOptions } from '#lib/detection/service/watch.ts';
-import type { Discovered } from '#lib/config/config-manager.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createHost } from '#lib/runtime/host.ts';
 import type { HostedThread, HostOptions, ThreadSpec, ThreadStatus } from '#lib/runtime/host.ts';
 import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
-import { busyLoop } from '#lib/runtime/thread.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
+import { busyLoop } from '#lib/runtime/thread.ts';
 import type { FolderOwner } from '#lib/storage/database-keeper.ts';
 import type { DataFolder } from '#lib/storage/folder/data-folder.ts';
 import type { StoreOptions } from '#lib/storage/store.ts';
@@ -20,6 +19,7 @@ import type { DataOptions, MainForData } from './data.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
 import type { SenderCheck, TelemetryOptions } from './telemetry.ts';
+import type { WatchOptions } from './watch.ts';
 import { takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {

@@ -1,6 +1,7 @@
 import { systemClock } from '#lib/runtime/clock.ts';
 import { runThread } from '#lib/runtime/thread.ts';
-import { createWatch } from '#lib/detection/service/watch.ts';
-import type { WatchOptions } from '#lib/detection/service/watch.ts';
+
+import { createWatch } from './watch.ts';
+import type { WatchOptions } from './watch.ts';
 
 runThread<WatchOptions>((options) => createWatch(options, systemClock, Math.random));

@@ -3,14 +3,15 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
+
 import { LANE_KINDS } from './lane.ts';
 import type { Lane } from './lane.ts';
-import type { EventKind, JsonObject, NewEvent } from './event.ts';
+import { emptyProjection, projectionFromJson, projectionToJson } from './projection.ts';
+import type { Projection } from './projection.ts';
 import { liveProjection, reduceAll } from './reduce.ts';
 import { kindsThatMove, timeline } from './timeline.ts';
 import type { TimelineQuery } from './timeline.ts';
-import { emptyProjection, projectionFromJson, projectionToJson } from './projection.ts';
-import type { Projection } from './projection.ts';
 
 /** Properties of the current status and of timelines that hold for any event log. */
 

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { EventKind, JsonObject, NewEvent } from './event.ts';
-import { alertOf, closedIncidentOf, reduceAll } from './reduce.ts';
+import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
+
 import type { Projection } from './projection.ts';
+import { alertOf, closedIncidentOf, reduceAll } from './reduce.ts';
 
 const event = (at: number, kind: EventKind, detail: JsonObject, more: Partial<NewEvent> = {}): NewEvent => ({
   key: `k-${at}-${kind}`,

@@ -1,6 +1,5 @@
+import type { JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import type { JsonObject } from './event.ts';
 
 export const LANE_KINDS = ['level', 'state', 'role', 'alert'] as const;
 export type LaneKind = (typeof LANE_KINDS)[number];

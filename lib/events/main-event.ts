@@ -1,6 +1,5 @@
 import { message } from '#lib/messages/message.ts';
-
-import type { EventDraft } from './event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 
 /** Something that the main thread did or observed. `watch` turns it into an event. */
 export interface MainEvent extends Omit<EventDraft, 'cluster'> {

@@ -3,12 +3,12 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import type { EventKind, JsonObject, NewEvent } from './event.ts';
+import { emptyProjection, projectionFromJson, projectionToJson } from './projection.ts';
 import { apply, liveProjection, reduceAll } from './reduce.ts';
 import { timeline } from './timeline.ts';
-import { emptyProjection, projectionFromJson, projectionToJson } from './projection.ts';
 
 const title: Text = { code: 'x', params: {} };
 let made = 0;

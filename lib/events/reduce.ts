@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
 import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { NewEvent } from './event.ts';
 import {
   acknowledgedUntil,
   AcknowledgementSchema,

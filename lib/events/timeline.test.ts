@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { JsonObject, NewEvent } from './event.ts';
-import { kindsThatMove, timeline } from './timeline.ts';
+import type { JsonObject, NewEvent } from '#lib/model/event.ts';
+
 import { emptyProjection } from './projection.ts';
+import { kindsThatMove, timeline } from './timeline.ts';
 
 const event = (at: number, kind: NewEvent['kind'], node: string | null, detail: JsonObject): NewEvent => ({
   key: `k-${at}`,

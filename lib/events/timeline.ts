@@ -1,12 +1,12 @@
+import { EVENT_KINDS } from '#lib/model/event.ts';
+import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { EVENT_KINDS } from './event.ts';
-import type { EventKind, JsonObject, NewEvent } from './event.ts';
 import { LANE_KINDS } from './lane.ts';
 import type { Lane, LaneKind, Segment } from './lane.ts';
+import type { AlertStatus, MemberStatus, Projection } from './projection.ts';
 import { apply, liveProjection } from './reduce.ts';
 import { worstLane } from './worst-lane.ts';
-import type { AlertStatus, MemberStatus, Projection } from './projection.ts';
 
 export interface TimelineQuery {
   readonly from: Ms;

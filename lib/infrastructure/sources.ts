@@ -1,3 +1,4 @@
+import type { FoundSeries } from '#lib/model/found-series.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { columnsOf, SampleColumns } from '#lib/model/points.ts';
@@ -5,7 +6,7 @@ import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Expr } from '#lib/query/promql/ast.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
-import type { EvalOptions, FoundSeries, Queryable, VectorSample } from '#lib/query/promql/value.ts';
+import type { EvalOptions, Queryable, VectorSample } from '#lib/query/promql/value.ts';
 
 type Accepts = (labels: Labels) => boolean;
 

@@ -45,3 +45,17 @@ export const labelsKey = (labels: Labels): string => {
     parts.push(parts.length === 0 ? '' : '\u0002', escaped(name), '\u0001', escaped(labels[name] ?? ''));
   return parts.join('');
 };
+
+const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+/** The order of series in a response: by label name, then by value. */
+export const compareLabels = (a: Labels, b: Labels): number => {
+  const left = Object.keys(a).sort();
+  const right = Object.keys(b).sort();
+  for (let i = 0; i < Math.min(left.length, right.length); i += 1) {
+    const [x = '', y = ''] = [left[i], right[i]];
+    const order = compareText(x, y) || compareText(labelOf(a, x), labelOf(b, y));
+    if (order !== 0) return order;
+  }
+  return left.length - right.length;
+};

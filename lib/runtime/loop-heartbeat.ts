@@ -1,7 +1,7 @@
 import { createHistogram } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 
-import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/detection/self-monitoring.ts';
+import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/model/loop-intervals.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { togetherMs } from './clock.ts';

@@ -1,6 +1,6 @@
 import timers from 'node:timers/promises';
 
-import type { EventDraft, NewEvent } from '#lib/events/event.ts';
+import type { EventDraft, NewEvent } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';

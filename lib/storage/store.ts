@@ -1,6 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 

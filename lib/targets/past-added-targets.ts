@@ -1,4 +1,4 @@
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 
 import { addedTarget } from './added-targets.ts';
 import type { AddedTarget } from './added-targets.ts';

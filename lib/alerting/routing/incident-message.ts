@@ -1,5 +1,5 @@
 import { severityOf } from '#lib/alerting/rules/severity-label.ts';
-import { SEVERITIES } from '#lib/events/event.ts';
+import { SEVERITIES } from '#lib/model/event.ts';
 
 import type { ResponseChecks } from './escalation.ts';
 import { rangAt } from './notification-log.ts';

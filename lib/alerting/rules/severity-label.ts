@@ -1,4 +1,4 @@
-import type { Severity } from '#lib/events/event.ts';
+import type { Severity } from '#lib/model/event.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
 const SEVERITY_WORDS: ReadonlyMap<string, Severity> = new Map([

@@ -1,5 +1,5 @@
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';

@@ -3,13 +3,13 @@ import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
 import type { Alertmanager } from '#lib/config/alertmanagers.ts';
 import type { AlertingConfig, Config } from '#lib/config/config.ts';
-import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
-import type { Relabel } from '#lib/metrics/relabel/relabel.ts';
+import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
+import type { Relabel } from '#lib/discovery/relabel/relabel.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import type { RuleManager } from './rule-manager.ts';
 

@@ -9,7 +9,7 @@ import type { Access } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import type { Delivery, Posted } from './delivery.ts';
 import type { PushKeys } from './push-keys.ts';

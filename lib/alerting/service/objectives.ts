@@ -4,7 +4,7 @@ import { attainment } from '#lib/alerting/objectives/attainment.ts';
 import type { Attainment } from '#lib/alerting/objectives/attainment.ts';
 import type { Objective, StoredObjective } from '#lib/alerting/objectives/objective.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
 import { refusal } from '#lib/model/refusal.ts';

@@ -1,6 +1,6 @@
 import { zstdDecompressSync } from 'node:zlib';
 
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Receipt } from '#lib/alerting/routing/notification-log.ts';

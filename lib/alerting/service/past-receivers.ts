@@ -1,4 +1,4 @@
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 

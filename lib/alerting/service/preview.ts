@@ -1,22 +1,17 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Point } from '#lib/model/points.ts';
-import { refusal } from '#lib/model/refusal.ts';
-import type { Clock, Ms } from '#lib/model/time.ts';
-import { parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';
-import type {
-  EvalOptions,
-  FoundSeries,
-  MatrixSeries,
-  Queryable,
-  QueryResult,
-} from '#lib/query/promql/value.ts';
-import type { Task } from '#lib/model/task.ts';
 import { backtest } from '#lib/alerting/rules/backtest.ts';
 import type { Band, ObservedRange, Steps } from '#lib/alerting/rules/backtest.ts';
 import { conditionsOf } from '#lib/alerting/rules/conditions.ts';
 import { splitComparison } from '#lib/alerting/rules/expr.ts';
 import { overlay, withoutName } from '#lib/alerting/rules/labelset.ts';
+import type { FoundSeries } from '#lib/model/found-series.ts';
+import { labelsKey } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Point } from '#lib/model/points.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Task } from '#lib/model/task.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+import { parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';
+import type { EvalOptions, MatrixSeries, Queryable, QueryResult } from '#lib/query/promql/value.ts';
 
 import type { PreviewQuery, PreviewView } from './services.ts';
 

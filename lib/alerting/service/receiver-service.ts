@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 
 import type { Integration, Receiver } from '#lib/alerting/routing/route.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
 import { refusal } from '#lib/model/refusal.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '#lib/events/event.ts';
+import type { Json } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { shownSettings, storedSecrets } from '#lib/alerting/receivers/secrets.ts';
 import { MatcherError, parseMatchers } from '#lib/alerting/routing/matcher.ts';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { shiftAt } from '#lib/alerting/routing/rotation.ts';
 import type { Rotation } from '#lib/alerting/routing/rotation.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';

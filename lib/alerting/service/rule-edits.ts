@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';

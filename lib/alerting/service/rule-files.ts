@@ -2,7 +2,7 @@ import { glob, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 
 import { watchFiles } from '#lib/runtime/watch-files.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { RulesRead } from '#lib/alerting/rules/file.ts';

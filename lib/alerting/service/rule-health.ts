@@ -1,7 +1,7 @@
 import { unevaluated } from '#lib/alerting/rules/group.ts';
 import type { RuleState } from '#lib/alerting/rules/group.ts';
 import type { Rule } from '#lib/alerting/rules/rule.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 
 /** Events for rules that started to fail, and for those that recovered. */

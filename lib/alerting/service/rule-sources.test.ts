@@ -3,7 +3,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import type { JsonObject } from '#lib/events/event.ts';
+import type { JsonObject } from '#lib/model/event.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { RuleDraft } from '#lib/alerting/rules/rule.ts';
 

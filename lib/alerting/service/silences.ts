@@ -12,7 +12,7 @@ import {
 import type { Silence, SilenceDraft } from '#lib/alerting/routing/silence.ts';
 import { matchesAll } from '#lib/alerting/routing/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/routing/matcher.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Labels } from '#lib/model/labels.ts';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { limitText } from '#lib/alerting/rules/expr.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';

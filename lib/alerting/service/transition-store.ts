@@ -3,7 +3,7 @@ import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import { severityOf } from '#lib/alerting/rules/severity-label.ts';
-import type { EventDraft, JsonObject } from '#lib/events/event.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';

@@ -11,7 +11,7 @@ import {
 import type { PingRecord, Signal } from '#lib/alerting/watchdogs/pings.ts';
 import type { Config } from '#lib/config/config.ts';
 import { tokenHashOf } from '#lib/config/watchdogs.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { refusal } from '#lib/model/refusal.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 import type { QueryRequest, Shown } from '#lib/query/service/queries.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { formatInstant, formatValue } from '#lib/query/promql/format-value.ts';
+import { formatInstant, formatValue } from '#lib/model/format-value.ts';
 import { labelsJson } from '#lib/query/promql/json.ts';
 import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '#lib/query/promql/promql.ts';
 

@@ -2,16 +2,14 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { isLabelName } from '#lib/model/labels.ts';
+import { compareLabels, isLabelName } from '#lib/model/labels.ts';
 import { labelsJson } from '#lib/query/promql/json.ts';
-import { compareLabels } from '#lib/query/promql/label-set.ts';
 
 import { live } from '../live.ts';
-import { retryHeaders, problemOf } from '../problem.ts';
+import { problemOf, retryHeaders } from '../problem.ts';
 import { parseQuery } from '../query.ts';
 import { queryOf } from '../request.ts';
 import type { Route } from '../route.ts';
-
 import { ApiError } from './envelope.ts';
 import { LIMIT, optionalTime, truncate } from './params.ts';
 import { prometheusRoute, withForm } from './route.ts';

@@ -7,7 +7,7 @@ import { getHeapStatistics } from 'node:v8';
 import { z } from 'zod';
 
 import { DISCOVERY_KINDS } from '#lib/discovery/registry.ts';
-import { PERMANENT_FEATURES, PROMQL_FEATURES } from '#lib/query/promql/features.ts';
+import { PERMANENT_FEATURES, PROMQL_FEATURES } from '#lib/model/features.ts';
 import { functionNames, isEnabled } from '#lib/query/promql/signature.ts';
 import { BINARY_OPERATORS } from '#lib/query/promql/operators.ts';
 import { AGGREGATORS, isExperimentalAggregator } from '#lib/query/promql/tree.ts';

@@ -2,7 +2,7 @@ import type { DurationExpr, Expr, TimeShift, ValueType, VectorSelector } from '#
 import { chainOf, isSetOp } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
 import { durationMs } from '#lib/query/promql/duration.ts';
-import { formatPlain } from '#lib/query/promql/format-value.ts';
+import { formatPlain } from '#lib/model/format-value.ts';
 import { MAX_DEPTH, TOO_DEEP } from '#lib/query/promql/node.ts';
 import { signatureOf } from '#lib/query/promql/signature.ts';
 import type { Matcher } from '#lib/model/matcher.ts';

@@ -1,4 +1,4 @@
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';

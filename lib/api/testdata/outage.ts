@@ -1,4 +1,4 @@
-import type { EventDraft, JsonObject } from '#lib/events/event.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { AlertStatus, ClusterStatus, IncidentStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Level, NodeState } from '#lib/model/node.ts';

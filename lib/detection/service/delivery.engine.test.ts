@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, mock, test } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { createInbox, createOutbox } from '#lib/events/service/outbox.ts';
 import type { Delivery } from '#lib/events/service/outbox.ts';
 import { link } from '#lib/runtime/rpc.ts';

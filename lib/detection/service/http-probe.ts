@@ -8,7 +8,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
 import type { Flight, Prober, ProberOptions } from './probe-result.ts';

@@ -2,8 +2,10 @@ import type { MessagePort } from 'node:worker_threads';
 
 import type { Input } from '#lib/detection/machine.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
+import type { NodeNames } from '#lib/model/node-identity.ts';
+import type { NodeId } from '#lib/model/node.ts';
+import type { Symptom } from '#lib/model/symptom.ts';
 import { link } from '#lib/runtime/rpc.ts';
-import type { NodeNamesPeer } from '#lib/traces/service/senders.ts';
 
 /**
  * Serves the names of all nodes to thread `telemetry`, which asks for them while it receives something.
@@ -34,3 +36,12 @@ export const serveNodeNames = (
         .toArray(),
   } satisfies NodeNamesPeer);
 };
+
+/** What thread `watch` serves to `telemetry`. */
+export interface NodeNamesPeer {
+  nodeNames(): readonly NodeNames[];
+  /** Nodes that are suspect or down. */
+  awayNodes(): readonly NodeId[];
+  /** Takes what logs and traces say about nodes. */
+  symptoms(symptoms: readonly Symptom[]): void;
+}

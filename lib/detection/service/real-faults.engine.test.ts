@@ -7,14 +7,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { z } from 'zod';
 
+import type { FaultCommand } from '#demo/description.ts';
 import { startSampleCluster } from '#demo/supervisor.ts';
 import type { SampleCluster } from '#demo/supervisor.ts';
-
-import { systemClock } from '#lib/runtime/clock.ts';
 import { loadConfig } from '#lib/config/load.ts';
-import type { FaultCommand } from '#demo/description.ts';
+import { createWatch } from '#lib/engine/watch.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 import { createLoopCounters } from '#lib/runtime/loop-heartbeat.ts';
-import { createWatch } from './watch.ts';
 
 /**
  * Runs the monitor against the real processes of the sample cluster: it must diagnose each fault, and clear the

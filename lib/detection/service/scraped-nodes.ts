@@ -3,8 +3,7 @@ import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
-
-import type { TargetGroup } from '../config.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 
 /** A slow connection still counts as a response. */
 const TIMEOUT_MS = 5000;

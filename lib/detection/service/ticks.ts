@@ -1,4 +1,5 @@
-import { IDLE_MS, TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { IDLE_MS } from '#lib/model/loop-intervals.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { setIdle } from '#lib/runtime/loop-heartbeat.ts';
 import { SLOT_MS } from '#lib/runtime/wheel.ts';

@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 
 import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { createInbox } from '#lib/events/service/outbox.ts';

@@ -1,6 +1,6 @@
 import { incidentChanges } from '#lib/diagnosis/incidents.ts';
 import { isPartOf } from '#lib/diagnosis/incident-events.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { message } from '#lib/messages/message.ts';

@@ -7,7 +7,7 @@ import { TICK_MS } from '#lib/detection/self-monitoring.ts';
 import { changesSince } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { loadConfig } from '#lib/config/load.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import type { MachineReading } from '#lib/model/machine-reading.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { Symptom } from '#lib/model/symptom.ts';

@@ -1,4 +1,4 @@
-import type { Event, NewEvent } from '#lib/events/event.ts';
+import type { Event, NewEvent } from '#lib/model/event.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';

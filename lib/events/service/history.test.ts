@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import type { EventKind, NewEvent } from '#lib/events/event.ts';
+import type { EventKind, NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';

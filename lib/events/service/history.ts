@@ -1,4 +1,4 @@
-import { EVENT_KINDS } from '#lib/events/event.ts';
+import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Lane } from '#lib/events/lane.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { kindsThatMove, timeline } from '#lib/events/timeline.ts';

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 

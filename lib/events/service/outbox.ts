@@ -1,4 +1,4 @@
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Checkpoint } from '#lib/storage/state/state-store.ts';

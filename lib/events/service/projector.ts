@@ -1,4 +1,4 @@
-import type { Event, NewEvent } from '#lib/events/event.ts';
+import type { Event, NewEvent } from '#lib/model/event.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';

@@ -1,7 +1,7 @@
+import { compareLabels } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { compareLabels } from '#lib/query/promql/label-set.ts';
 
 const MIN_PLAIN_EXPONENT = -4;
 const MIN_LARGE_EXPONENT = 6;

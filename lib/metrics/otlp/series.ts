@@ -5,8 +5,8 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/query/promql/features.ts';
-import { formatPlain } from '#lib/query/promql/format-value.ts';
+import { readsStarts } from '#lib/model/features.ts';
+import { formatPlain } from '#lib/model/format-value.ts';
 
 import { labelName, metricName, unitName } from './names.ts';
 import type { Naming } from './names.ts';

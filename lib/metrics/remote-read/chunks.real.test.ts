@@ -8,7 +8,7 @@ import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
 import type { Buckets, Histogram } from '#lib/model/histogram.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import { runSync } from '#lib/model/task.ts';
-import { formatValue } from '#lib/query/promql/format-value.ts';
+import { formatValue } from '#lib/model/format-value.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { chunksOf } from './chunks.ts';

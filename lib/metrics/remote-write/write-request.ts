@@ -10,7 +10,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/query/promql/features.ts';
+import { readsStarts } from '#lib/model/features.ts';
 
 /** A series with everything that was written to it. */
 export interface WrittenSeries extends SeriesPoints {

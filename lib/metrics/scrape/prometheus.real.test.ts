@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import { loadConfig } from '#lib/config/load.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { formatValue } from '#lib/query/promql/format-value.ts';
+import { formatValue } from '#lib/model/format-value.ts';
 import { printLabels } from '#lib/query/promql/label-set.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import type { Labels } from '#lib/model/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { enableFeatures } from '#lib/query/promql/features.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 
 import { DEFAULT_EXPOSITION } from '../exposition/settings.ts';
 import { scrapeTarget } from '../service/testdata/scrape-target.ts';

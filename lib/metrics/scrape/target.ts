@@ -1,6 +1,6 @@
 import type { ScrapeJob, TargetSources } from '#lib/config/config.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
+import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import { acceptHeader, chooseFormat } from '#lib/metrics/exposition/negotiate.ts';
 import { createExpositionCache, metadataIn } from '#lib/metrics/exposition/cache.ts';
 import type { AcceptedScrape, ExpositionFormat, RejectedScrape } from '#lib/metrics/exposition/cache.ts';
@@ -13,7 +13,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
 import { describeBody } from '#lib/runtime/network/describe-response.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import type { HttpResult } from './client.ts';
 import { typeLabels } from './type-labels.ts';

@@ -1,4 +1,4 @@
-import type { Event } from '#lib/events/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';

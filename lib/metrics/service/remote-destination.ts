@@ -9,7 +9,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 const ANSWER_BYTES = 16 * 1024;
 const KEEP_ALIVE_MS: Ms = 60_000;

@@ -14,7 +14,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock } from '#lib/model/time.ts';
-import { hasFeature } from '#lib/query/promql/features.ts';
+import { hasFeature } from '#lib/model/features.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';

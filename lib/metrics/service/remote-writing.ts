@@ -3,7 +3,7 @@ import type { Registry } from 'prom-client';
 
 import type { Config, RemoteWriteConfig } from '#lib/config/config.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import { compileRelabel } from '#lib/metrics/relabel/relabel.ts';
+import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import type { SentSeries } from '#lib/metrics/remote-write/write-request.ts';
 import type { StoredExemplar } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Labels } from '#lib/model/labels.ts';

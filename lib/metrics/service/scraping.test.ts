@@ -6,7 +6,7 @@ import type { TestContext } from 'node:test';
 
 import { Registry } from 'prom-client';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';

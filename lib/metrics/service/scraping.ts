@@ -1,7 +1,7 @@
 import { Counter } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import { message } from '#lib/messages/message.ts';

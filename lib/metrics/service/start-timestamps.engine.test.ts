@@ -7,7 +7,7 @@ import type { TestContext } from 'node:test';
 
 import type { Matcher } from '#lib/model/matcher.ts';
 import { runSync } from '#lib/model/task.ts';
-import { enableFeatures } from '#lib/query/promql/features.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
 import {

@@ -1,7 +1,7 @@
 import type { Config, ScrapeJob } from '#lib/config/config.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
-import { compileRelabel, relabelSteps } from '#lib/metrics/relabel/relabel.ts';
-import type { Relabel, RelabelRule, RelabelStep } from '#lib/metrics/relabel/relabel.ts';
+import { compileRelabel, relabelSteps } from '#lib/discovery/relabel/relabel.ts';
+import type { Relabel, RelabelRule, RelabelStep } from '#lib/discovery/relabel/relabel.ts';
 import type { HistogramSettings } from '#lib/metrics/exposition/histogram-settings.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';

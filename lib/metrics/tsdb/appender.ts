@@ -4,7 +4,7 @@ import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesBatch, SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/query/promql/features.ts';
+import { readsStarts } from '#lib/model/features.ts';
 
 import { ValuesByRef } from './by-ref.ts';
 import type { Segments } from './segments.ts';

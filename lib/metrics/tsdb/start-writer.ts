@@ -3,7 +3,7 @@ import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { hasFeature } from '#lib/query/promql/features.ts';
+import { hasFeature } from '#lib/model/features.ts';
 
 import { isInBounds, valueOf } from './ordered-writes.ts';
 import type { OrderedWrites } from './ordered-writes.ts';

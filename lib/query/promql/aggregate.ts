@@ -1,14 +1,14 @@
+import { formatGeneral, formatPlain } from '#lib/model/format-value.ts';
 import { isLabelName } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { histogramIgnored, invalidQuantile, invalidRatio, type Annotations } from './annotations.ts';
 import type { Aggregate } from './ast.ts';
 import { typeOf } from './check.ts';
-import { PromqlEvalError } from './error.ts';
 import { eachStep, heldRows, stringOf, type Emit, type Evaluation } from './evaluation.ts';
-import { formatGeneral, formatPlain } from './format-value.ts';
 import { quoteText } from './go-quote.ts';
 import { groupKey, sharedLabels } from './grouping.ts';
 import { groupedBy, groupOfRow, Groups, totalsOf } from './groups.ts';
@@ -16,7 +16,7 @@ import { histogramText } from './histogram-buckets.ts';
 import { byValue } from './label-functions.ts';
 import { computedLabels, isNameDropped, keyOf, setLabel } from './label-set.ts';
 import { isQuantile, quantileOf } from './quantile.ts';
-import { vectorAt, type Row } from './row.ts';
+import { type Row, vectorAt } from './row.ts';
 import type { VectorSample } from './value.ts';
 import { sortTask, type Work } from './work.ts';
 

@@ -1,9 +1,9 @@
+import { formatGeneral, formatTwoDigits } from '#lib/model/format-value.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Place } from './ast.ts';
 import type { Decrease } from './bucket.ts';
 import { quoteText } from './go-quote.ts';
-import { formatGeneral, formatTwoDigits } from './format-value.ts';
 
 const MAX_ANNOTATIONS = 10;
 

@@ -3,10 +3,10 @@ import { afterEach, beforeEach, test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { enableFeatures } from '#lib/model/features.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 
 import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
 import { keyOf, printLabels } from './label-set.ts';
 import { evalInstant, evalRange, parsePromql, PromqlEvalError } from './promql.ts';
 

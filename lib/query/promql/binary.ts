@@ -1,6 +1,8 @@
+import { hasFeature } from '#lib/model/features.ts';
+import type { SampleValue } from '#lib/model/histogram.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { Annotations } from './annotations.ts';
@@ -14,8 +16,6 @@ import {
   type TrimOp,
   type VectorMatching,
 } from './ast.ts';
-import { PromqlEvalError } from './error.ts';
-import { hasFeature } from './features.ts';
 import { groupKey, sharedLabels, type GroupedBy } from './grouping.ts';
 import { operateHistogram, type OperatorNote } from './histogram-operators.ts';
 import {

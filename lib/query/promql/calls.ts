@@ -1,12 +1,12 @@
 import type { Labels } from '#lib/model/labels.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { ALL_STEPS_FUNCTIONS } from './all-steps.ts';
-import { unwrapParens, type Call, type Expr } from './ast.ts';
+import { type Call, type Expr, unwrapParens } from './ast.ts';
 import type { CallInput, HistogramFunction, RangeFunction } from './call.ts';
 import { typeOf } from './check.ts';
-import { PromqlEvalError } from './error.ts';
 import { eachStep, heldRows, stringOf, type Emit, type Evaluation } from './evaluation.ts';
 import {
   labelsOfAbsent,
@@ -21,7 +21,7 @@ import { infoSelector, withInfo } from './info.ts';
 import { LABEL_FUNCTIONS } from './label-functions.ts';
 import { computedLabels, nameOf } from './label-set.ts';
 import { KEEPS_NAME } from './over-time.ts';
-import { endComputed, HeldRows, NO_HISTOGRAMS, RowWriter, Uniqueness, vectorAt, type Row } from './row.ts';
+import { endComputed, HeldRows, NO_HISTOGRAMS, RowWriter, type Row, Uniqueness, vectorAt } from './row.ts';
 import { startSelector } from './start-timestamps.ts';
 import type { VectorSample } from './value.ts';
 import type { Window } from './window.ts';

@@ -1,3 +1,6 @@
+import { hasFeature } from '#lib/model/features.ts';
+import { matcherTest } from '#lib/model/matcher.ts';
+
 import {
   chainOf,
   isComparison,
@@ -12,9 +15,7 @@ import {
   type VectorSelector,
 } from './ast.ts';
 import { PromqlError } from './error.ts';
-import { hasFeature } from './features.ts';
 import { quoteText } from './go-quote.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
 import { signatureOf } from './signature.ts';
 
 const fail = (message: string, place: Place): never => {

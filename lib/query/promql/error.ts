@@ -27,11 +27,3 @@ export class PromqlError extends Error {
     return `${this.#position}: parse error: ${this.message}`;
   }
 }
-
-/** A valid query that can't be evaluated over the samples found, with Prometheus's message. */
-export class PromqlEvalError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'PromqlEvalError';
-  }
-}

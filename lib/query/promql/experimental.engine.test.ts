@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
 
+import { enableFeatures } from '#lib/model/features.ts';
+
 import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
 import { evalInstant, parsePromql, PromqlError } from './promql.ts';
 
 const STEP = 10_000;

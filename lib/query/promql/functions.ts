@@ -1,13 +1,13 @@
+import { hasFeature } from '#lib/model/features.ts';
+import { formatPlain } from '#lib/model/format-value.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 
 import { invalidQuantile, invalidStrategy, notCounterType, possibleNonCounter } from './annotations.ts';
-import { unwrapParens, type Expr } from './ast.ts';
+import { type Expr, unwrapParens } from './ast.ts';
 import { CALENDAR_FUNCTIONS } from './calendar.ts';
 import type { CallInput, NumberFunction, RangeFunction, VectorFunction } from './call.ts';
-import { PromqlEvalError } from './error.ts';
-import { hasFeature } from './features.ts';
-import { formatPlain } from './format-value.ts';
 import { HISTOGRAM_FUNCTIONS } from './histogram-functions.ts';
 import { valueOfWindow } from './histogram-windows.ts';
 import { SORT_FUNCTIONS } from './label-functions.ts';

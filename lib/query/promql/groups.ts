@@ -1,3 +1,4 @@
+import { hasFeature } from '#lib/model/features.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -5,7 +6,6 @@ import type { Task } from '#lib/model/task.ts';
 import { boundsReconciled, histogramIgnored, MIXED_AGGREGATION, mixedBuckets } from './annotations.ts';
 import type { Annotations } from './annotations.ts';
 import type { Aggregate } from './ast.ts';
-import { hasFeature } from './features.ts';
 import { groupKey, sharedLabels, type GroupedBy } from './grouping.ts';
 import { combined, hasDifferentBounds } from './histogram-math.ts';
 import { meanOf, sumOf } from './kahan.ts';

@@ -1,7 +1,7 @@
+import { formatGeneral, formatValue } from '#lib/model/format-value.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 
 import { upperBound } from './bucket-bounds.ts';
-import { formatGeneral, formatValue } from './format-value.ts';
 
 /** A bucket of a native histogram with its bounds. */
 export interface NativeBucket {

@@ -1,5 +1,8 @@
+import { hasFeature } from '#lib/model/features.ts';
+import { formatGeneral } from '#lib/model/format-value.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import type { Task } from '#lib/model/task.ts';
 
 import {
   badBucketLabel,
@@ -9,18 +12,15 @@ import {
   quantileIsNaN,
   quantileIsSkewed,
 } from './annotations.ts';
-import { bucketFraction, bucketQuantile, type Bucket, type Estimate } from './bucket.ts';
 import type { Place } from './ast.ts';
+import { bucketFraction, bucketQuantile, type Bucket, type Estimate } from './bucket.ts';
 import type { HistogramFunction, VectorFunction, VectorInput } from './call.ts';
 import { typeOf } from './check.ts';
-import { hasFeature } from './features.ts';
-import { formatGeneral } from './format-value.ts';
 import { histogramFraction, histogramQuantile, histogramVariance } from './histogram-estimates.ts';
 import { setComputed } from './label-functions.ts';
 import { computedLabels, keyOf, METRIC_NAME, omitLabels } from './label-set.ts';
 import { isQuantile } from './quantile.ts';
 import type { VectorSample } from './value.ts';
-import type { Task } from '#lib/model/task.ts';
 import type { Work } from './work.ts';
 
 interface ClassicHistogram {

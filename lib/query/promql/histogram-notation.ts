@@ -1,7 +1,7 @@
+import { formatGeneral } from '#lib/model/format-value.ts';
 import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
 import type { Buckets, Histogram } from '#lib/model/histogram.ts';
 
-import { formatGeneral } from './format-value.ts';
 import { combined } from './histogram-math.ts';
 
 const numbers = (text = ''): number[] =>

@@ -3,12 +3,12 @@ import { afterEach, beforeEach, test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { enableFeatures } from '#lib/model/features.ts';
 import { NO_BUCKETS } from '#lib/model/histogram.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 
 import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
 import { evalRange, parsePromql } from './promql.ts';
 
 beforeEach(() => enableFeatures(['promql-experimental-functions']));

@@ -2,6 +2,7 @@ import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { matcherTest } from '#lib/model/matcher.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import {
@@ -15,7 +16,6 @@ import {
 } from './ast.ts';
 import { typeOf } from './check.ts';
 import { durationMs, fold, isConstant } from './duration.ts';
-import { PromqlEvalError } from './error.ts';
 import { dropNameLater, isDescribing, isNameDropped, METRIC_NAME, printLabels } from './label-set.ts';
 import type { VectorSample } from './value.ts';
 import type { Work } from './work.ts';

@@ -1,7 +1,6 @@
+import { formatInstant, formatValue, isSpecial } from '#lib/model/format-value.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { PromqlEvalError } from './error.ts';
-import { formatInstant, formatValue, isSpecial } from './format-value.ts';
 
 /** Most responses are small. Each further piece of a response is larger. */
 const [FIRST_BYTES, MAX_PIECE_BYTES] = [1024, 1024 * 1024];

@@ -1,13 +1,13 @@
+import { formatInstant, formatPlain, formatValue } from '#lib/model/format-value.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { PointColumns } from '#lib/model/points.ts';
+import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { formatInstant, formatPlain, formatValue } from './format-value.ts';
 import { histogramJson } from './histogram-buckets.ts';
 import { createPointWriter, JsonBytes } from './json-bytes.ts';
 import type { QueryValue } from './value.ts';
-import type { Task } from '#lib/model/task.ts';
 
 /** A label set as JSON, sorted by name. */
 export const labelsJson = (labels: Labels): string => {

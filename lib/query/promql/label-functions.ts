@@ -1,12 +1,12 @@
 import { compileCaptures, expand } from '#lib/model/captures.ts';
 import type { Captures } from '#lib/model/captures.ts';
-import { isLabelName, labelOf } from '#lib/model/labels.ts';
+import { compareLabels, isLabelName, labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 
 import { SORT_IN_RANGE } from './annotations.ts';
 import type { VectorFunction, VectorInput } from './call.ts';
-import { PromqlEvalError } from './error.ts';
-import { compareLabels, dropNameLater, isNameDropped, METRIC_NAME, setLabel } from './label-set.ts';
+import { dropNameLater, isNameDropped, METRIC_NAME, setLabel } from './label-set.ts';
 import { sortTask } from './work.ts';
 
 const compile = (pattern: string): Captures => {

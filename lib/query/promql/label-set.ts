@@ -1,7 +1,7 @@
-import type { Labels } from '#lib/model/labels.ts';
+import { hasFeature } from '#lib/model/features.ts';
 import { labelOf, labelsKey } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/labels.ts';
 
-import { hasFeature } from './features.ts';
 import { quoteText } from './go-quote.ts';
 
 export const METRIC_NAME = '__name__';
@@ -82,20 +82,6 @@ export const omitLabels = (labels: Labels, names: readonly string[]): Labels =>
 /** Sets a label. An empty value removes it. */
 export const setLabel = (labels: Labels, name: string, value: string): Labels =>
   value === '' ? omitLabels(labels, [name]) : { ...labels, [name]: value };
-
-const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-
-/** The order of series in a response: by label name, then by value. */
-export const compareLabels = (a: Labels, b: Labels): number => {
-  const left = Object.keys(a).sort();
-  const right = Object.keys(b).sort();
-  for (let i = 0; i < Math.min(left.length, right.length); i += 1) {
-    const [x = '', y = ''] = [left[i], right[i]];
-    const order = compareText(x, y) || compareText(labelOf(a, x), labelOf(b, y));
-    if (order !== 0) return order;
-  }
-  return left.length - right.length;
-};
 
 const PLAIN_NAME = /^[a-zA-Z_][a-zA-Z0-9_]*$/;
 

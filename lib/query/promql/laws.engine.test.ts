@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Random } from '#bench/random.ts';
 import { FROM, makeDataSet, TO } from '#bench/promql/data-set.ts';
 import { QueryGenerator } from '#bench/promql/generator.ts';
+import { Random } from '#bench/random.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
 import { keyOf } from './label-set.ts';
 import { evalInstant, evalRange, parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
 import type { Queryable, QueryValue } from './value.ts';

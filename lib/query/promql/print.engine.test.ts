@@ -3,10 +3,10 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { Random } from '#bench/random.ts';
 import { QueryGenerator } from '#bench/promql/generator.ts';
+import { Random } from '#bench/random.ts';
+import { enableFeatures, PROMQL_FEATURES } from '#lib/model/features.ts';
 
-import { enableFeatures, PROMQL_FEATURES } from './features.ts';
 import { parsePromql, prettyExpr, printExpr, PromqlError } from './promql.ts';
 import { withoutPlaces } from './testdata/without-places.ts';
 

@@ -1,3 +1,5 @@
+import { formatGeneral, formatPlain } from '#lib/model/format-value.ts';
+import type { Matcher } from '#lib/model/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { chainOf } from './ast.ts';
@@ -11,10 +13,8 @@ import type {
   VectorMatching,
   VectorSelector,
 } from './ast.ts';
-import { formatGeneral, formatPlain } from './format-value.ts';
 import { quoteText } from './go-quote.ts';
 import { METRIC_NAME, printLabelName } from './label-set.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
 
 /** Duration units in milliseconds. Years and weeks are only used if nothing is left over. */
 const UNITS = [

@@ -3,12 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 
+import { formatValue } from '#lib/model/format-value.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';
-import { formatValue } from './format-value.ts';
 import { keyOf } from './label-set.ts';
 import { evalInstant, evalRange, parsePromql } from './promql.ts';
 import { startPrometheus, versionOf } from './testdata/installed-prometheus.ts';

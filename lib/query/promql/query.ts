@@ -1,17 +1,18 @@
+import { compareLabels } from '#lib/model/labels.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import { PointColumns } from '#lib/model/points.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createAnnotations } from './annotations.ts';
-import { unwrapParens, type Expr } from './ast.ts';
+import { type Expr, unwrapParens } from './ast.ts';
 import { typeOf } from './check.ts';
-import { PromqlEvalError } from './error.ts';
 import { Evaluator } from './evaluate.ts';
 import { withEnds } from './extended-range.ts';
 import { valuesOf } from './histogram-windows.ts';
-import { compareLabels, isNameDropped, nameOf, resultLabels } from './label-set.ts';
+import { isNameDropped, nameOf, resultLabels } from './label-set.ts';
 import { HeldRows, Matrix, NO_HISTOGRAMS, Uniqueness, vectorAt } from './row.ts';
 import { Selection, type QuerySteps } from './selection.ts';
 import type { EvalOptions, MatrixSeries, Queryable, QueryResult, QueryValue } from './value.ts';

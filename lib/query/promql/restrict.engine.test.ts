@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Random } from '#bench/random.ts';
 import { QueryGenerator } from '#bench/promql/generator.ts';
-
+import { Random } from '#bench/random.ts';
+import { enableFeatures, PROMQL_FEATURES } from '#lib/model/features.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 
-import { enableFeatures, PROMQL_FEATURES } from './features.ts';
 import { parsePromql, printExpr, PromqlError, restrictExpr, selectorsIn } from './promql.ts';
 
 enableFeatures(PROMQL_FEATURES);

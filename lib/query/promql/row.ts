@@ -1,13 +1,13 @@
 import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { PointColumns } from '#lib/model/points.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { PromqlEvalError } from './error.ts';
 import { computedLabels, keyOf } from './label-set.ts';
-import type { HeldSeries } from './window.ts';
 import type { VectorSample } from './value.ts';
+import type { HeldSeries } from './window.ts';
 import { Holding, samplesOf, samplesOfHistogram, type Work } from './work.ts';
 
 /** One value for each step. */

@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
+import { enableFeatures } from '#lib/model/features.ts';
+import { formatValue } from '#lib/model/format-value.ts';
 import type { SampleValue } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Point } from '#lib/model/points.ts';
@@ -9,10 +11,8 @@ import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import { parseDuration, type Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
-import { formatValue } from './format-value.ts';
-import { readHistograms } from './histogram-notation.ts';
 import { histogramText } from './histogram-buckets.ts';
+import { readHistograms } from './histogram-notation.ts';
 import { printLabels } from './label-set.ts';
 import { evalInstant, evalRange, parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
 import type { QueryResult } from './value.ts';

@@ -1,5 +1,7 @@
-import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
+import type { FoundSeries } from '#lib/model/found-series.ts';
 import { SampleColumns } from '#lib/model/points.ts';
+import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
+import { PromqlEvalError } from '#lib/model/query-error.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -16,11 +18,10 @@ import {
 } from './ast.ts';
 import { COMPARE } from './binary.ts';
 import { durationMs } from './duration.ts';
-import { PromqlEvalError } from './error.ts';
 import { infoSelector } from './info.ts';
 import { MAX_SECONDS } from './literal.ts';
 import { counterSelector, startSeconds, startSelector } from './start-timestamps.ts';
-import type { EvalOptions, FoundSeries, Queryable } from './value.ts';
+import type { EvalOptions, Queryable } from './value.ts';
 import type { HeldSeries, Span } from './window.ts';
 import { Holding, samplesOfHistogram, type Work } from './work.ts';
 

@@ -1,5 +1,6 @@
+import { hasFeature } from '#lib/model/features.ts';
+
 import type { ValueType } from './ast.ts';
-import { hasFeature } from './features.ts';
 
 /** The arguments and the result of a function. */
 export interface Signature {

@@ -1,12 +1,12 @@
+import { hasFeature } from '#lib/model/features.ts';
 import { PointColumns } from '#lib/model/points.ts';
 import type { StartLookup } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { unwrapParens, type Call, type VectorSelector } from './ast.ts';
+import { type Call, type VectorSelector, unwrapParens } from './ast.ts';
 import { extendedChange } from './extended-range.ts';
-import { hasFeature } from './features.ts';
 import { extrapolation, type RateKind, type Sampled } from './rate.ts';
-import { Window, type Starts } from './window.ts';
+import { type Starts, Window } from './window.ts';
 
 const SEEING_RESETS: ReadonlySet<string> = new Set(['rate', 'irate', 'increase', 'resets']);
 const ALL_TIME = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };

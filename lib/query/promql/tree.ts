@@ -1,19 +1,20 @@
 import type { SyntaxNode } from '@lezer/common';
 
+import { hasFeature } from '#lib/model/features.ts';
+
 import type { AggregateOp, Expr, NumberLiteral, StringLiteral } from './ast.ts';
-import { hasFeature } from './features.ts';
 import { quoteText } from './go-quote.ts';
 import { readNumber } from './literal.ts';
 import {
   childrenOf,
   failAt,
   MAX_DEPTH,
-  TOO_DEEP,
   placeOfNode,
   readLabels,
   required,
   stringAt,
   textOf,
+  TOO_DEEP,
   type Source,
 } from './node.ts';
 import { readOperation } from './operators.ts';

@@ -1,11 +1,11 @@
+import type { FoundSeries } from '#lib/model/found-series.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import type { Matcher } from '#lib/model/matcher.ts';
 import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
-import type { Sample, StartLookup } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Expr } from './ast.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
 import type { WorkDone } from './work.ts';
 
 /** The source of a query's samples. */
@@ -24,14 +24,6 @@ export interface Queryable {
     steps: LookbackSteps | null,
     wantsStarts?: boolean,
   ): Iterable<FoundSeries | null>;
-}
-
-/** A series with its samples, oldest first. */
-export interface FoundSeries {
-  readonly labels: Labels;
-  readonly samples: Iterable<Sample>;
-  /** Absent if it has no start timestamps, or they weren't wanted. */
-  readonly startOf?: StartLookup;
 }
 
 /** One element of an instant vector. */

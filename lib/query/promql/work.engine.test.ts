@@ -3,10 +3,11 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { arraySamples } from './contract.ts';
-import { enableFeatures } from './features.ts';
-import { evalRange, instantQuery, parsePromql, PromqlEvalError, rangeQuery } from './promql.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 import { runSync } from '#lib/model/task.ts';
+
+import { arraySamples } from './contract.ts';
+import { evalRange, instantQuery, parsePromql, PromqlEvalError, rangeQuery } from './promql.ts';
 import { sortTask, Work } from './work.ts';
 
 enableFeatures(['promql-experimental-functions']);

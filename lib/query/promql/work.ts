@@ -1,8 +1,7 @@
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { tooManySamples } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
-
-import { PromqlEvalError } from './error.ts';
 
 /** Processing this many samples takes well under a millisecond. */
 const PIECE = 500;
@@ -118,10 +117,6 @@ export class Holding {
     this.#size = 0;
   }
 }
-
-/** The message is Prometheus's. */
-export const tooManySamples = (): PromqlEvalError =>
-  new PromqlEvalError('query processing would load too many samples into memory in query execution');
 
 /** A stable sort that yields regularly. */
 export function* sortTask<T>(items: readonly T[], compare: (a: T, b: T) => number, work: Work): Task<T[]> {

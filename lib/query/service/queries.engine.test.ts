@@ -7,13 +7,13 @@ import { test } from 'node:test';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
+import { enableFeatures } from '#lib/model/features.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 import type { SampleWriter } from '#lib/storage/samples/writer.ts';
 
-import { enableFeatures } from '../promql/features.ts';
 import { createQueries } from './queries.ts';
 import type { QueryReads, QueryRequest, Shown } from './queries.ts';
 import { createQueryRunner } from './query-runner.ts';

@@ -1,8 +1,8 @@
 import { getHeapStatistics } from 'node:v8';
 
-import type { EvalOptions } from '#lib/query/promql/value.ts';
+import { tooManySamples } from '#lib/model/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
-import { tooManySamples } from '#lib/query/promql/work.ts';
+import type { EvalOptions } from '#lib/query/promql/value.ts';
 
 /** Includes the spare capacity of columns, and objects created from a sample. */
 export const SAMPLE_BYTES = 32;

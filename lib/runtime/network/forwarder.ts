@@ -8,7 +8,7 @@ import type { Access } from '#lib/model/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import { Spool } from '../spool.ts';
 import { limitReached } from '../troubles.ts';

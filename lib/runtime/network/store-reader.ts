@@ -1,7 +1,7 @@
 import type { Access } from '#lib/model/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/traces/propagation/untraced.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 
 import type { Connector } from './connector.ts';
 import { describeResponse } from './describe-response.ts';

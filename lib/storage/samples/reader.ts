@@ -4,16 +4,10 @@ import { DatabaseSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
 
 import { LRUCache } from 'lru-cache';
-
 import { z } from 'zod';
 
-import { messageOf } from '#lib/model/message-of.ts';
-import { SampleColumns } from '#lib/model/points.ts';
-import type { SampleSpan } from '#lib/model/points.ts';
-import type { Ms } from '#lib/model/time.ts';
-import { tooManySamples } from '#lib/query/promql/work.ts';
-import type { StoredExemplar } from '#lib/metrics/tsdb/exemplars.ts';
 import { crc32c } from '#lib/metrics/tsdb/crc32c.ts';
+import type { StoredExemplar } from '#lib/metrics/tsdb/exemplars.ts';
 import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';
 import { decodePage } from '#lib/metrics/tsdb/page.ts';
 import type { RefSet } from '#lib/metrics/tsdb/ref-set.ts';
@@ -23,6 +17,11 @@ import type { SeriesInfo, StoredSeries } from '#lib/metrics/tsdb/series-index.ts
 import { decodeSeries } from '#lib/metrics/tsdb/series-list.ts';
 import { heldAtSteps, TIER_WINDOWS_MS } from '#lib/metrics/tsdb/thinning.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import { SampleColumns } from '#lib/model/points.ts';
+import type { SampleSpan } from '#lib/model/points.ts';
+import { tooManySamples } from '#lib/model/query-error.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 
 import { createDamages } from '../damages.ts';

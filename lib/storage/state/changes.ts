@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Kysely, Selectable, Transaction } from 'kysely';
 import { z } from 'zod';
 
-import type { Event, NewEvent } from '#lib/events/event.ts';
+import type { Event, NewEvent } from '#lib/model/event.ts';
 import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { PingRecord } from '#lib/alerting/watchdogs/pings.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, describe, test } from 'node:test';
 
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
 import type { Alert, RuleDraft } from '#lib/alerting/rules/rule.ts';

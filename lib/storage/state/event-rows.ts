@@ -1,6 +1,6 @@
 import type { Selectable } from 'kysely';
-import { EVENT_KINDS, SEVERITIES } from '#lib/events/event.ts';
-import type { Event, JsonObject, NewEvent, Severity } from '#lib/events/event.ts';
+import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
+import type { Event, JsonObject, NewEvent, Severity } from '#lib/model/event.ts';
 
 import type { Schema } from './schema.ts';
 

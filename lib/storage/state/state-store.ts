@@ -1,4 +1,4 @@
-import type { Event, EventKind, JsonObject, NewEvent, Severity } from '#lib/events/event.ts';
+import type { Event, EventKind, JsonObject, NewEvent, Severity } from '#lib/model/event.ts';
 import type { ProjectionJson } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';

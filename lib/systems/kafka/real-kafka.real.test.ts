@@ -22,7 +22,7 @@ import { evaluateAll } from '#lib/consensus/rules.ts';
 import { createUncleanElections } from '#lib/consensus/unclean-elections.ts';
 import { loadConfig } from '#lib/config/load.ts';
 import { createProber } from '#lib/detection/service/probe.ts';
-import { createWatch } from '#lib/detection/service/watch.ts';
+import { createWatch } from '#lib/engine/watch.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';

@@ -5,13 +5,13 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
 
+import type { NodeNamesPeer } from '#lib/detection/service/node-names.ts';
 import type { Symptom } from '#lib/model/symptom.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { link } from '#lib/runtime/rpc.ts';
 
 import type { Span } from '../span.ts';
 import { createSenders } from './senders.ts';
-import type { NodeNamesPeer } from './senders.ts';
 
 const spanOf = (instance: string): Span => ({
   traceId: '80f198ee56343ba864fe8b2a57d3eff7',

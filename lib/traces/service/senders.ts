@@ -3,10 +3,11 @@ import type { MessagePort } from 'node:worker_threads';
 
 import { z } from 'zod';
 
-import { createNodeLookup, identityOfLabels, identityText } from '#lib/model/node-identity.ts';
-import type { NodeNames, SenderIdentity } from '#lib/model/node-identity.ts';
+import type { NodeNamesPeer } from '#lib/detection/service/node-names.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { createNodeLookup, identityOfLabels, identityText } from '#lib/model/node-identity.ts';
+import type { NodeNames, SenderIdentity } from '#lib/model/node-identity.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Symptom } from '#lib/model/symptom.ts';
@@ -43,15 +44,6 @@ export interface SendersService {
   address(node: NodeId): string | null;
   /** Assigns a sender's name to a node, also for what was received before. @param node null: no longer */
   assign(name: string, node: NodeId | null): void;
-}
-
-/** What thread `watch` serves to `telemetry`. */
-export interface NodeNamesPeer {
-  nodeNames(): readonly NodeNames[];
-  /** Nodes that are suspect or down. */
-  awayNodes(): readonly NodeId[];
-  /** Takes what logs and traces say about nodes. */
-  symptoms(symptoms: readonly Symptom[]): void;
 }
 
 const FILE = 'aliases.json';

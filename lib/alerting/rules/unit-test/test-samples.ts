@@ -5,7 +5,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-import { formatGeneral } from '#lib/query/promql/format-value.ts';
+import { formatGeneral } from '#lib/model/format-value.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 
 interface Series {

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { after } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
-import type { NewEvent } from '#lib/events/event.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';

@@ -1,6 +1,6 @@
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { Text } from '#lib/model/text.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { ClusterId, NodeId } from './node.ts';
+import type { Text } from './text.ts';
+import type { Ms } from './time.ts';
 
 /** Values that survive JSON unchanged. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };

@@ -1,4 +1,4 @@
-import type { Ms } from '#lib/model/time.ts';
+import type { Ms } from './time.ts';
 
 const named = (value: number): string | null => {
   if (Number.isNaN(value)) return 'NaN';

@@ -1,31 +1,30 @@
 import type { MessagePort } from 'node:worker_threads';
 
-import type { TargetGroup } from '#lib/detection/config.ts';
+import type { Config } from '#lib/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
+import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
+import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
+import { serveNodeNames } from '#lib/detection/service/node-names.ts';
+import { createProber } from '#lib/detection/service/probe.ts';
+import { createProbes } from '#lib/detection/service/probes.ts';
+import { createSeeds } from '#lib/detection/service/seeds.ts';
+import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
+import { createStartup } from '#lib/detection/service/startup.ts';
+import { createTicks } from '#lib/detection/service/ticks.ts';
+import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
-import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
-import type { EventDraft } from '#lib/events/event.ts';
+import { createOutbox } from '#lib/events/service/outbox.ts';
 import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import type { TargetGroup } from '#lib/model/target-group.ts';
 import type { Clock, Instant } from '#lib/model/time.ts';
 import { sleepSync } from '#lib/runtime/clock.ts';
-import { createConnector } from '#lib/runtime/network/connector.ts';
-import { createProber } from './probe.ts';
-
-import type { Config } from '#lib/config/config.ts';
-import { createOutbox } from '#lib/events/service/outbox.ts';
 import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
-import { createDeliveryWay } from './delivery.ts';
-import { createWatchMetrics } from './metrics.ts';
-import { serveNodeNames } from './node-names.ts';
-import { createProbes } from './probes.ts';
-import { createSeeds } from './seeds.ts';
-import type { DetectionService, WatchControl } from './services.ts';
-import { createStartup } from './startup.ts';
-import { createTicks } from './ticks.ts';
 
 export interface WatchOptions {
   readonly monitor: string;

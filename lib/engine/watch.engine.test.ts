@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 
 import { loadConfig } from '#lib/config/load.ts';
-import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
-import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { Prober } from '#lib/detection/service/probe.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
-import type { Prober } from './probe.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
+import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 
 import { createWatch } from './watch.ts';
 

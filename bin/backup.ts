@@ -3,14 +3,14 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { assertKnownFormat } from '#lib/storage/folder/format.ts';
+import { assertKnownFormat } from '#lib/data-folder/format.ts';
 import { lockFolder } from '#lib/runtime/folder-lock.ts';
-import { readArchive } from '#lib/storage/backup/archive.ts';
+import { readArchive } from '#lib/data-folder/backup/archive.ts';
 import { syncToDisk } from '#lib/storage/files.ts';
-import { finishRestore } from '#lib/storage/backup/replace.ts';
-import { backupOf } from '#lib/storage/backup/send.ts';
-import { takeSnapshot } from '#lib/storage/backup/snapshot.ts';
-import { stageRestore } from '#lib/storage/backup/stage.ts';
+import { finishRestore } from '#lib/data-folder/backup/replace.ts';
+import { backupOf } from '#lib/data-folder/backup/send.ts';
+import { takeSnapshot } from '#lib/storage/snapshot.ts';
+import { stageRestore } from '#lib/data-folder/backup/stage.ts';
 
 import { createAgent, send } from './client.ts';
 

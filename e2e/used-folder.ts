@@ -5,7 +5,7 @@ import { openAccounts } from '#lib/accounts/accounts.ts';
 import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { writeJsonFile } from '#lib/runtime/json-file.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 
 import { eventually, startProduct } from './product.ts';

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { DatabaseSync } from 'node:sqlite';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 
 import { eventually, freePort } from '../../e2e/product.ts';
 import { Random } from '../random.ts';

@@ -9,7 +9,7 @@ import { createQueryRunner } from '#lib/query/service/query-runner.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Disk } from '#lib/metrics/service/journal-writer.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 
 import { fill, FROM, TO } from './data-set.ts';
 import type { Made } from './data-set.ts';

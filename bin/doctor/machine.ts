@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { canKeepOpen, openFilesRemedy } from '#lib/runtime/file-reserve.ts';
 import { resolveDataFolder } from '#lib/runtime/installation.ts';
 import { MACHINE } from '#lib/runtime/shared-usage.ts';
-import { assertKnownFormat } from '#lib/storage/folder/format.ts';
+import { assertKnownFormat } from '#lib/data-folder/format.ts';
 
 import { error, ok, unknown, warning } from './finding.ts';
 import type { Finding } from './finding.ts';

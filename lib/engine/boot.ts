@@ -24,7 +24,7 @@ import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { resolveDataFolder, VERSION } from '#lib/runtime/installation.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
-import { openDataFolder } from '#lib/storage/folder/data-folder.ts';
+import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { createSampleHost, withSample } from '#demo/host.ts';
 import { createRuleSandbox } from '#lib/alerting/service/sandbox.ts';
 import { createBackups } from './backups.ts';

@@ -1,11 +1,12 @@
 import path from 'node:path';
 
-import type { NewEvent } from '#lib/model/event.ts';
 import { createEventLog } from '#lib/events/service/event-log.ts';
 import { createSampleStorage } from '#lib/metrics/service/sample-storage.ts';
 import type { SampleStorageOptions } from '#lib/metrics/service/sample-storage.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
@@ -14,7 +15,7 @@ import { createStateLog } from '#lib/storage/state-log.ts';
 import type { StateLogOptions } from '#lib/storage/state-log.ts';
 import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
-import type { StorePeer, StoreReaderPeer } from '#lib/storage/store.ts';
+import type { StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
 import type { DataStatus } from './services.ts';
 
@@ -48,7 +49,7 @@ export const createDataStorage = (options: DataStorageOptions) => {
       opened.resolve();
     },
   };
-  const store = createPeerLink<StorePeer>('store', served, { deadlineMs: 30_000 });
+  const store = createPeerLink<SampleStorePeer>('store', served, { deadlineMs: 30_000 });
   const events = createEventLog(() => store.remote());
   const health = createDiskHealth(clock, (cause) => writeFailed(folder, cause, FAILING_MS));
   let damagedRecords = 0;

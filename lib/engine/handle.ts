@@ -10,7 +10,7 @@ import type { DemoControl } from '#demo/host.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { Sandbox } from '#lib/runtime/sandbox.ts';
-import type { DataFolder } from '#lib/storage/folder/data-folder.ts';
+import type { DataFolder } from '#lib/data-folder/data-folder.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
 import type { ConfigCheck } from '#lib/targets/config-check.ts';
 

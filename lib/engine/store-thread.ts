@@ -1,6 +1,6 @@
-import type { FolderOwner } from '#lib/storage/database-keeper.ts';
-import { createStore } from '#lib/storage/store.ts';
-import type { StoreOptions } from '#lib/storage/store.ts';
+import type { FolderOwner } from '#lib/data-folder/database-keeper.ts';
+import { createStore } from '#lib/data-folder/store.ts';
+import type { StoreOptions } from '#lib/data-folder/store.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
 runThread<StoreOptions, FolderOwner>((options, _signal, main) =>

@@ -11,9 +11,9 @@ import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/lo
 import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
-import type { FolderOwner } from '#lib/storage/database-keeper.ts';
-import type { DataFolder } from '#lib/storage/folder/data-folder.ts';
-import type { StoreOptions } from '#lib/storage/store.ts';
+import type { FolderOwner } from '#lib/data-folder/database-keeper.ts';
+import type { DataFolder } from '#lib/data-folder/data-folder.ts';
+import type { StoreOptions } from '#lib/data-folder/store.ts';
 
 import type { DataOptions, MainForData } from './data.ts';
 import { connectServices } from './services.ts';

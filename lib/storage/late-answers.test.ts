@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { reduceAll } from '#lib/events/reduce.ts';
+import { inTime, startStore } from '#lib/data-folder/testdata/running-store.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
+import { reduceAll } from '#lib/events/reduce.ts';
+import { createEventProjector } from '#lib/events/service/projector.ts';
 import { message } from '#lib/messages/message.ts';
+
+import { createStateLog } from './state-log.ts';
 import { openStateReader } from './state/sqlite.ts';
 import type { OutboxRow } from './state/state-store.ts';
-
-import { createEventProjector } from '#lib/events/service/projector.ts';
-import { createStateLog } from './state-log.ts';
-import { inTime, startStore } from './testdata/running-store.ts';
 
 const DEADLINE_MS = 50;
 const systemClock = { wall: () => Date.now(), mono: () => performance.now() };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { isBackedUp } from '#lib/storage/backup/contents.ts';
+import { isBackedUp } from '#lib/storage/contents.ts';
 
 import { createNotificationSender } from '../service/notification-sender.ts';
 import { openPushKeys } from '../service/push-keys.ts';

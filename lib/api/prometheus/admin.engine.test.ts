@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { openSampleReader } from '#lib/storage/samples/reader.ts';
+import { openSampleReader } from '#lib/metrics/storage/reader.ts';
 
 import { answer, send, startQuorate } from '../testdata/quorate.ts';
 

@@ -14,7 +14,7 @@ import { AGGREGATORS, isExperimentalAggregator } from '#lib/query/promql/tree.ts
 import { compileRegex } from '#lib/model/regex.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { flags } from '#lib/runtime/flags.ts';
-import type { BlockStatus } from '#lib/storage/samples/reader.ts';
+import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 
 import { live } from '../live.ts';
 

@@ -11,8 +11,8 @@ import { z } from 'zod';
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { superviseHttpServer } from '#lib/runtime/http-server.ts';
-import { isReplaced } from '#lib/storage/backup/contents.ts';
-import { finishRestore, SCRATCH } from '#lib/storage/backup/replace.ts';
+import { isReplaced } from '#lib/storage/contents.ts';
+import { finishRestore, SCRATCH } from '#lib/data-folder/backup/replace.ts';
 
 import { respondToApi } from '../listener.ts';
 import { answer, eventually, read, send } from '../testdata/quorate.ts';

@@ -2,7 +2,7 @@ import type { EventDraft } from '#lib/model/event.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 
 export interface PastEvent extends EventDraft {

@@ -1,9 +1,9 @@
-import type { Event, NewEvent } from '#lib/model/event.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import type { Event, NewEvent } from '#lib/model/event.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
+import type { StorePeer } from '#lib/storage/store-peer.ts';
 
 import { createEventProjector } from './projector.ts';
 import type { Projector } from './projector.ts';

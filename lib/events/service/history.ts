@@ -1,10 +1,10 @@
-import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Lane } from '#lib/events/lane.ts';
+import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
+import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { kindsThatMove, timeline } from '#lib/events/timeline.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
-import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
-import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
+import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { link } from '#lib/runtime/rpc.ts';
@@ -12,7 +12,7 @@ import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
-import type { StorePeer, StoreReaderPeer } from '#lib/storage/store.ts';
+import type { StorePeer, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {

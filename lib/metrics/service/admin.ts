@@ -1,7 +1,8 @@
+import type { Samples } from '#lib/metrics/service/samples.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import type { Samples } from '#lib/metrics/service/samples.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
+
+import type { SampleStorePeer } from '../storage/store-peer.ts';
 
 /** Changes to stored samples. */
 export interface AdminService {
@@ -16,7 +17,7 @@ export interface AdminService {
 interface AdminOptions {
   readonly clock: Clock;
   readonly samples: Pick<Samples, 'memoryFrom'>;
-  readonly store: () => Pick<StorePeer, 'bury' | 'clean' | 'snapshot'>;
+  readonly store: () => Pick<SampleStorePeer, 'bury' | 'clean' | 'snapshot'>;
   /** Writes all samples to disk. */
   readonly commitSamples: () => Promise<void>;
 }

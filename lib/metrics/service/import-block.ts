@@ -9,8 +9,8 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { ImportedBlock } from '#lib/storage/samples/imported-block.ts';
 
+import type { ImportedBlock } from '../storage/imported-block.ts';
 import type { Samples } from './samples.ts';
 import type { Selection } from './selection.ts';
 

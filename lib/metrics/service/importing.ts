@@ -13,9 +13,9 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
-import type { ImportedBlock } from '#lib/storage/samples/imported-block.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
 
+import type { ImportedBlock } from '../storage/imported-block.ts';
+import type { SampleStorePeer } from '../storage/store-peer.ts';
 import { blockOf, boundsOf, missingOf } from './import-block.ts';
 import { decoded } from './remote-write.ts';
 import type { Samples } from './samples.ts';
@@ -38,7 +38,7 @@ interface ImportOptions {
   readonly clock: Clock;
   readonly scheduler: Scheduler;
   readonly samples: Samples;
-  readonly store: () => Pick<StorePeer, 'addImported' | 'mergeImported' | 'position'>;
+  readonly store: () => Pick<SampleStorePeer, 'addImported' | 'mergeImported' | 'position'>;
   readonly limits: () => {
     readonly retentionMs: Ms | null;
     readonly maxBytes: number | null;

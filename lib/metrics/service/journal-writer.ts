@@ -1,8 +1,9 @@
-import type { Ms } from '#lib/model/time.ts';
 import type { ExemplarStore } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { encodeChanges } from '#lib/metrics/tsdb/journal.ts';
-import type { JournalRecord, SealedBlock } from '#lib/storage/samples/writer.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { JournalRecord, SealedBlock } from '../storage/writer.ts';
 
 /** Writes records and blocks to disk. A call that fails or responds too late is repeated with the same numbers. */
 export interface Disk {

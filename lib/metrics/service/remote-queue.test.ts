@@ -8,8 +8,8 @@ import { loadConfig } from '#lib/config/load.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
+import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
 import { createRemoteQueue } from './remote-queue.ts';
 import type { Position } from './remote-queue.ts';

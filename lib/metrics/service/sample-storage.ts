@@ -6,8 +6,8 @@ import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
-import type { StorePeer } from '#lib/storage/store.ts';
 
+import type { SampleStorePeer } from '../storage/store-peer.ts';
 import { createAdmin } from './admin.ts';
 import type { AdminService } from './admin.ts';
 import { createImporting } from './importing.ts';
@@ -51,7 +51,7 @@ export interface SampleStorage {
 /** @param timed measures how long a write takes */
 export const createSampleStorage = (
   { folder, clock, config, samples }: SampleStorageOptions,
-  store: () => Remote<StorePeer>,
+  store: () => Remote<SampleStorePeer>,
   timed: (write: Promise<void>) => Promise<void>,
 ): SampleStorage => {
   let disk = { freeBytes: 0, bytes: 0 };

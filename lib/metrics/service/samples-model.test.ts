@@ -8,8 +8,8 @@ import fc from 'fast-check';
 
 import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
 import { runSync } from '#lib/model/task.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
+import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
 import { createSamples } from './samples.ts';
 import { scrapeTarget } from './testdata/scrape-target.ts';

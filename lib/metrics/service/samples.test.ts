@@ -5,18 +5,18 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { test } from 'node:test';
 
+import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
+import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import { runSync } from '#lib/model/task.ts';
-import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
-import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
-import { openSampleReader } from '#lib/storage/samples/reader.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
-import { changes, scrapeTarget as target } from './testdata/scrape-target.ts';
-import { createSamples } from './samples.ts';
+import { openSampleReader } from '../storage/reader.ts';
+import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
+import { createSamples } from './samples.ts';
+import { changes, scrapeTarget as target } from './testdata/scrape-target.ts';
 
 const MINUTE = 60_000;
 

@@ -1,17 +1,17 @@
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
-import type { Task } from '#lib/model/task.ts';
-import type { Ms } from '#lib/model/time.ts';
-import { openSampleReader } from '#lib/storage/samples/reader.ts';
-import { tolerant } from '#lib/storage/samples/tolerant-reader.ts';
-import type { TolerantReader } from '#lib/storage/samples/tolerant-reader.ts';
 import { ExemplarStore } from '#lib/metrics/tsdb/exemplars.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
 import type { Head } from '#lib/metrics/tsdb/head.ts';
 import { decodeChanges } from '#lib/metrics/tsdb/journal.ts';
 import { NO_CHANGES } from '#lib/metrics/tsdb/segment.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Task } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 
+import { openSampleReader } from '../storage/reader.ts';
+import { tolerant } from '../storage/tolerant-reader.ts';
+import type { TolerantReader } from '../storage/tolerant-reader.ts';
 import { createJournalWriter } from './journal-writer.ts';
 import type { Disk } from './journal-writer.ts';
 import { createSealing } from './sealing.ts';

@@ -6,8 +6,8 @@ import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { ClosedSegment } from '#lib/metrics/tsdb/segments.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
-import type { SealedBlock } from '#lib/storage/samples/writer.ts';
 
+import type { SealedBlock } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
 
 const SEGMENT_MS = 30 * 60_000;

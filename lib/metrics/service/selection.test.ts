@@ -8,16 +8,16 @@ import fc from 'fast-check';
 
 import type { Labels } from '#lib/model/labels.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
+import { runSync } from '#lib/model/task.ts';
 import { evalInstant, evalRange, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
-import { runSync } from '#lib/model/task.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
-import { changes } from './testdata/scrape-target.ts';
-import { createSamples } from './samples.ts';
+import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
+import { createSamples } from './samples.ts';
 import type { Samples } from './samples.ts';
 import type { Found } from './selection.ts';
+import { changes } from './testdata/scrape-target.ts';
 
 const MINUTE = 60_000;
 const ALL = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] as const;

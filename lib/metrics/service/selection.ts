@@ -13,9 +13,9 @@ import { SampleColumns } from '#lib/model/points.ts';
 import type { LookbackSteps, SampleSpan } from '#lib/model/points.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { SampleReader } from '#lib/storage/samples/reader.ts';
-import type { TolerantReader } from '#lib/storage/samples/tolerant-reader.ts';
 
+import type { SampleReader } from '../storage/reader.ts';
+import type { TolerantReader } from '../storage/tolerant-reader.ts';
 import { headStats } from './head-stats.ts';
 import { startsTest, withStarts } from './start-selection.ts';
 

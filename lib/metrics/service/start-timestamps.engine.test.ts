@@ -5,10 +5,9 @@ import path from 'node:path';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
+import { enableFeatures } from '#lib/model/features.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import { runSync } from '#lib/model/task.ts';
-import { enableFeatures } from '#lib/model/features.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
 
 import {
   bodyOf,
@@ -23,6 +22,7 @@ import {
   uint,
 } from '../exposition/testdata/families.ts';
 import { createTargetIngest } from '../scrape/target.ts';
+import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
 import { createSamples } from './samples.ts';
 import { scrapeTarget } from './testdata/scrape-target.ts';

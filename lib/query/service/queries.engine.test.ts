@@ -11,8 +11,8 @@ import { enableFeatures } from '#lib/model/features.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
-import type { SampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
+import type { SampleWriter } from '#lib/metrics/storage/writer.ts';
 
 import { createQueries } from './queries.ts';
 import type { QueryReads, QueryRequest, Shown } from './queries.ts';

@@ -38,7 +38,7 @@ import type { QueryLogEntry, Timings } from './query-stats.ts';
 import type { RemoteSource } from './remote-source.ts';
 
 import { createLabelQueries } from './label-queries.ts';
-import type { BlockStatus } from '#lib/storage/samples/reader.ts';
+import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 import type { SeriesExemplars } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
 import type { Selection } from '#lib/metrics/service/selection.ts';

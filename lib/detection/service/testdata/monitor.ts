@@ -13,7 +13,7 @@ import { createHistoryReads } from '#lib/events/service/history.ts';
 import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
 import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
 import { openResponseLinks } from '#lib/alerting/service/response-links.ts';
-import { openSampleWriter } from '#lib/storage/samples/writer.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 import { refusal } from '#lib/model/refusal.ts';

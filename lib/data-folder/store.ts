@@ -1,0 +1,115 @@
+import type { MessagePort } from 'node:worker_threads';
+
+import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { repeat } from '#lib/runtime/clock.ts';
+import { link } from '#lib/runtime/rpc.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
+import { isCorrupt, isUnavailable } from '#lib/runtime/sqlite-errors.ts';
+import type { ThreadContent } from '#lib/runtime/thread.ts';
+import { REFUSALS } from '#lib/storage/state/state-store.ts';
+import type { Places, StoreReaderPeer } from '#lib/storage/store-peer.ts';
+
+import { DatabaseKeeper } from './database-keeper.ts';
+import type { FolderOwner } from './database-keeper.ts';
+import type { Databases } from './databases.ts';
+
+export interface StoreOptions {
+  readonly folder: string;
+  /** Whether the thread was restarted because a database is damaged. */
+  readonly isSuspect?: boolean;
+}
+
+const MAINTAIN_MS: Ms = 2000;
+
+/** Marks an error that is about the change rather than the disk, so that nobody retries it. */
+const refusalOf = (cause: unknown): unknown => {
+  if (!(cause instanceof Error)) return cause;
+  const isAboutDisk = isUnavailable(cause) || isCorrupt(cause);
+  const isMarked = 'code' in cause && REFUSALS.has(cause.code);
+  return isAboutDisk || isMarked ? cause : refusal('change-refused', cause.message);
+};
+
+/** The content of the `store` thread, the only writer of the data folder: a slow disk holds up no other thread. */
+export const createStore = (
+  { folder, isSuspect = false }: StoreOptions,
+  owner: FolderOwner,
+): ThreadContent => {
+  const keeper = new DatabaseKeeper(folder, owner, isSuspect);
+  const opened = Promise.withResolvers<void>();
+  const write = async <T>(work: (databases: Databases) => T | Promise<T>): Promise<T> => {
+    await opened.promise;
+    try {
+      return await work(keeper.writable());
+    } catch (cause) {
+      if (isCorrupt(cause)) keeper.suspect();
+      throw cause;
+    }
+  };
+  const peer: SampleStorePeer = {
+    suspect: async () => keeper.suspect(),
+    commit: (change, until) =>
+      write(async ({ state }) => {
+        const isLate = until !== null && Date.now() > until;
+        if (isLate && !(await state.hasEvents(change.events ?? [])))
+          throw new Error('the disk was busy for too long');
+        try {
+          return await state.commit(change);
+        } catch (cause) {
+          throw refusalOf(cause);
+        }
+      }),
+    putCheckpoint: (checkpoint) => write(({ state }) => state.putCheckpoint(checkpoint)),
+    putPools: (pools) => write(({ state }) => state.putPools(pools)),
+    journal: (record) => write(({ samples }) => samples.journal(record)),
+    seal: (block) =>
+      write(async ({ samples }) => {
+        await samples.seal(block);
+        samples.merge().catch(() => undefined); // tried again after the next block
+      }),
+    addImported: (block, maxBytes) =>
+      write(({ samples }) => samples.addImported(block, maxBytes, Date.now())),
+    mergeImported: (at, maxBytes) => write(({ samples }) => samples.mergeImported(at, maxBytes, Date.now())),
+    end: (refs, at) => write(({ samples }) => samples.end(refs, at)),
+    position: (name, position) => write(({ samples }) => samples.position(name, position)),
+    bury: (tomb) => write(({ samples }) => samples.bury(tomb, Date.now())),
+    clean: (memoryFrom) => write(({ samples }) => samples.clean(memoryFrom)),
+    snapshot: (skipHead) => write(({ samples }) => samples.snapshot(skipHead)),
+    retain: (before, limits = { before: [before, before, before], maxBytes: null }) =>
+      write(async ({ state, samples }) => {
+        samples.retain(limits.before, limits.maxBytes);
+        await state.retain(before);
+      }),
+  };
+
+  const readers = new Map<string, Remote<StoreReaderPeer>>();
+  let places: Places | null = null;
+  const announce = (next: Places | null): void => {
+    if (next === null) return;
+    places = next;
+    for (const reader of readers.values()) reader.readFrom(next).catch(() => undefined); // it may have died
+  };
+  let served: MessagePort | null = null;
+  return {
+    services: {},
+    attach: (name, port: MessagePort) => {
+      if (name === 'data') {
+        // Pending writes of a dead thread must not be stored after its successor has read the files.
+        served?.close();
+        served = port;
+      }
+      readers.set(
+        name,
+        link<StoreReaderPeer>(port, name === 'data' ? peer : { suspect: peer.suspect }).remote,
+      );
+      announce(places);
+    },
+    run: async (signal) => {
+      announce(await keeper.open());
+      opened.resolve();
+      await repeat(MAINTAIN_MS, signal, async () => announce(await keeper.maintain()));
+      await keeper.close();
+    },
+  };
+};

@@ -266,3 +266,9 @@ export const projectionFromJson = (json: ProjectionJson): Projection => ({
   incidentCount: json.incidentCount ?? 0,
   monitor: { ...emptyProjection.monitor, ...json.monitor }, // checkpoints of earlier versions lack some fields
 });
+
+declare module '#lib/storage/state/state-store.ts' {
+  interface Records {
+    readonly projection: ProjectionJson;
+  }
+}

@@ -1,11 +1,12 @@
-import type { Ms } from '#lib/model/time.ts';
-import type { ReceiverJson, Version } from '#lib/storage/state/state-store.ts';
-
 import type { NotifyConfig } from '#lib/config/config.ts';
-import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';
-import type { ReceiverDraft } from './receivers.ts';
-import { fileReceivers } from './file-receivers.ts';
+import type { Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
+import type { Version } from '#lib/storage/state/state-store.ts';
+import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';
+
+import type { ReceiverJson } from '../stored.ts';
+import { fileReceivers } from './file-receivers.ts';
+import type { ReceiverDraft } from './receivers.ts';
 
 /** The stored version of a receiver from the configuration file. */
 export interface FileReceiverDraft extends ReceiverDraft {

@@ -2,27 +2,28 @@ import { randomUUID } from 'node:crypto';
 
 import type { Integration, Receiver } from '#lib/alerting/routing/route.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { EventDraft } from '#lib/model/event.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
-import type { ReceiverJson, Version } from '#lib/storage/state/state-store.ts';
+import type { Version } from '#lib/storage/state/state-store.ts';
 
-import type { ReceiversService, ReceiverTested } from './services.ts';
+import type { ReceiverJson } from '../stored.ts';
 import { storeFileReceivers } from './file-receiver-versions.ts';
 import { fileReceivers, silentRoutes } from './file-receivers.ts';
 import type { NotificationSender } from './notification-sender.ts';
-import type { Routing } from './outbox-row.ts';
 import type { Notifications } from './notifications.ts';
+import type { Routing } from './outbox-row.ts';
 import { receiversAt } from './past-receivers.ts';
 import type { PushKeys } from './push-keys.ts';
 import { previewOf } from './receiver-preview.ts';
-import type { Repositories } from './repositories.ts';
 import { testIntegration } from './receiver-test.ts';
 import { checkReceiver, receiverOf, routing, shownReceiver, withStoredSecrets } from './receivers.ts';
 import type { ReceiverDraft } from './receivers.ts';
+import type { Repositories } from './repositories.ts';
+import type { ReceiversService, ReceiverTested } from './services.ts';
 
 /** The receivers of notifications, from the UI and from the configuration file. */
 export interface ReceiverService {

@@ -1,23 +1,23 @@
 import { glob, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 
-import { watchFiles } from '#lib/runtime/watch-files.ts';
-import type { EventDraft } from '#lib/model/event.ts';
-import { message } from '#lib/messages/message.ts';
-import type { Ms } from '#lib/model/time.ts';
 import type { RulesRead } from '#lib/alerting/rules/file.ts';
 import { ruleProblemText } from '#lib/alerting/rules/problem.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
-import type { RuleFileDraft, Version } from '#lib/storage/state/state-store.ts';
 import type { Config } from '#lib/config/config.ts';
+import { message } from '#lib/messages/message.ts';
 import { decodeText } from '#lib/model/decode-text.ts';
+import type { EventDraft } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-
-import type { GroupDefaults, RuleSandbox } from './rule-sandbox.ts';
-
+import type { Ms } from '#lib/model/time.ts';
 import type { Sandbox } from '#lib/runtime/sandbox.ts';
-import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';
+import { watchFiles } from '#lib/runtime/watch-files.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
+import type { Version } from '#lib/storage/state/state-store.ts';
+import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';
+
+import type { RuleFileDraft } from '../stored.ts';
+import type { GroupDefaults, RuleSandbox } from './rule-sandbox.ts';
 
 /** The rule files of the configuration. If a file becomes invalid, its last valid rules stay in effect. */
 export interface RuleFiles {

@@ -4,9 +4,6 @@ import type { Kysely, Selectable, Transaction } from 'kysely';
 import { z } from 'zod';
 
 import type { Event, NewEvent } from '#lib/model/event.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
-import type { PingRecord } from '#lib/alerting/watchdogs/pings.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -16,6 +13,7 @@ import { FORGOTTEN_KINDS, OUTBOX_STATES, VERSION_CHANGES, VERSION_TABLES } from 
 import type {
   Drafts,
   OutboxRow,
+  Records,
   StateChange,
   StateReader,
   Version,
@@ -78,7 +76,7 @@ const applyAlerts = async (
 };
 
 /** Earlier versions had no `inFlight`: they counted messages in flight as delivered. */
-type StoredMemory = Omit<NotificationLogEntry, 'inFlight'> & Partial<NotificationLogEntry>;
+type StoredMemory = Omit<Records['group'], 'inFlight'> & Partial<Records['group']>;
 
 const applyGroups = async (
   db: Transaction<Schema>,
@@ -254,7 +252,7 @@ export const changeReads = (db: Kysely<Schema>): ChangeReads => ({
   },
   alerts: async () => {
     const rows = await db.selectFrom('alert').select('alert').orderBy('id').execute();
-    return rows.map((row) => JSON.parse(row.alert) as Alert); // written by applyAlerts
+    return rows.map((row) => JSON.parse(row.alert) as Records['alert']); // written by applyAlerts
   },
   groups: async () => {
     const rows = await db.selectFrom('notification_group').select('memory').orderBy('id').execute();
@@ -265,7 +263,7 @@ export const changeReads = (db: Kysely<Schema>): ChangeReads => ({
   },
   pings: async () => {
     const rows = await db.selectFrom('ping').select('record').execute();
-    return rows.map((row) => JSON.parse(row.record) as PingRecord); // written by applyPings
+    return rows.map((row) => JSON.parse(row.record) as Records['ping']); // written by applyPings
   },
   outbox: async (state, limit) => {
     const rows = await db

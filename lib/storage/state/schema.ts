@@ -4,13 +4,11 @@ import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { sql } from 'kysely';
 import type { Generated, Kysely } from 'kysely';
 
-import type { ProjectionJson } from '#lib/events/projection.ts';
-
 import { NewerFormat } from '../sqlite/migration.ts';
 import type { RowChecks } from '../sqlite/salvage.ts';
 import { connect } from './connection.ts';
 import { VERSION_TABLES } from './state-store.ts';
-import type { VersionTableName } from './state-store.ts';
+import type { Records, VersionTableName } from './state-store.ts';
 
 /** All versions of the objects of one kind. */
 interface VersionTable {
@@ -83,7 +81,9 @@ const CLUSTER_KEYS = { words: 'status', cuts: 'brokenLinks', needs: 'quorumSize'
 const renameStoredKeys = async (db: Kysely<Schema>): Promise<void> => {
   await sql`alter table checkpoint rename column world to projection`.execute(db);
   for (const { event_id, projection } of await db.selectFrom('checkpoint').selectAll().execute()) {
-    const { clusters, ...others } = JSON.parse(zstdDecompressSync(projection).toString()) as ProjectionJson; // written by putCheckpoint
+    const { clusters, ...others } = JSON.parse(
+      zstdDecompressSync(projection).toString(),
+    ) as Records['projection']; // written by putCheckpoint
     const renamed = renameKeys(JSON.stringify(clusters), CLUSTER_KEYS);
     const json = `{"clusters":${renamed},${JSON.stringify(others).slice(1)}`;
     await db

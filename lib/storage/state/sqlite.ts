@@ -6,8 +6,6 @@ import { zstdCompress, zstdDecompressSync } from 'node:zlib';
 import { sql } from 'kysely';
 import type { SelectQueryBuilder } from 'kysely';
 
-import type { ProjectionJson } from '#lib/events/projection.ts';
-
 import { beforeMigration } from '../sqlite/migration.ts';
 import { copyDatabaseTo } from '../sqlite/repair.ts';
 import { applyWithin, changeReads, forgetDeleted, insertEvents } from './changes.ts';
@@ -15,7 +13,7 @@ import { connect } from './connection.ts';
 import { rowToEvent, severityOf } from './event-rows.ts';
 import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate, STATE_SCHEMA, stateSchemaOf } from './schema.ts';
 import type { Schema } from './schema.ts';
-import type { Checkpoint, EventFilter, StateReader, StateWriter } from './state-store.ts';
+import type { Checkpoint, EventFilter, Records, StateReader, StateWriter } from './state-store.ts';
 
 const compress = promisify(zstdCompress);
 const READ_LIMIT = 1_000_000;
@@ -228,7 +226,7 @@ export const readStateAt = (placeOf: () => string): StateReader & { close(): Pro
         .limit(1)
         .executeTakeFirst();
       if (row === undefined) return null;
-      const projection = JSON.parse(zstdDecompressSync(row.projection).toString()) as ProjectionJson; // written by putCheckpoint
+      const projection = JSON.parse(zstdDecompressSync(row.projection).toString()) as Records['projection']; // written by putCheckpoint
       return { eventId: String(row.event_id), at: row.at, projection };
     },
     pools: async () => {

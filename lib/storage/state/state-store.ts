@@ -1,13 +1,5 @@
-import type { Event, EventKind, JsonObject, NewEvent, Severity } from '#lib/model/event.ts';
-import type { ProjectionJson } from '#lib/events/projection.ts';
+import type { Event, EventKind, NewEvent, Severity } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
-import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
-import type { Rotation } from '#lib/alerting/routing/rotation.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
-import type { Alert, GroupSettings, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
-import type { PingRecord } from '#lib/alerting/watchdogs/pings.ts';
 
 export interface EventFilter {
   readonly from: Ms | null;
@@ -28,7 +20,7 @@ export interface Checkpoint {
   /** The id of the last event in the projection. */
   readonly eventId: string;
   readonly at: Ms;
-  readonly projection: ProjectionJson;
+  readonly projection: Records['projection'];
 }
 
 export const VERSION_CHANGES = ['created', 'edited', 'enabled', 'disabled', 'deleted', 'restored'] as const;
@@ -44,28 +36,10 @@ export interface Version<Draft> {
   readonly actor: string | null;
 }
 
-/** The content of a valid rule file. */
-export interface RuleFileDraft {
-  readonly groups: readonly RuleGroup[];
-}
-
-/** A notification receiver as a user configured it. The store doesn't interpret its fields. */
-export type ReceiverJson = JsonObject;
-
-/** The kinds of objects that are stored with all their versions, and their drafts. */
-export interface Drafts {
-  readonly rules: RuleDraft;
-  /** Identified by `groupKey`. */
-  readonly ruleGroups: GroupSettings;
-  /** Identified by the file's path. */
-  readonly ruleFiles: RuleFileDraft;
-  /** Identified by their name. */
-  readonly objectives: StoredObjective;
-  readonly receivers: ReceiverJson;
-  readonly watchdogs: KeyedWatchdog;
-  readonly silences: SilenceDraft;
-  readonly rotations: Rotation;
-}
+/** The kinds of objects that are stored with all their versions, and their drafts. Features add theirs in `stored.ts`. */
+export interface Drafts {}
+/** What is stored without versions. The store keeps it as JSON, by its `id`. */
+export interface Records {}
 export type VersionedKind = keyof Drafts;
 
 /** The table of each kind of versioned object. It is created when it is missing. */
@@ -123,14 +97,14 @@ interface Edits<T> {
  */
 export interface StateChange extends NewVersions {
   readonly events?: readonly NewEvent[];
-  readonly alerts?: Edits<Alert>;
-  readonly groups?: Edits<NotificationLogEntry>;
+  readonly alerts?: Edits<Records['alert']>;
+  readonly groups?: Edits<Records['group']>;
   /** New messages. A message whose key exists is ignored, unless the stored one has failed: then it is retried. */
   readonly outbox?: readonly OutboxRow[];
   readonly attempts?: readonly Attempt[];
   /** Keys of messages that leave no record. */
   readonly discarded?: readonly string[];
-  readonly pings?: Edits<PingRecord>;
+  readonly pings?: Edits<Records['ping']>;
 }
 
 /**
@@ -201,9 +175,9 @@ export interface StateReader {
   latest<Kind extends VersionedKind>(kind: Kind, until?: Ms): Promise<Version<Drafts[Kind]>[]>;
   /** Every version of one object, newest first. */
   versions<Kind extends VersionedKind>(kind: Kind, id: string): Promise<Version<Drafts[Kind]>[]>;
-  alerts(): Promise<Alert[]>;
-  groups(): Promise<NotificationLogEntry[]>;
-  pings(): Promise<PingRecord[]>;
+  alerts(): Promise<Records['alert'][]>;
+  groups(): Promise<Records['group'][]>;
+  pings(): Promise<Records['ping'][]>;
   /** Messages in one state, oldest first. */
   outbox(state: OutboxRow['state'], limit: number): Promise<OutboxRow[]>;
   /** The number of messages waiting at `at`, by receiver and webhook. Settled ones are kept as long as events. */

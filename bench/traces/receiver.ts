@@ -2,8 +2,8 @@ import { z } from 'zod';
 
 import { toHostPort } from '#lib/model/host-port.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { createPushListeners, LOCAL_SENDERS } from '#lib/runtime/network/push-listeners.ts';
-import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
+import { createPushListeners, LOCAL_SENDERS } from '#lib/ingest/network/push-listeners.ts';
+import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';
 

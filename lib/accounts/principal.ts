@@ -1,5 +1,4 @@
 import type { Role, Scope } from '#lib/model/role.ts';
-import type { SenderRefusal } from '#lib/runtime/network/push-listeners.ts';
 
 /** `ingest`: send samples, spans, log lines and alerts. */
 export type Permission = 'read' | 'ingest' | 'write' | 'administer';
@@ -67,3 +66,9 @@ export const senderRefusal = (sender: Principal | null): SenderRefusal | null =>
     ? { status: 401, message: 'send an API token as "Authorization: Bearer TOKEN"' }
     : { status: 403, message: `the API token "${sender.name}" may not send data` };
 };
+
+/** Why a sender is rejected, with the HTTP status. */
+export interface SenderRefusal {
+  readonly status: number;
+  readonly message: string;
+}

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 
 import { setEngine } from '#lib/engine/handle.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
+import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import { createSpanRoutes } from '#lib/traces/service/receive.ts';
 import type { Span } from '#lib/traces/span.ts';

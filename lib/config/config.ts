@@ -7,7 +7,7 @@ import type { Access } from '#lib/model/access.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
-import type { PushSources } from '#lib/runtime/network/push-listeners.ts';
+import type { PushSources } from '#lib/ingest/network/push-listeners.ts';
 import type { Objective } from '#lib/alerting/objectives/objective.ts';
 import type { InhibitRule } from '#lib/alerting/routing/inhibit.ts';
 import type { Rotation } from '#lib/alerting/routing/rotation.ts';

@@ -1,30 +1,29 @@
 import path from 'node:path';
 
+import type { SenderRefusal } from '#lib/accounts/principal.ts';
 import { accountSettings } from '#lib/accounts/settings.ts';
 import type { Start } from '#lib/accounts/settings.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { Clock } from '#lib/model/time.ts';
-
+import { createForwarder } from '#lib/ingest/network/forwarder.ts';
+import { createPushListeners } from '#lib/ingest/network/push-listeners.ts';
+import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
+import { createStoreReader } from '#lib/ingest/stores/store-reader.ts';
 import { FORWARDED_LINES, labelledLines } from '#lib/logs/service/forwarding.ts';
 import { createLogs } from '#lib/logs/service/logs.ts';
 import { withLogsElsewhere } from '#lib/logs/service/stored-elsewhere.ts';
 import { symptomsIn } from '#lib/logs/symptoms.ts';
+import type { Clock } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import { createForwarder } from '#lib/runtime/network/forwarder.ts';
-import { createStoreReader } from '#lib/runtime/network/store-reader.ts';
-import { createPushListeners } from '#lib/runtime/network/push-listeners.ts';
-import type { SenderRefusal } from '#lib/runtime/network/push-listeners.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
-import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { RequestSymptoms } from '#lib/traces/request-symptoms.ts';
 import { FORWARDED_SPANS } from '#lib/traces/service/forwarding.ts';
-import { withTracesElsewhere } from '#lib/traces/service/stored-elsewhere.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
+import { withTracesElsewhere } from '#lib/traces/service/stored-elsewhere.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
-import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';
+import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
 
 import type { TelemetryServices } from './services.ts';
 

@@ -12,8 +12,8 @@ import {
   selectRows,
   sql,
   tableEncoding,
-} from '#lib/runtime/network/clickhouse.ts';
-import type { Sql } from '#lib/runtime/network/clickhouse.ts';
+} from '#lib/ingest/stores/clickhouse.ts';
+import type { Sql } from '#lib/ingest/stores/clickhouse.ts';
 
 import type { Condition, Part } from '../condition.ts';
 import type { LabelledLine } from '../formats/loki.ts';

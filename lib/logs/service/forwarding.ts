@@ -1,4 +1,4 @@
-import type { ForwardFormat } from '#lib/runtime/network/forwarder.ts';
+import type { ForwardFormat } from '#lib/ingest/network/forwarder.ts';
 
 import { lokiJson } from '../formats/loki.ts';
 import type { LabelledLine } from '../formats/loki.ts';

@@ -9,7 +9,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 
 import type { Labels } from '#lib/model/labels.ts';
-import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
+import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { openJournal } from '#lib/storage/journal-file.ts';
 
 import type { LogEntry, LogStream } from '../log-stream.ts';

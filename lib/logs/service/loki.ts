@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { required } from '#lib/runtime/network/store-reader.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import { required } from '#lib/ingest/stores/store-reader.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import { instantOf } from '../formats/instant.ts';
 import { LEVEL_LABEL, levelOfEntry, LEVELS } from '../level.ts';

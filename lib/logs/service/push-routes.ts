@@ -3,7 +3,7 @@ import { decodeText } from '#lib/model/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { lossText, otlpReceiver } from '#lib/runtime/otlp-push.ts';
+import { lossText, otlpReceiver } from '#lib/ingest/otlp-push.ts';
 import { encodingOf, receivedBody, refusalOf } from '#lib/runtime/push-body.ts';
 import { contentTypeOf, PUSH_MAX_BYTES, SYSLOG_PATH } from '#lib/runtime/push-route.ts';
 import type { PushRequest, PushRoute } from '#lib/runtime/push-route.ts';
@@ -12,7 +12,7 @@ import type { Reservation } from '#lib/runtime/body-budget.ts';
 import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 import type { Packing } from '#lib/runtime/push-bodies.ts';
-import { SyslogFrames } from '#lib/runtime/syslog-frames.ts';
+import { SyslogFrames } from '#lib/ingest/syslog-frames.ts';
 
 import { parseLokiJson, parseLokiProtobuf } from '../formats/loki.ts';
 import { groupLines, parseNdjson } from '../formats/ndjson.ts';

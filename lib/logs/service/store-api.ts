@@ -1,6 +1,6 @@
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import type { LogQuery, LogRange, LogResult, LogSeries, LogStats } from './logs.ts';
 

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import { createStoreReader } from '#lib/runtime/network/store-reader.ts';
+import { createStoreReader } from '#lib/ingest/stores/store-reader.ts';
 
 import type { FoundLine, LogsService } from './logs.ts';
 import { withLogsElsewhere } from './stored-elsewhere.ts';

@@ -1,6 +1,6 @@
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import { splitStages, streamConditions } from '../condition.ts';
 import type { Condition, Part } from '../condition.ts';

@@ -5,9 +5,9 @@ import type { Labels } from '#lib/model/labels.ts';
 import { rfc3339Nano } from '#lib/model/rfc3339.ts';
 import { omitLabels } from '#lib/query/promql/label-set.ts';
 import { readString } from '#lib/query/promql/literal.ts';
-import type { Encoding } from '#lib/runtime/network/forwarder.ts';
-import { parseJsonLines } from '#lib/runtime/network/json-lines.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import type { Encoding } from '#lib/ingest/network/forwarder.ts';
+import { parseJsonLines } from '#lib/ingest/stores/json-lines.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import type { Comparison, Condition, Part } from '../condition.ts';
 import { lokiJson } from '../formats/loki.ts';

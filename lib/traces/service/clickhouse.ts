@@ -11,9 +11,9 @@ import {
   selectRows,
   sql,
   tableEncoding,
-} from '#lib/runtime/network/clickhouse.ts';
-import type { Sql } from '#lib/runtime/network/clickhouse.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+} from '#lib/ingest/stores/clickhouse.ts';
+import type { Sql } from '#lib/ingest/stores/clickhouse.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import { resourceOf } from '../otlp/encode.ts';
 import { zipkinAttributes } from '../otlp/encode-protobuf.ts';

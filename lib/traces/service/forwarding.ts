@@ -1,4 +1,4 @@
-import type { ForwardFormat } from '#lib/runtime/network/forwarder.ts';
+import type { ForwardFormat } from '#lib/ingest/network/forwarder.ts';
 
 import { encodeOtlpProtobuf, rejectedSpans } from '../otlp/encode-protobuf.ts';
 import type { Span } from '../span.ts';

@@ -2,7 +2,7 @@ import type { PushLoss } from '#lib/model/push-loss.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { lossText, otlpReceiver } from '#lib/runtime/otlp-push.ts';
+import { lossText, otlpReceiver } from '#lib/ingest/otlp-push.ts';
 import { decompressed, encodingOf, receivedBody, refusalOf } from '#lib/runtime/push-body.ts';
 import { contentTypeOf, PUSH_MAX_BYTES } from '#lib/runtime/push-route.ts';
 import type { PushRequest, PushResponse, PushRoute } from '#lib/runtime/push-route.ts';

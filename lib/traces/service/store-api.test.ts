@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { loki } from '#lib/logs/service/loki.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import { jaeger } from './jaeger.ts';
 import { tempo } from './tempo.ts';

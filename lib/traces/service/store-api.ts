@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 
-import { required } from '#lib/runtime/network/store-reader.ts';
-import type { ReadPath } from '#lib/runtime/network/store-reader.ts';
+import { required } from '#lib/ingest/stores/store-reader.ts';
+import type { ReadPath } from '#lib/ingest/stores/store-reader.ts';
 
 import type { Span } from '../span.ts';
 import type { TraceQuery } from '../trace-search.ts';

@@ -7,7 +7,7 @@ import type { TestContext } from 'node:test';
 
 import type { TraceStore } from '#lib/config/config.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import { createStoreReader } from '#lib/runtime/network/store-reader.ts';
+import { createStoreReader } from '#lib/ingest/stores/store-reader.ts';
 
 import { encodeOtlpProtobuf } from '../otlp/encode-protobuf.ts';
 import { hostOf, makeSpan, START_US } from '../testdata/spans.ts';

@@ -1,5 +1,5 @@
 import type { TraceStore } from '#lib/config/config.ts';
-import type { StoreReader, UnreadStore } from '#lib/runtime/network/store-reader.ts';
+import type { StoreReader, UnreadStore } from '#lib/ingest/stores/store-reader.ts';
 
 import type { Span } from '../span.ts';
 import { outlineOf } from '../span-outline.ts';

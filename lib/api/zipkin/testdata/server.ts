@@ -9,7 +9,7 @@ import { z } from 'zod';
 
 import { setEngine } from '#lib/engine/handle.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { createPushReceiver } from '#lib/runtime/push-receiver.ts';
+import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { createSpanRoutes, readSpans } from '#lib/traces/service/receive.ts';
 import { createSpanStore } from '#lib/traces/service/span-store.ts';
 import { createTracesService } from '#lib/traces/service/traces-service.ts';

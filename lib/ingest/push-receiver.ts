@@ -1,8 +1,8 @@
 import type { PushFormat, PushLoss, PushLosses } from '#lib/model/push-loss.ts';
+import type { PushRequest, PushResponse, PushRoute } from '#lib/runtime/push-route.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { lossText } from './otlp-push.ts';
-import type { PushRequest, PushResponse, PushRoute } from './push-route.ts';
-import { limitReached } from './troubles.ts';
 
 /** Entries that are left out of a request. Their sender doesn't repeat them. */
 const DROPPED: ReadonlySet<PushLoss> = new Set(['invalid-id', 'too-old', 'in-future', 'too-long', 'invalid']);

@@ -10,14 +10,14 @@ import { gzipSync } from 'node:zlib';
 
 import { hostOf, portOf, toHostPort } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
+import { receivedBody } from '#lib/runtime/push-body.ts';
+import type { PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
+import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';
 
 import { otlpReceiver } from '../otlp-push.ts';
-import { receivedBody } from '../push-body.ts';
 import { createPushReceiver } from '../push-receiver.ts';
-import { whileBudgetIsFull } from '../testdata/full-budget.ts';
 import { createPushListeners, LOCAL_SENDERS } from './push-listeners.ts';
 import { listenSyslog } from './syslog-listener.ts';
-import type { PushRequest, PushResponse } from '../push-route.ts';
 
 const freePort = async (): Promise<HostPort> => {
   const server = createServer();

@@ -4,9 +4,8 @@ import type { Consumer, Message } from '@platformatic/kafka';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { batchesOf } from '../push-bodies.ts';
-import type { PushPath, PushRequest, PushResponse } from '../push-route.ts';
+import { batchesOf } from '#lib/runtime/push-bodies.ts';
+import type { PushPath, PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
 

@@ -5,15 +5,16 @@ import { createServer as createHttp2Server } from 'node:http2';
 import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
 import type { Readable } from 'node:stream';
 
+import type { SenderRefusal } from '#lib/accounts/principal.ts';
 import { hostOf, portOf } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { closeIfScarce, limitConnections } from '#lib/runtime/file-reserve.ts';
+import { readPush } from '#lib/runtime/push-bodies.ts';
+import type { PushPath, PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
 
-import { closeIfScarce, limitConnections } from '../file-reserve.ts';
 import { lossText, rpcCodeOf } from '../otlp-push.ts';
-import { readPush } from '../push-bodies.ts';
-import type { PushPath, PushRequest, PushResponse } from '../push-route.ts';
 import { followTopics } from './kafka-topics.ts';
 import type { KafkaTopics } from './kafka-topics.ts';
 import { listenSyslog } from './syslog-listener.ts';
@@ -37,12 +38,6 @@ export interface SourceStatus {
 }
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
-
-/** Why a sender is rejected, with the HTTP status. */
-export interface SenderRefusal {
-  readonly status: number;
-  readonly message: string;
-}
 
 /** Who may push. Only HTTP and gRPC can carry a token. */
 export interface PushAccess {

@@ -9,12 +9,12 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/untraced.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
+import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { Spool } from '../spool.ts';
-import { limitReached } from '../troubles.ts';
-import type { Connector } from './connector.ts';
-import { describeResponse } from './describe-response.ts';
-import { retryAfterMs } from './retry-after.ts';
 
 interface Destination<Type extends string = string> {
   /** Unique. */

@@ -2,10 +2,9 @@ import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
 import type { PushLosses } from '#lib/model/push-loss.ts';
 import { refusal } from '#lib/model/refusal.ts';
-
-import { refusalOf } from './push-body.ts';
-import { contentTypeOf } from './push-route.ts';
-import type { PushRequest, PushResponse, PushRoute } from './push-route.ts';
+import { refusalOf } from '#lib/runtime/push-body.ts';
+import { contentTypeOf } from '#lib/runtime/push-route.ts';
+import type { PushRequest, PushResponse, PushRoute } from '#lib/runtime/push-route.ts';
 
 const TYPES = { json: 'application/json', protobuf: 'application/x-protobuf' } as const;
 const [VARINT, BYTES] = [0, 2];

@@ -1,18 +1,18 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { isIPv6, createServer } from 'node:net';
+import { createServer, isIPv6 } from 'node:net';
 import type { Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
+import { largestBody } from '#lib/runtime/body-budget.ts';
+import { limitConnections } from '#lib/runtime/file-reserve.ts';
+import { batchesOf } from '#lib/runtime/push-bodies.ts';
+import { SYSLOG_PATH } from '#lib/runtime/push-route.ts';
+import type { PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
-import { largestBody } from '../body-budget.ts';
-import { limitConnections } from '../file-reserve.ts';
-import { batchesOf } from '../push-bodies.ts';
-import type { PushRequest, PushResponse } from '../push-route.ts';
-import { SYSLOG_PATH } from '../push-route.ts';
 import { joinFrames, SyslogFrames } from '../syslog-frames.ts';
-import { limitReached } from '../troubles.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
 

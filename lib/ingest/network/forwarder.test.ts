@@ -11,16 +11,16 @@ import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 
-import { loadConfig } from '#lib/config/load.ts';
 import type { Config } from '#lib/config/config.ts';
+import { loadConfig } from '#lib/config/load.ts';
 import { parseLokiJson } from '#lib/logs/formats/loki.ts';
-import type { Ms } from '#lib/model/time.ts';
 import { FORWARDED_LINES, labelledLines } from '#lib/logs/service/forwarding.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
 import { decodeOtlpProtobuf } from '#lib/traces/otlp/protobuf.ts';
 import { FORWARDED_SPANS } from '#lib/traces/service/forwarding.ts';
 import { makeSpan } from '#lib/traces/testdata/spans.ts';
 
-import { createConnector } from './connector.ts';
 import { createForwarder } from './forwarder.ts';
 import type { ForwardFormat, ForwardStatus } from './forwarder.ts';
 

@@ -1,9 +1,9 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import { isExhausted, isMissing } from './file-errors.ts';
-import { setAside, tryAside } from './set-aside.ts';
-import { reportDamage } from './troubles.ts';
+import { isExhausted, isMissing } from '#lib/runtime/file-errors.ts';
+import { setAside, tryAside } from '#lib/runtime/set-aside.ts';
+import { reportDamage } from '#lib/runtime/troubles.ts';
 
 /** The body of a request with a number of spans or log lines. */
 interface Batch {

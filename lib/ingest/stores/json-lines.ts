@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-import { describeBody } from './describe-response.ts';
+import { describeBody } from '#lib/runtime/network/describe-response.ts';
 
 /**
  * Reads a response that has one JSON value in each line.

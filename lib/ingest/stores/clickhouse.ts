@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { rfc3339Nano } from '#lib/model/rfc3339.ts';
 
-import type { Encoding } from './forwarder.ts';
+import type { Encoding } from '../network/forwarder.ts';
 import { parseJsonLines } from './json-lines.ts';
 import type { ReadPath } from './store-reader.ts';
 

@@ -2,9 +2,8 @@ import type { Access } from '#lib/model/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/untraced.ts';
-
-import type { Connector } from './connector.ts';
-import { describeResponse } from './describe-response.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
+import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 
 /** A server that has traces or logs, too. */
 interface Store {

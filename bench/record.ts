@@ -7,7 +7,7 @@ import type { Endpoint, MemberAccess } from '#lib/consensus/adapter.ts';
 import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll, familiesOf } from '#lib/consensus/rules.ts';
 import type { JsonValue } from '#lib/consensus/rules.ts';
-import { createProber } from '#lib/detection/service/probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 import { onlyNames } from '#lib/metrics/exposition/families.ts';
 import type { Access } from '#lib/model/access.ts';
 import { toHostPort } from '#lib/model/host-port.ts';

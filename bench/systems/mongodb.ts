@@ -6,7 +6,7 @@ import type { Document } from 'bson';
 import type { JsonValue } from '#lib/consensus/rules.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import { connectMongo } from '#lib/runtime/network/mongo-connection.ts';
+import { connectMongo } from '#lib/systems/mongodb/network/connection.ts';
 
 import { eventually } from '../../e2e/product.ts';
 import type { RealSystem } from '../real/system.ts';

@@ -1,5 +1,5 @@
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
-import type { Prober, ProberOptions } from '#lib/detection/service/probe.ts';
+import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';
 import type { Network } from './network.ts';

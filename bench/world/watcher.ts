@@ -15,7 +15,7 @@ import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { SeriesBatch } from '#lib/model/sample.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import type { createProber } from '#lib/detection/service/probe.ts';
+import type { createProber } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 
 import { loadConfig } from '#lib/config/load.ts';
-import type { Prober } from '#lib/detection/service/probe.ts';
+import type { Prober } from '#lib/systems/service/probers.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';

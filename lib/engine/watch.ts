@@ -6,7 +6,7 @@ import { createMonitor } from '#lib/detection/monitor.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
-import { createProber } from '#lib/detection/service/probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';

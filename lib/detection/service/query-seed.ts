@@ -10,8 +10,7 @@ import { isMembers } from '#lib/model/reading.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/reading.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-
-import { createProber } from './probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
 /** The system and members found at an address. */
 export type SeedAnswer =

@@ -5,8 +5,7 @@ import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reser
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { Timer } from '#lib/runtime/wheel.ts';
 import type { Wheel } from '#lib/runtime/wheel.ts';
-
-import type { createProber, Flight, Prober } from './probe.ts';
+import type { createProber, Flight, Prober } from '#lib/systems/service/probers.ts';
 
 export interface ProbeCounters {
   probes: number;

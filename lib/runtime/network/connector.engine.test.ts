@@ -13,7 +13,7 @@ import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { createUndiciClient } from '#lib/metrics/scrape/client.ts';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
 import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
-import { createProber } from '#lib/detection/service/probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
 import { createConnector } from './connector.ts';
 import type { Connector } from './connector.ts';

@@ -16,12 +16,11 @@ import {
   updateFeaturesV1,
 } from '@platformatic/kafka';
 
+import { loadConfig } from '#lib/config/load.ts';
 import { bodyOf } from '#lib/consensus/body.ts';
 import { createConsumerGroups } from '#lib/consensus/consumer-groups.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
 import { createUncleanElections } from '#lib/consensus/unclean-elections.ts';
-import { loadConfig } from '#lib/config/load.ts';
-import { createProber } from '#lib/detection/service/probe.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/host-port.ts';
@@ -31,6 +30,7 @@ import { systemClock } from '#lib/runtime/clock.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
+import { createProber } from '../service/probers.ts';
 import { kafka as system } from './kafka.ts';
 import { createKafka, hasKafka } from './testdata/real-kafka.ts';
 

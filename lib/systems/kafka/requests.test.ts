@@ -8,13 +8,13 @@ import { Writer } from '@platformatic/kafka';
 
 import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
-import { createProber } from '#lib/detection/service/probe.ts';
-import type { Prober } from '#lib/detection/service/probe.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import { toHostPort } from '#lib/model/host-port.ts';
 import type { KafkaRequest, ProbeAnswer } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
+import { createProber } from '../service/probers.ts';
+import type { Prober } from '../service/probers.ts';
 import { kafka } from './kafka.ts';
 import { startKafkaNode } from './testdata/kafka-node.ts';
 import type { KafkaState } from './testdata/kafka-node.ts';

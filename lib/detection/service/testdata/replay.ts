@@ -2,7 +2,7 @@ import { mock } from 'node:test';
 
 import { loadConfig } from '#lib/config/load.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
-import type { Prober, ProberOptions } from '#lib/detection/service/probe.ts';
+import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -17,8 +17,8 @@ import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
-import { createProber } from './probe.ts';
-import type { Prober } from './probe.ts';
+import { createProber } from './probers.ts';
+import type { Prober } from './probers.ts';
 
 const clock = { wall: () => Date.now(), mono: () => performance.now() };
 const proberOf = (target: ProbeTarget, onReset = (): void => undefined): Prober =>

@@ -8,9 +8,8 @@ import type { Connection } from 'mysql2';
 
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-
-import { createProber } from './probe.ts';
-import type { Prober } from './probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
+import type { Prober } from '#lib/systems/service/probers.ts';
 
 const HANDSHAKE = {
   protocolVersion: 10,

@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
-import { createProber } from './probe.ts';
-import type { Prober } from './probe.ts';
+import { createProber } from '../service/probers.ts';
+import type { Prober } from '../service/probers.ts';
 
 const ADDRESS = Buffer.alloc(136);
 const STATUS = JSON.stringify({

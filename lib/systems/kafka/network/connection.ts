@@ -6,8 +6,7 @@ import type { Connection, SASLMechanismValue } from '@platformatic/kafka';
 import { tlsOptions } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import type { Connector } from './connector.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export type KafkaLibrary = typeof import('@platformatic/kafka');
 

@@ -1,23 +1,22 @@
 import type { Socket } from 'node:net';
 
 import type { ProbeTarget } from '#lib/model/probe.ts';
+import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
+import { createHttpProber } from '#lib/probes/http-probe.ts';
+import { withBackOff, withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';
+import type { TlsPlace } from '#lib/probes/probe-layers.ts';
+import { classify, Landing, messageOf } from '#lib/probes/probe-result.ts';
+import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createTokenProber } from '#lib/probes/token-probe.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
-import { PING, readPong } from '#lib/systems/ceph/ping.ts';
 
-import { createExchangeProber, createSuccession } from './exchange-probe.ts';
-import { createHttpProber } from './http-probe.ts';
-import { createKafkaProber } from './kafka-probe.ts';
-import { createMongoProber } from './mongo-probe.ts';
-import { createMysqlProber } from './mysql-probe.ts';
-import { withBackOff, withConditions, withHandshakes } from './probe-layers.ts';
-import type { TlsPlace } from './probe-layers.ts';
-import { classify, Landing, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
+import { PING, readPong } from '../ceph/ping.ts';
+import { createKafkaProber } from '../kafka/network/probe.ts';
+import { createMongoProber } from '../mongodb/network/probe.ts';
+import { createMysqlProber } from '../mysql/network/probe.ts';
+import { createSerfProber } from '../serf/network/probe.ts';
 
-import { createSerfProber } from './serf-probe.ts';
-import { createTokenProber } from './token-probe.ts';
-
-export type { Flight, Prober, ProberOptions } from './probe-result.ts';
+export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 
 const createTcpProber = (target: Extract<ProbeTarget, { kind: 'tcp' }>, options: ProberOptions): Prober => {
   const where = `${target.host}:${target.port}`;

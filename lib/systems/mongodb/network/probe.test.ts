@@ -11,9 +11,9 @@ import type { Document } from 'bson';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-import { decodeBson } from '#lib/systems/mongodb/bson.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
-import { createProber } from './probe.ts';
+import { decodeBson } from '../bson.ts';
 
 type Command = ReturnType<typeof decodeBson>;
 

@@ -8,8 +8,7 @@ import { loadConfig } from '#lib/config/load.ts';
 import { needsHandshake } from '#lib/model/certificate.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-
-import { createProber } from './probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
 let now = 0;
 let refused = 0;

@@ -4,8 +4,7 @@ import type { Socket } from 'node:net';
 import { decodeMultiStream, encode } from '@msgpack/msgpack';
 
 import type { Access } from '#lib/model/access.ts';
-
-import type { Connector } from './connector.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface SerfPlace {
   readonly host: string;

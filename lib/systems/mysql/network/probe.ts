@@ -1,14 +1,14 @@
 import type { MysqlStatus, ProbeTarget } from '#lib/model/probe.ts';
 import type { Clock } from '#lib/model/time.ts';
-import { connectMysql } from '#lib/runtime/network/mysql-connection.ts';
-import type { MysqlConnection } from '#lib/runtime/network/mysql-connection.ts';
+import { classify, messageOf } from '#lib/probes/probe-result.ts';
+import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createSessionProber } from '#lib/probes/session-probe.ts';
+import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
 import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
-import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '#lib/systems/mysql/group-status.ts';
 
-import { classify, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
-import { createSessionProber } from './session-probe.ts';
-import type { Session, SessionKind } from './session-probe.ts';
+import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
+import { connectMysql } from './connection.ts';
+import type { MysqlConnection } from './connection.ts';
 
 /**
  * Codes by which a server, or the library on its behalf, refuses a login or a query. They show that it is alive, even if it

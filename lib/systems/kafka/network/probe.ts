@@ -2,13 +2,13 @@ import { hostOf, parseHostPort, portOf, toHostPort } from '#lib/model/host-port.
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { ProbeTarget } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { classify, messageOf } from '#lib/probes/probe-result.ts';
+import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { causesOf, connectKafka } from '#lib/runtime/network/kafka-connection.ts';
-import { createKafkaReader } from '#lib/systems/kafka/requests.ts';
 
-import { classify, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
-import { createSessionProber } from './session-probe.ts';
+import { createKafkaReader } from '../requests.ts';
+import { causesOf, connectKafka } from './connection.ts';
 
 type KafkaTarget = Extract<ProbeTarget, { kind: 'kafka' }>;
 

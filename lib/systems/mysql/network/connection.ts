@@ -5,8 +5,7 @@ import type { Connection } from 'mysql2';
 
 import { tlsOptions } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
-
-import type { Connector } from './connector.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface MysqlPlace {
   readonly host: string;

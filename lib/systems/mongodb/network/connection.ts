@@ -8,9 +8,9 @@ import type { Document } from 'bson';
 
 import type { JsonValue } from '#lib/consensus/rules.ts';
 import type { Access } from '#lib/model/access.ts';
-import { decodeBson } from '#lib/systems/mongodb/bson.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
 
-import type { Connector } from './connector.ts';
+import { decodeBson } from '../bson.ts';
 
 export interface MongoPlace {
   readonly host: string;

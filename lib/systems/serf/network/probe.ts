@@ -1,10 +1,10 @@
 import type { ProbeTarget } from '#lib/model/probe.ts';
-import { connectSerf, SerfError } from '#lib/runtime/network/serf-connection.ts';
-import { createAgentReader } from '#lib/systems/serf/agent.ts';
+import { classify, messageOf } from '#lib/probes/probe-result.ts';
+import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createSessionProber } from '#lib/probes/session-probe.ts';
 
-import { classify, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
-import { createSessionProber } from './session-probe.ts';
+import { createAgentReader } from '../agent.ts';
+import { connectSerf, SerfError } from './connection.ts';
 
 /** Asks a Serf agent. One that rejects our token is alive, so that is part of its response. */
 export const createSerfProber = (

@@ -9,8 +9,7 @@ import { decodeMulti, encode } from '@msgpack/msgpack';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
-
-import { createProber } from './probe.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
 const text = (value: string): Buffer => Buffer.from(value);
 const MEMBERS = [

@@ -1,10 +1,10 @@
 import type { ProbeTarget } from '#lib/model/probe.ts';
-import { connectMongo, MongoError } from '#lib/runtime/network/mongo-connection.ts';
+import { classify, messageOf } from '#lib/probes/probe-result.ts';
+import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createSessionProber } from '#lib/probes/session-probe.ts';
+import type { SessionKind } from '#lib/probes/session-probe.ts';
 
-import { classify, messageOf } from './probe-result.ts';
-import type { Prober, ProberOptions } from './probe-result.ts';
-import { createSessionProber } from './session-probe.ts';
-import type { SessionKind } from './session-probe.ts';
+import { connectMongo, MongoError } from './connection.ts';
 
 const UNAUTHORIZED = 401;
 

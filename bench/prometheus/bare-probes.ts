@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 
 import { loopbackHosts } from './hosts.ts';
 

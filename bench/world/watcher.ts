@@ -6,7 +6,7 @@ import { createSeeds } from '#lib/detection/service/seeds.ts';
 import { createStartup } from '#lib/detection/service/startup.ts';
 import type { Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';

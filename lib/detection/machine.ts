@@ -12,7 +12,7 @@ import type { Instant } from '#lib/model/time.ts';
 import type { MonitorConfig } from './config.ts';
 import type { SeriesReading } from './from-series/readings.ts';
 import type { Found } from './plan.ts';
-import type { ArrivedHeartbeat, Rejected } from './pushes.ts';
+import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';
 import type { MonitorState } from './state.ts';
 
 /**

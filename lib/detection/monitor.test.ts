@@ -9,7 +9,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Effects, Input, Past } from './machine.ts';
 import { createMonitor } from './monitor.ts';
-import { TICK_MS } from './self-monitoring.ts';
+import { TICK_MS } from './self/self-monitoring.ts';
 import { changesSince } from './snapshots.ts';
 
 /** A three-member etcd cluster, led by n1. */

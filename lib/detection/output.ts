@@ -8,7 +8,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Effects, Failure, ProbeRequest } from './machine.ts';
-import type { Rejected } from './pushes.ts';
+import type { Rejected } from './nodes/pushes.ts';
 
 type Kind = EventDraft['kind'];
 type Severity = EventDraft['severity'];

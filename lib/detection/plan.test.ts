@@ -9,7 +9,7 @@ import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { planOf } from './plan.ts';
 import type { Circumstances, Plan } from './plan.ts';
 import { createPlanning } from './planning.ts';
-import { createPushes } from './pushes.ts';
+import { createPushes } from './nodes/pushes.ts';
 
 const NOTHING: Circumstances = {
   discovered: new Map(),

@@ -4,10 +4,10 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
 
 import type { MonitorConfig } from './config.ts';
-import { createFallbacks } from './fallbacks.ts';
+import { createFallbacks } from './clusters/fallbacks.ts';
 import { planOf } from './plan.ts';
 import type { Found, Plan } from './plan.ts';
-import type { Pushes } from './pushes.ts';
+import type { Pushes } from './nodes/pushes.ts';
 
 /** HTTP status codes of an endpoint that doesn't exist. */
 const ABSENT = [404, 405, 501];

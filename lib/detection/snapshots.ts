@@ -5,9 +5,9 @@ import { maskQuery } from '#lib/model/secret.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatTarget, LiveChanges, LiveCluster, NodeDetail } from './live.ts';
-import type { NodeRuntime } from './node-runtime.ts';
+import type { NodeRuntime } from './nodes/node-runtime.ts';
 import type { MonitorState } from './state.ts';
-import { judgedNodeOf, silentSince } from './monitored-node.ts';
+import { judgedNodeOf, silentSince } from './nodes/monitored-node.ts';
 
 const mostSuspectOf = ({ nodes, due }: MonitorState, group: Group, at: Ms): LiveCluster['mostSuspect'] => {
   let mostSuspect: { readonly runtime: NodeRuntime; readonly phi: number } | null = null;

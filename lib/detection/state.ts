@@ -7,10 +7,10 @@ import type { Symptom } from '#lib/model/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MonitorConfig } from './config.ts';
-import type { DueNodes } from './due-nodes.ts';
+import type { DueNodes } from './nodes/due-nodes.ts';
 import type { ProbeRecord } from './live.ts';
 import type { Versions } from './versions.ts';
-import type { MonitoredNode } from './monitored-node.ts';
+import type { MonitoredNode } from './nodes/monitored-node.ts';
 
 /** The state of a monitor, for reads. */
 export interface MonitorState {

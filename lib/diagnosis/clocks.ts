@@ -1,6 +1,6 @@
-import type { ClockOffset } from '#lib/detection/remote-clock.ts';
-import { heardBeforeSilence } from '#lib/detection/monitored-node.ts';
-import type { MonitoredNode } from '#lib/detection/monitored-node.ts';
+import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
+import { heardBeforeSilence } from '#lib/detection/nodes/monitored-node.ts';
+import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { Instant } from '#lib/model/time.ts';
 

@@ -1,8 +1,8 @@
-import { isWrongAnswer } from '#lib/detection/failed-checks.ts';
-import type { ClockOffset } from '#lib/detection/remote-clock.ts';
+import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
+import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
-import { heardBeforeSilence } from '#lib/detection/monitored-node.ts';
-import type { MonitoredNode } from '#lib/detection/monitored-node.ts';
+import { heardBeforeSilence } from '#lib/detection/nodes/monitored-node.ts';
+import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import { provesHostOf } from '#lib/detection/plan.ts';
 import type { NodePlan } from '#lib/detection/plan.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';

@@ -1,10 +1,11 @@
 import type { Config } from '#lib/config/config.ts';
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
 import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/live.ts';
-import type { ArrivedHeartbeat, PushAnswer } from '#lib/detection/pushes.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
+
+import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
 
 /** The current state of nodes and clusters, and the heartbeats that nodes push. */
 export interface DetectionService {

@@ -1,8 +1,9 @@
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
 import { IDLE_MS } from '#lib/model/loop-intervals.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { setIdle } from '#lib/runtime/loop-heartbeat.ts';
 import { SLOT_MS } from '#lib/runtime/wheel.ts';
+
+import { TICK_MS } from '../self/self-monitoring.ts';
 
 /**
  * The timer of thread `watch`. While there is nothing to monitor, all threads sleep longer.

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 
 import { loadConfig } from '#lib/config/load.ts';
 
-import { createLatenessPool } from '../lateness-pool.ts';
-import { NodeRuntime } from '../node-runtime.ts';
+import { createLatenessPool } from '../suspicion/lateness-pool.ts';
+import { NodeRuntime } from '../nodes/node-runtime.ts';
 import type { NodePlan } from '../plan.ts';
-import { Trace, TraceSteps } from '../trace.ts';
+import { Trace, TraceSteps } from '../nodes/trace.ts';
 
 export const PLAN: NodePlan = {
   id: 'kv-1',

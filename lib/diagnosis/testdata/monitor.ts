@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { LiveChanges } from '#lib/detection/live.ts';
 import type { Effects, Input } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { changesSince } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { loadConfig } from '#lib/config/load.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { loadConfig } from '#lib/config/load.ts';
 import type { Input, Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
-import { TICK_MS } from '#lib/detection/self-monitoring.ts';
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';

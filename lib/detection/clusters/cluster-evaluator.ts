@@ -1,0 +1,136 @@
+import type { Group } from '#lib/consensus/group.ts';
+import { message } from '#lib/messages/message.ts';
+import type { MemberSeen } from '#lib/model/reading.ts';
+import type { Instant } from '#lib/model/time.ts';
+
+import { seriesLiveness } from '../from-series/liveness.ts';
+import { heardCounts } from '../series/series.ts';
+import { silentSince } from '../nodes/monitored-node.ts';
+import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
+
+/** Evaluates groups from member statements and node states, and emits what changed. */
+export const createClusterEvaluator = (options: EvaluatorOptions) => {
+  const { output, failures, registry, health, isolation, derivedMetrics, versions } = options;
+  /** The member list last published for each group. */
+  const followed = new WeakMap<Group, readonly MemberSeen[]>();
+
+  /** How many peers last heard each member of a group, as JSON. */
+  const counted = new WeakMap<Group, string>();
+
+  /** Groups whose last evaluation ended with an error, so that their status may be outdated. */
+  const failed = new WeakSet<Group>();
+
+  /** Whether every group could be evaluated once. Before, those that are known first would look like all. */
+  let hasBegun = false;
+
+  /** Which peers hear a member may change without a status event. @returns whether it did */
+  const noteHeard = (group: Group): boolean => {
+    const status = group.status();
+    const { peers } = group.numbers();
+    const counts =
+      status === null || peers.length === 0 ? '' : JSON.stringify(heardCounts({ status, peers }));
+    const isOther = counts !== (counted.get(group) ?? '');
+    counted.set(group, counts);
+    return isOther;
+  };
+
+  /** Publishes the member list if it changed, even without a status event: a known member may start serving. */
+  const follow = (group: Group): void => {
+    const listed = group.listed();
+    if (listed === null || listed === followed.get(group)) return;
+    followed.set(group, listed);
+    const nodes = group.status()?.size?.missing ?? [];
+    const missing = group.plan.members.flatMap(({ node, address }) =>
+      nodes.includes(node) ? (address ?? []) : [],
+    );
+    output.effects().listed.push({ cluster: group.plan.id, members: listed, missing });
+  };
+
+  /** @returns whether the group has a new leader */
+  const evaluate = (group: Group, at: Instant): boolean => {
+    const members = group.status()?.members;
+    const drafts = group.evaluate(at, (node) => {
+      const entry = registry.nodes.get(node);
+      if (group.plan.seriesMs !== undefined) {
+        const downMs = at.wall - (output.projection().nodes.get(node)?.since ?? at.wall);
+        return seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
+      }
+      if (entry === undefined) return { state: 'unknown', withheld: false };
+      const { state, flags, failure } = entry.decision;
+      const withheld = flags.includes('withheld');
+      if (state === 'up') return { state, withheld };
+      const since = output.projection().nodes.get(node)?.since;
+      return { state, withheld, since, failure, silentSince: silentSince(entry, at.mono, at.wall) };
+    });
+    output.emit(drafts);
+    versions.touch(`c:${group.plan.id}`);
+    follow(group);
+    const isHeardOtherwise = noteHeard(group);
+    if (drafts.length === 0) {
+      if (isHeardOtherwise) derivedMetrics.writeGroup(group);
+      return false;
+    }
+    // The roles and series of a plain group only depend on its members.
+    if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
+    registry.refreshMemberships(group);
+    derivedMetrics.writeGroup(group);
+    return drafts.some((draft) => draft.kind === 'leader.elected');
+  };
+
+  return {
+    /** Stops expecting the missing or dropped members of a cluster, if it has any. */
+    acceptSize: (cluster: string, actor: string | null): void => {
+      const group = registry.groups.get(cluster);
+      const gone = group?.status()?.dropped ?? [];
+      const nodes = [...(group?.memory.identity?.acceptSize() ?? []), ...gone].join(', ');
+      if (group === undefined || nodes === '') return;
+      const title = message('cluster.resized', { cluster, nodes });
+      output.emit(
+        [{ kind: 'cluster.resized', severity: 'info', cluster, node: null, title, detail: { nodes } }],
+        actor,
+      );
+      const dropped = group.plan.members.flatMap(({ node, names }) => (gone.includes(node) ? names : []));
+      const members = group.listed();
+      if (dropped.length > 0 && members !== null)
+        output.effects().listed.push({ cluster, members, missing: [], dropped });
+      followed.delete(group);
+      registry.changed.add(group);
+    },
+    /**
+     * Evaluates groups that changed since the last round; all groups when `isFull`.
+     * @returns whether any has a new leader
+     */
+    round: (at: Instant, isFull: boolean): boolean => {
+      if (isolation.holds()) return false;
+      if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return false;
+      hasBegun = registry.groups.size > 0;
+      const isSettling = health.isSettling(at.mono);
+      let isElected = false;
+      for (const group of isFull ? registry.groups.values() : registry.changed) {
+        if (registry.groups.get(group.plan.id) !== group) {
+          registry.changed.delete(group); // replaced by a group with other members
+          continue;
+        }
+        // After a stall, member statements are stale. Plain groups don't depend on them.
+        if ((isSettling && group.plan.adapter !== null) || !group.isReady(at.mono)) continue;
+        // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
+        if (
+          !registry.changed.delete(group) &&
+          !failed.delete(group) &&
+          group.plan.adapter === null &&
+          group.status()?.level === 'healthy'
+        ) {
+          versions.touch(`c:${group.plan.id}`); // its most suspect member may be another one
+          continue;
+        }
+        try {
+          isElected = evaluate(group, at) || isElected;
+        } catch (cause) {
+          failed.add(group);
+          failures.note({ cluster: group.plan.id, node: null, cause }, at);
+        }
+      }
+      return isElected;
+    },
+  };
+};

@@ -1,0 +1,74 @@
+import type { ProbeOutcome } from '#lib/model/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { recordOf } from '../live.ts';
+import type { ProbeRecord } from '../live.ts';
+import type { MonitoredNode } from '../nodes/monitored-node.ts';
+import type { NodeRegistry } from '../nodes/node-registry.ts';
+import type { Output } from '../output.ts';
+import { probeKey } from '../plan.ts';
+
+/** Reads what members report about themselves and their peers, and requests the probes that should follow. */
+export interface MemberReports {
+  /** @returns whether other endpoints of the member can be requested now, or other members are to be monitored */
+  take(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean;
+  /** The last result of an endpoint that isn't a liveness probe. */
+  last(key: string): ProbeRecord | undefined;
+  /** Drops the results of all other endpoints. */
+  keep(keys: ReadonlyMap<string, unknown>): void;
+}
+
+const ELECTING_POLL_MS: Ms = 200;
+const CLOSED: readonly ProbeOutcome[] = ['refused', 'reset'];
+
+export const createMemberReports = (
+  output: Output,
+  { groups, changed }: Pick<NodeRegistry, 'groups' | 'changed'>,
+): MemberReports => {
+  const lastRead = new Map<string, ProbeRecord>();
+
+  const read = (entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean => {
+    const group = groups.get(spec.job);
+    if (group === undefined) return false;
+    const needed = group.needed(spec.node);
+    const departed = group.memory.departures.departed();
+    const isNews = group.read(spec, answer);
+    changed.add(group);
+    const { statement, later } = group.endpoints;
+    const statements = statement === null ? [] : [statement, ...later];
+    if (isNews)
+      for (const { node } of group.plan.members)
+        if (node !== spec.node)
+          for (const endpoint of statements) output.request(probeKey(spec.job, node, endpoint));
+    if (spec.reads !== null && statements.includes(spec.reads) && group.isElecting())
+      output.request(spec.key, ELECTING_POLL_MS);
+    const { id, name } = entry.runtime.plan;
+    const report = group.report(id);
+    if (report?.at === answer.monoAt) entry.vitals.reported(report);
+    const startedAt = answer.outcome === 'ok' ? group.startedAt(id) : null;
+    if (startedAt !== null && entry.runtime.began(startedAt, answer.monoAt))
+      output.emitNode('node.restarted', 'warning', id, message('node.restarted', { node: name }), {
+        incarnation: { ...entry.runtime.incarnation() },
+      });
+    return group.needed(spec.node) !== needed || group.memory.departures.departed() !== departed;
+  };
+
+  return {
+    take: (entry, spec, answer) => {
+      entry.clock.answered(answer);
+      const isOther = spec.reads !== null && read(entry, spec, answer);
+      if (spec.endpoint === 'liveness') return isOther;
+      // An endpoint that stays closed isn't news: not every member offers all of them.
+      const isClosed =
+        CLOSED.includes(answer.outcome) && !CLOSED.includes(lastRead.get(spec.key)?.outcome ?? 'ok');
+      lastRead.set(spec.key, recordOf(answer));
+      const { liveness } = entry.runtime.plan;
+      if (isClosed && liveness !== null && entry.decision.state !== 'down') output.request(liveness, 1, true);
+      return isOther;
+    },
+    last: (key) => lastRead.get(key),
+    keep: (keys) => lastRead.forEach((_record, key) => keys.has(key) || lastRead.delete(key)),
+  };
+};

@@ -1,0 +1,114 @@
+import type { Expiries } from '#lib/model/certificate.ts';
+import { isLocal } from '#lib/consensus/addresses.ts';
+import type { Group } from '#lib/consensus/group.ts';
+import type { NodeStatus, Projection } from '#lib/events/projection.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { HeartbeatBacklog } from './heartbeat-backlog.ts';
+import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
+import type { JudgedNode } from '../live.ts';
+import type { NodeRuntime } from './node-runtime.ts';
+import { RemoteClock } from './remote-clock.ts';
+import type { Written } from '../series/series.ts';
+import type { Decision } from './verdict.ts';
+import { Vitals } from '../self/vitals.ts';
+
+/** A monitored node: its detector, and everything else that is tracked for it. */
+export class MonitoredNode {
+  /** Runs on this monitor's machine, with no network in between. */
+  readonly isLocal: boolean;
+  decision: Decision;
+  withheld = false;
+  /**
+   * Whether it was up without any suspicion or flag at its last evaluation, and no peers report on it. Evaluating it again
+   * changes nothing until a heartbeat is late.
+   */
+  isCalm = false;
+  /** Its place in `DueNodes` and in the backlog. */
+  index = 0;
+  /** Null: it processes each heartbeat at once. */
+  backlog: HeartbeatBacklog | null = null;
+  /** φ as last shown to clients, in tenths. */
+  shownPhi: number | null = null;
+  /** The last heartbeat as last shown to clients; null: the silence was too short to be shown. */
+  shownHeard: Ms | null = null;
+  /** The largest φ since the last written series. */
+  peakPhi: number | null = null;
+  /** Of the certificates of its liveness probe. */
+  expiries?: Expiries | undefined;
+  /** The largest φ since the last point of the history. */
+  peakHistory: number | null = null;
+  /** What identifies its series, as long as the node has the labels `of`; null: none were written yet. */
+  series: { readonly of: Labels; readonly written: Written; readonly labelSets: readonly Labels[] } | null =
+    null;
+  /** When φ was last written as a series, and its value. */
+  seriesAt: Ms = -Infinity;
+  seriesPhi: number | null = null;
+  /** How many probes in a row ended with a connection reset. */
+  resets = 0;
+  clusters: JudgedNode['clusters'] = [];
+  groups: readonly Group[] = [];
+  readonly #runtime: NodeRuntime;
+  readonly #vitals = new Vitals();
+  readonly #clock = new RemoteClock();
+
+  /** @param known the node's last known status */
+  constructor(runtime: NodeRuntime, known: NodeStatus | null) {
+    this.#runtime = runtime;
+    this.isLocal = isLocal(runtime.plan.address ?? '');
+    this.decision = {
+      state: known?.state ?? 'unknown',
+      flags: known?.flags ?? [],
+      certainty: known?.certainty ?? { kind: 'certain', confidence: 1 },
+      failure: known?.failure,
+    };
+  }
+
+  get runtime(): NodeRuntime {
+    this.catchUp();
+    return this.#runtime;
+  }
+
+  get vitals(): Vitals {
+    this.catchUp();
+    return this.#vitals;
+  }
+
+  get clock(): RemoteClock {
+    this.catchUp();
+    return this.#clock;
+  }
+
+  /** Processes the heartbeats in its backlog. */
+  catchUp(): void {
+    if (this.backlog === null) return;
+    const runtime = this.#runtime;
+    for (const answer of this.backlog.take(this.index)) {
+      this.resets = 0;
+      this.#clock.answered(answer);
+      runtime.record(answer);
+      this.#vitals.heard(answer.monoAt, runtime.silenceMs(answer.monoAt));
+      runtime.heard(answer.monoAt, null, !this.withheld);
+    }
+  }
+}
+
+/** When a node was last heard, if its silence is long enough to be shown; null otherwise. */
+export const heardBeforeSilence = (runtime: NodeRuntime, at: Ms): Ms | null =>
+  (runtime.phi(at) ?? 0) >= SILENCE_STANDS_OUT_PHI ? runtime.lastHeard() : null;
+
+/** Since when a node has been silent, by the wall clock; null: its silence is too short to be shown. */
+export const silentSince = ({ runtime }: MonitoredNode, at: Ms, atWall: Ms): Ms | null => {
+  const silentMs = heardBeforeSilence(runtime, at) === null ? null : runtime.silenceMs(at);
+  return silentMs === null ? null : Math.round(atWall - silentMs);
+};
+
+/** A node's status and its current measurements; null: the event log doesn't contain the node. */
+export const judgedNodeOf = (entry: MonitoredNode, projection: Projection, at: Ms): JudgedNode | null => {
+  const { runtime, clusters } = entry;
+  const status = projection.nodes.get(runtime.plan.id);
+  return status === undefined
+    ? null
+    : { status, clusters, phi: runtime.phi(at), downLimit: runtime.downLimit() };
+};

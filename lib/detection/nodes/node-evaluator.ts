@@ -1,0 +1,287 @@
+import { STILL_LISTED_MS } from '#lib/consensus/expected-size.ts';
+import type { Group } from '#lib/consensus/group.ts';
+import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
+
+import type { DerivedMetrics } from '../series/derived-metrics.ts';
+import type { DueNodes } from './due-nodes.ts';
+import type { Failures } from '../self/failures.ts';
+import type { Isolation } from '../self/isolation.ts';
+import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
+import type { Input } from '../machine.ts';
+import type { Incarnation } from './node-runtime.ts';
+import { nodeTransition } from './node-transition.ts';
+import type { Output } from '../output.ts';
+import type { SelfMonitoring } from '../self/self-monitoring.ts';
+import { probeKey, provesHostOf } from '../plan.ts';
+import type { ArrivedHeartbeat } from './pushes.ts';
+import type { NodeRegistry } from './node-registry.ts';
+import { isUnprovenSeed, isUnreadable } from '../clusters/unreadable.ts';
+import type { Versions } from '../versions.ts';
+import { heardBeforeSilence } from './monitored-node.ts';
+import type { MonitoredNode } from './monitored-node.ts';
+
+/** Evaluates nodes by their heartbeats and their silence, and emits state transitions. */
+export interface NodeEvaluator {
+  /** A liveness probe ended: with a heartbeat, or with evidence that the process may be gone. */
+  probed(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer, at: Instant): void;
+  /** Only notes a response if it is just another heartbeat of a steady node. @returns whether it is */
+  defer(input: Extract<Input, { kind: 'answer' }>): boolean;
+  /** A node sent a heartbeat itself. */
+  pushed(node: NodeId, heartbeat: ArrivedHeartbeat, at: Instant): void;
+  /** The held connection of an endpoint closed between two probes. Requests a liveness probe immediately. */
+  reset(node: NodeId | null): void;
+  /** Evaluates every node that may have changed since the last round; all nodes when `isFull`. */
+  round(at: Instant, isFull: boolean): void;
+  /** The number of evaluations so far. */
+  count(): number;
+}
+
+/** The other parts of the monitor that evaluations use. */
+export interface EvaluatorOptions {
+  readonly output: Output;
+  readonly failures: Failures;
+  readonly registry: NodeRegistry;
+  readonly health: SelfMonitoring;
+  readonly isolation: Isolation;
+  readonly derivedMetrics: DerivedMetrics;
+  readonly versions: Versions;
+}
+
+const MIN_SERIES_INTERVAL_MS = 1000;
+const HISTORY_STEP_MS = 1000;
+const CONFIRM_MS = 250;
+/** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
+const CONFIRM_RESETS = 10;
+const HOST_ANSWERS_MS = 3000;
+
+const utf8 = new TextDecoder();
+
+/** Null: the response says nothing about it. */
+const incarnationOf = (answer: ProbeAnswer): Incarnation | null => {
+  if (answer.body === null || answer.body[0] !== 0x7b) return null;
+  try {
+    const json: unknown = JSON.parse(utf8.decode(answer.body));
+    if (typeof json !== 'object' || json === null) return null;
+    const id =
+      'incarnation' in json && (typeof json.incarnation === 'string' || typeof json.incarnation === 'number')
+        ? String(json.incarnation)
+        : null;
+    const started =
+      'startedAt' in json && typeof json.startedAt === 'string' ? Date.parse(json.startedAt) : Number.NaN;
+    if (id === null && Number.isNaN(started)) return null;
+    return { id, startedAt: Number.isNaN(started) ? null : started };
+  } catch {
+    return null; // still a heartbeat: its body may be anything
+  }
+};
+
+/** Whether the host of a node has recently answered for another node on it. */
+const hostAnswers = ({ onHost }: NodeRegistry, { runtime }: MonitoredNode, at: Ms): boolean =>
+  onHost(runtime.plan.host).some((other) => {
+    if (!provesHostOf(runtime.plan, other.runtime.plan) || other.decision.state === 'down') return false;
+    const heard = other.runtime.lastHeard();
+    return heard !== null && at - heard <= HOST_ANSWERS_MS && other.runtime.last()?.outcome === 'ok';
+  });
+
+/** Requests extra probes of the other members. */
+const requestFromOthers = (
+  output: Output,
+  entry: MonitoredNode,
+  endpointsOf: (group: Group) => readonly string[],
+  afterMs: Ms = 0,
+): void => {
+  for (const group of entry.groups)
+    // Endpoints first: a plain group has none, but may have thousands of members that all fail together.
+    for (const endpoint of endpointsOf(group))
+      for (const { node } of group.plan.members)
+        if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint), afterMs);
+};
+
+const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {
+  entry.peakHistory = level === null ? entry.peakHistory : Math.max(entry.peakHistory ?? 0, level);
+  if (!isDue) return;
+  entry.runtime.history.set(entry.peakHistory);
+  entry.peakHistory = null;
+};
+
+/** Notes for how long rounds can leave a node out. */
+const postpone = (due: DueNodes, entry: MonitoredNode): void => {
+  const { runtime } = entry;
+  const heardAt = entry.decision.state === 'up' ? runtime.lastHeard() : null;
+  const isShown =
+    entry.isCalm &&
+    entry.shownPhi === 0 &&
+    entry.shownHeard === null &&
+    (entry.peakHistory ?? 0) === 0 &&
+    (entry.seriesPhi ?? 0) < SILENCE_STANDS_OUT_PHI;
+  const { etaMs } = runtime.plan;
+  if (heardAt === null) due.include(entry);
+  else due.postpone(entry, heardAt, etaMs, isShown ? Math.min(etaMs, runtime.unsuspectedMs()) : 0);
+};
+
+const defer = (
+  { registry, health, isolation }: EvaluatorOptions,
+  { key, index = -1, answer }: Extract<Input, { kind: 'answer' }>,
+): boolean => {
+  if (answer.outcome !== 'ok' || answer.expiries !== undefined || incarnationOf(answer) !== null)
+    return false;
+  const node = registry.deferral().defer(index, answer);
+  if (node === null) return false;
+  isolation.heard(node, answer.monoAt);
+  health.heard({ liveness: key }, answer.monoAt);
+  return true;
+};
+
+export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator => {
+  const { output, failures, registry, health, isolation, derivedMetrics, versions } = options;
+  let lastHistory = 0;
+  let evaluations = 0;
+
+  const evaluate = (entry: MonitoredNode, now: Instant): void => {
+    const at = now.mono;
+    const { runtime } = entry;
+    const { id } = runtime.plan;
+    const level = runtime.phi(at);
+    entry.peakPhi = level === null ? entry.peakPhi : Math.max(entry.peakPhi ?? 0, level);
+    // While no node is heard, keep the last reports of the peers.
+    if (!isolation.holds()) {
+      const refuses = runtime.last()?.outcome === 'refused';
+      entry.withheld =
+        runtime.isSilent(at) &&
+        entry.groups.some((group) => group.peersHear(id, now.mono, runtime.unheardMs(at), refuses));
+    }
+    const before = entry.decision;
+    const decision = runtime.evaluate(
+      at,
+      entry.withheld,
+      health.holds(at) || isolation.holds(),
+      isUnreadable(entry, registry.nodes, at),
+    );
+    evaluations += 1;
+    entry.decision = decision;
+    entry.isCalm =
+      level === 0 &&
+      decision.state === 'up' &&
+      decision.flags.length === 0 &&
+      entry.groups.every(({ plan }) => plan.adapter === null);
+    registry.due().include(entry);
+    if (decision === before) return;
+    const transition = nodeTransition(runtime.plan, before, decision, {
+      silentMs: Math.round(runtime.silenceMs(at) ?? 0),
+      phi: level,
+      downLimit: runtime.downLimit(),
+    });
+    if (transition === null) return;
+    output.emit([transition]);
+    versions.touch(`n:${id}`);
+    for (const group of entry.groups) registry.changed.add(group);
+    if (decision.state === before.state) return;
+    entry.peakPhi = level; // the largest φ before belongs to the previous state
+    derivedMetrics.writeNode(entry, at);
+    // A removed member stops like a crashed one. Only the member lists of the others show the difference.
+    if (decision.state === 'down')
+      for (const afterMs of [0, STILL_LISTED_MS + CONFIRM_MS])
+        requestFromOthers(output, entry, (group) => group.endpoints.lists, afterMs);
+  };
+
+  const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {
+    entry.vitals.heard(heardAt, entry.runtime.silenceMs(heardAt));
+    const restarted = entry.runtime.heard(heardAt, incarnation, !entry.withheld);
+    const { id, name } = entry.runtime.plan;
+    const now = entry.runtime.incarnation();
+    if (restarted)
+      output.emitNode('node.restarted', 'warning', id, message('node.restarted', { node: name }), {
+        incarnation: { ...now },
+      });
+    else if (now.id !== null && output.projection().nodes.get(id)?.incarnation.id !== now.id)
+      output.emitNode('node.flag', 'info', id, message('node.incarnation', { node: name }), {
+        incarnation: { ...now },
+      });
+    health.heard(entry.runtime.plan, heardAt);
+    if (restarted || !entry.isCalm) evaluate(entry, at);
+    postpone(registry.due(), entry);
+  };
+
+  const probed: NodeEvaluator['probed'] = (entry, spec, answer, at) => {
+    entry.runtime.record(answer);
+    if (answer.outcome === 'ok') {
+      entry.resets = 0;
+      return heard(entry, answer.monoAt, incarnationOf(answer), at);
+    }
+    const wasDown = entry.decision.state === 'down';
+    entry.resets = answer.outcome === 'reset' ? entry.resets + 1 : 0;
+    const isSeed = isUnprovenSeed(entry, registry.nodes);
+    const proved = entry.runtime.failed(answer, !isSeed && hostAnswers(registry, entry, answer.monoAt));
+    if (answer.outcome === 'reset' && !wasDown && entry.resets <= CONFIRM_RESETS)
+      output.request(spec.key, 10, true);
+    else if (answer.outcome === 'refused' && !proved && !wasDown && !isSeed)
+      output.request(spec.key, CONFIRM_MS, true);
+    if (proved) evaluate(entry, at);
+  };
+
+  /** Publishes changes of φ and silence that don't change the verdict. */
+  const show = (entry: MonitoredNode, level: number | null, at: Ms): void => {
+    // Peers may still hear a node that we don't.
+    if (entry.decision.state === 'suspect')
+      requestFromOthers(output, entry, (group) => group.endpoints.peers);
+    const tenths = level === null ? null : Math.round(level * 10);
+    const heard = heardBeforeSilence(entry.runtime, at);
+    if (tenths !== entry.shownPhi || heard !== entry.shownHeard) {
+      entry.shownPhi = tenths;
+      entry.shownHeard = heard;
+      versions.touch(`n:${entry.runtime.plan.id}`);
+    }
+    // Also once after the silence, or the past would show it until the next periodic write.
+    const isSilence = Math.max(level ?? 0, entry.seriesPhi ?? 0) >= SILENCE_STANDS_OUT_PHI;
+    if (isSilence && at - entry.seriesAt >= MIN_SERIES_INTERVAL_MS) derivedMetrics.writeNode(entry, at);
+  };
+
+  const visit = (entry: MonitoredNode, now: Instant, isFull: boolean, isHistoryDue: boolean): void => {
+    const at = now.mono;
+    const { runtime } = entry;
+    const silent = runtime.silenceMs(at);
+    const isOnTime = entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
+    if (isOnTime && !isFull && !isHistoryDue) return;
+    const level = runtime.phi(at);
+    keepHistory(entry, level, isHistoryDue);
+    if (isOnTime && !isFull) return;
+    evaluate(entry, now);
+    if (isFull) show(entry, level, at);
+  };
+
+  return {
+    probed,
+    defer: (input) => defer(options, input),
+    pushed: (node, heartbeat, at) => {
+      const entry = registry.nodes.get(node);
+      if (entry === undefined) return;
+      entry.runtime.record({ at: heartbeat.arrivedAt, outcome: 'ok', rttMs: null, error: null });
+      heard(entry, at.mono, { id: heartbeat.incarnation, startedAt: null }, at);
+    },
+    reset: (node) => {
+      const runtime = registry.nodes.get(node ?? '')?.runtime;
+      runtime?.reset();
+      if (runtime?.plan.liveness != null) output.request(runtime.plan.liveness, 0, true);
+    },
+    count: () => evaluations,
+    round: (at, isFull) => {
+      const isHistoryDue = at.mono - lastHistory >= HISTORY_STEP_MS;
+      if (isHistoryDue) {
+        lastHistory = at.mono;
+        registry.historySteps.add(at.wall);
+      }
+      const due = registry.due();
+      for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : due.late(at.mono)) {
+        try {
+          visit(entry, at, isFull, isHistoryDue);
+          postpone(registry.due(), entry);
+        } catch (cause) {
+          failures.note({ cluster: null, node: entry.runtime.plan.id, cause }, at);
+        }
+      }
+    },
+  };
+};

@@ -1,0 +1,91 @@
+import type { EventDraft, EventKind, Severity } from '#lib/model/event.ts';
+import type { NodeState } from '#lib/model/node.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { NodePlan } from '../plan.ts';
+import type { Decision } from './verdict.ts';
+
+/** Measurements at the time of a state transition. */
+export interface Moment {
+  readonly silentMs: Ms;
+  readonly phi: number | null;
+  readonly downLimit: number;
+}
+
+const EVENT: Readonly<Record<NodeState, readonly [EventKind, Severity]>> = {
+  up: ['node.up', 'info'],
+  suspect: ['node.suspect', 'warning'],
+  down: ['node.down', 'critical'],
+  recovering: ['node.recovering', 'info'],
+  unknown: ['node.flag', 'info'],
+};
+
+const draft = (
+  before: Decision,
+  after: Decision,
+  node: string,
+  silentMs: Ms,
+): readonly [EventKind, Severity, Text] => {
+  const isNew = (flag: 'flapping' | 'withheld'): boolean =>
+    after.flags.includes(flag) && !before.flags.includes(flag);
+  const { state, failure } = after;
+  if (failure !== undefined && (state !== before.state || failure.error !== before.failure?.error)) {
+    const [kind, severity] = state === before.state ? EVENT.unknown : EVENT[state];
+    return [kind, severity, message('node.failing', { node, state, ...failure })];
+  }
+  if (after.state !== before.state) {
+    const [kind, severity] = EVENT[after.state];
+    if (after.state === 'down')
+      return [kind, severity, message(`node.down.${after.certainty.kind}`, { node, silentMs })];
+    if (state === 'unknown') return [kind, severity, message('why.unreadable', { nodes: node })];
+    if (after.state === 'up' && before.state === 'suspect')
+      return ['node.cleared', 'info', message('node.cleared', { node })];
+    return [kind, severity, { code: kind, params: { node, silentMs } }];
+  }
+  // A probe has shown why the node is silent.
+  if (after.state === 'down' && after.certainty.kind === 'certain' && before.certainty.kind === 'inferred')
+    return ['node.flag', 'info', message('node.down.certain', { node })];
+  if (state === 'down' && failure === undefined && before.failure !== undefined)
+    return ['node.flag', 'info', message(`node.down.${after.certainty.kind}`, { node, silentMs })];
+  if (isNew('flapping')) return ['node.flapping', 'warning', message('node.flapping', { node })];
+  if (isNew('withheld')) return ['node.flag', 'warning', message('node.withheld', { node })];
+  return after.flags.length === 0
+    ? ['node.flag', 'info', message('node.unflagged', { node })]
+    : ['node.flag', 'info', message('node.flag', { node, flags: after.flags.join(', ') })];
+};
+
+/** Converts a change of a node's verdict to an event; null: nothing changed. */
+export const nodeTransition = (
+  plan: NodePlan,
+  before: Decision,
+  after: Decision,
+  moment: Moment,
+): EventDraft | null => {
+  if (
+    after.state === before.state &&
+    after.certainty.kind === before.certainty.kind &&
+    after.failure?.error === before.failure?.error &&
+    after.flags.join() === before.flags.join()
+  )
+    return null;
+  const [kind, severity, title] = draft(before, after, plan.name, moment.silentMs);
+  return {
+    kind,
+    severity,
+    cluster: null,
+    node: plan.id,
+    title,
+    detail: {
+      ...title.params,
+      ...(kind === 'node.down' ? { silentMs: moment.silentMs } : {}),
+      state: after.state,
+      ...(after.failure === undefined ? {} : { failure: { ...after.failure } }),
+      flags: [...after.flags],
+      certainty: { ...after.certainty },
+      phi: moment.phi === null ? null : Number(moment.phi.toFixed(2)),
+      downLimit: Number(moment.downLimit.toFixed(2)),
+    },
+  };
+};

@@ -1,0 +1,165 @@
+import { message } from '#lib/messages/message.ts';
+import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/model/loop-intervals.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
+
+import { createMonitorHealth } from './monitor-health.ts';
+import type { MonitoredNode } from '../nodes/monitored-node.ts';
+import type { Output } from '../output.ts';
+import type { NodePlan } from '../plan.ts';
+import { createStallLog } from './stall-log.ts';
+import { createStallWatch } from './stall-watch.ts';
+
+/** How often the monitor expects a `tick` input. */
+export const TICK_MS = 50;
+/** The thread that evaluates nodes, and the thread that receives pushed heartbeats. */
+const OWN = 'watch';
+const PUSHED_THROUGH = 'main';
+const MIN_REPORTED_STALL_MS = 1000;
+const DEGRADED_MULTIPLIER = 3;
+const CORRELATED_SHARE = 0.3;
+const MIN_CORRELATED = 3;
+/** How long member statements count as stale after a stall. */
+const SETTLING_MS = 2000;
+const MAX_SETTLING_MS = 30_000;
+/** A stall excuses a silent node only until other nodes have been heard for this long after it. */
+const EXCUSED_MS = 60_000;
+const EXCUSED_INTERVALS = 3;
+const REST_MS = 3000;
+
+/** A path on which heartbeats arrive: when it was blocked, and when the last heartbeat came. */
+const createWay = () => ({ stalls: createStallLog(), heardAt: Number.NEGATIVE_INFINITY });
+
+/** Detects problems of the monitor itself: stalled threads, suspension, clock jumps, many nodes silent at once. */
+export const createSelfMonitoring = (output: Output) => {
+  const health = createMonitorHealth(TICK_MS, LOOP_HEARTBEAT_MS);
+  const probed = createWay();
+  /** Pushed heartbeats also pass through the main thread. */
+  const pushed = createWay();
+  const wayOf = ({ liveness }: Pick<NodePlan, 'liveness'>) => (liveness === null ? pushed : probed);
+  const otherStalls = createStallWatch(MIN_REPORTED_STALL_MS);
+  let degraded = false;
+  let tickedAt: Ms | null = null;
+  let idleAt = Number.NEGATIVE_INFINITY;
+  let restUntil = Number.NEGATIVE_INFINITY;
+  let settlingSince: Ms | null = null;
+  let settlingUntil = Number.NEGATIVE_INFINITY;
+  let before: Readonly<Record<string, number>> = {};
+
+  const emitStall = (kind: 'monitor.stall' | 'monitor.suspended', from: Ms, to: Ms, thread: string): void =>
+    output.emitMonitor(kind, 'warning', message(kind, { stallMs: Math.round(to - from), thread }));
+
+  const emitDegraded = (): void => {
+    const isDegraded = health.multiplier() >= DEGRADED_MULTIPLIER;
+    if (isDegraded === degraded) return;
+    degraded = isDegraded;
+    const title = message(isDegraded ? 'monitor.degraded' : 'monitor.healthy');
+    output.emitMonitor('monitor.degraded', isDegraded ? 'warning' : 'info', title, {
+      degraded: isDegraded,
+      reasons: isDegraded ? [{ ...title }] : [],
+    });
+  };
+
+  return {
+    /**
+     * Runs one self-check.
+     * @param loopCounters event-loop heartbeats of each of the other threads
+     * @param wasIdle whether this tick and those heartbeats were due after `IDLE_MS`
+     * @param isBehind whether first probes are postponed, so that the time since the last tick isn't silence
+     * @returns true after a long stall: pending responses must be read from the sockets before any node is evaluated
+     */
+    tick: (
+      loopCounters: Readonly<Record<string, number>>,
+      { mono, wall }: Instant,
+      wasIdle = false,
+      isBehind = false,
+    ): boolean => {
+      if (isBehind) for (const { stalls } of [probed, pushed]) stalls.add(tickedAt ?? mono, mono);
+      tickedAt = mono;
+      let othersAdvanced = 0;
+      for (const [thread, count] of Object.entries(loopCounters))
+        othersAdvanced = Math.max(othersAdvanced, count - (before[thread] ?? 0));
+      before = loopCounters;
+      const { stall, clockJumpMs } = health.tick({
+        mono,
+        wall,
+        othersAdvanced,
+        idleMs: wasIdle ? IDLE_MS : undefined,
+        othersMayRestMs: mono - idleAt <= 3 * IDLE_MS ? 1.5 * IDLE_MS : 0,
+      });
+      if (wasIdle) idleAt = mono;
+      const stalledMs = stall === null ? 0 : stall.to - stall.from;
+      if (stalledMs >= MIN_REPORTED_STALL_MS) settlingUntil = mono + SETTLING_MS;
+      if (stalledMs >= MAX_SETTLING_MS || mono >= settlingUntil) settlingSince = null;
+      else settlingSince ??= mono;
+      if (stall !== null) {
+        for (const { stalls } of [probed, pushed]) stalls.add(stall.from, stall.to);
+        if (stalledMs >= MIN_REPORTED_STALL_MS) {
+          emitStall(
+            stall.kind === 'suspended' ? 'monitor.suspended' : 'monitor.stall',
+            stall.from,
+            stall.to,
+            OWN,
+          );
+          otherStalls.reset(mono);
+          return true;
+        }
+      } else if (clockJumpMs !== null)
+        output.emitMonitor(
+          'monitor.clock-jump',
+          'warning',
+          message('monitor.clock-jump', { jumpMs: Math.round(clockJumpMs) }),
+        );
+      // The others return to their usual interval with their next heartbeat.
+      const slackMs = mono - idleAt <= 2 * IDLE_MS ? 2 * IDLE_MS : 0;
+      const blockedSince = otherStalls.stalledSince(PUSHED_THROUGH, mono, slackMs);
+      if (blockedSince !== null) pushed.stalls.add(blockedSince, mono);
+      for (const other of otherStalls.evaluate(loopCounters, mono, slackMs))
+        emitStall('monitor.stall', other.from, other.to, other.thread);
+      emitDegraded();
+      return false;
+    },
+    /** How long no node has been heard, excluding time when we could not receive anything. */
+    heardNobodyFor: (last: Ms, now: Ms): Ms => probed.stalls.silence(last, now),
+    /** Records a span in which no node could be heard, so that it doesn't count as silence. */
+    deaf: (from: Ms, to: Ms): void => {
+      for (const { stalls } of [probed, pushed]) stalls.add(from, to);
+    },
+    /** Delays verdicts for a moment after a reconnect, so that nodes can be heard again first. */
+    rest: (at: Ms): void => {
+      restUntil = at + REST_MS;
+    },
+    /** Whether recent problems of this monitor delay new verdicts based on silence. */
+    holds: (at: Ms): boolean =>
+      at < Math.max(restUntil, health.holdUntil()) || health.multiplier() >= DEGRADED_MULTIPLIER,
+    /** Whether member statements are too old to evaluate their cluster. Lasts at most half a minute. */
+    isSettling: (at: Ms): boolean =>
+      at < restUntil || (at < settlingUntil && at - (settlingSince ?? at) < MAX_SETTLING_MS),
+    /** How long a node last heard at `last` has been silent, excluding time when we could not receive anything. */
+    silence: (last: Ms, now: Ms, node: Pick<NodePlan, 'liveness' | 'etaMs'>): Ms => {
+      const { stalls, heardAt } = wayOf(node);
+      return stalls.silence(last, now, heardAt - Math.max(EXCUSED_MS, EXCUSED_INTERVALS * node.etaMs));
+    },
+    /** A heartbeat of a node arrived. */
+    heard: (node: Pick<NodePlan, 'liveness'>, at: Ms): void => {
+      const way = wayOf(node);
+      way.heardAt = Math.max(way.heardAt, at);
+    },
+    /** Detects many nodes in several zones falling silent together, which is more likely a problem of our own network. */
+    compare: (at: Ms, late: Iterable<MonitoredNode>, count: number): void => {
+      const zones = new Set<string>();
+      let silent = 0;
+      for (const { runtime, decision } of late) {
+        const quiet = runtime.silenceMs(at);
+        if (quiet === null || decision.state === 'down' || decision.flags.includes('withheld')) continue;
+        if (quiet <= 2 * runtime.plan.etaMs || quiet >= 4 * runtime.plan.etaMs) continue;
+        silent += 1;
+        zones.add(runtime.plan.labels.zone ?? '');
+      }
+      if (silent >= MIN_CORRELATED && silent >= CORRELATED_SHARE * count && zones.size >= 2)
+        health.correlatedSilence(at);
+    },
+    stallSeconds: (): number => health.stallSeconds(),
+  };
+};
+
+export type SelfMonitoring = ReturnType<typeof createSelfMonitoring>;

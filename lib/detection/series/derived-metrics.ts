@@ -1,0 +1,123 @@
+import type { Group } from '#lib/consensus/group.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/labels.ts';
+import type { NodeId } from '#lib/model/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Output } from '../output.ts';
+import {
+  clusterSeries,
+  consumerSeries,
+  memberSeries,
+  monitorSeries,
+  nodeLabelSets,
+  nodeSeries,
+} from './series.ts';
+import type { MonitorReadout, Written } from './series.ts';
+import { judgedNodeOf } from '../nodes/monitored-node.ts';
+import type { MonitoredNode } from '../nodes/monitored-node.ts';
+
+type Write = (out: (name: string, labels: Labels, value: number) => void) => void;
+
+/** Whether a label set consists of this name and these labels. */
+const isSame = (known: Labels, name: string, more: Labels): boolean => {
+  let count = 1;
+  for (const label in more) {
+    if (known[label] !== more[label]) return false;
+    count += 1;
+  }
+  return known.__name__ === name && Object.keys(known).length === count;
+};
+
+/** Writes derived metrics as series, and marks those without a current value as stale. */
+export const createDerivedMetrics = (monitor: string, output: Output) => {
+  const written = new Map<string, Written>();
+  const writtenOf = (subject: string): Written => {
+    const last = written.get(subject) ?? { labelSets: [] };
+    written.set(subject, last);
+    return last;
+  };
+  const put = (last: Written, values: readonly { labels: Labels; value: number }[]): void => {
+    const before = last.labelSets;
+    let stale: Labels[] = [];
+    if (values.length !== before.length || values.some(({ labels }, i) => labels !== before[i])) {
+      const now = values.map(({ labels }) => labels);
+      const keys = new Set(before.length === 0 ? [] : now.map(labelsKey));
+      stale = before.filter((labels) => !keys.has(labelsKey(labels)));
+      last.labelSets = now;
+    }
+    output.addSeries({ at: output.instant(), values, stale });
+  };
+  const batch = (subject: string, write: Write): void => {
+    const last = writtenOf(subject);
+    const values: { labels: Labels; value: number }[] = [];
+    write((name, more, value) => {
+      const known = last.labelSets[values.length];
+      const labels = known !== undefined && isSame(known, name, more) ? known : { __name__: name, ...more };
+      values.push({ labels, value });
+    });
+    put(last, values);
+  };
+  const end = (subject: string): void => {
+    if (written.has(subject)) batch(subject, () => undefined);
+    written.delete(subject);
+  };
+  return {
+    /** @param at monotonic */
+    writeNode: (entry: MonitoredNode, at: Ms): void => {
+      const node = judgedNodeOf(entry, output.projection(), at);
+      if (node === null) return;
+      const last = entry.runtime.last();
+      const phi = entry.peakPhi ?? node.phi;
+      const { status } = node;
+      if (entry.series?.of !== status.labels)
+        entry.series = {
+          of: status.labels,
+          written: writtenOf(`n:${status.id}`),
+          labelSets: nodeLabelSets(status, monitor),
+        };
+      const readout = {
+        node,
+        phi,
+        silentMs: entry.runtime.silenceMs(at),
+        timeToDownMs: entry.runtime.timeToDownMs(at),
+        lastOutcome: last?.outcome ?? null,
+        lastRttMs: last?.rttMs ?? null,
+        expiries: entry.expiries,
+        isSecondary: entry.runtime.plan.isSecondary === true,
+      };
+      put(entry.series.written, nodeSeries(readout, entry.series.labelSets));
+      entry.peakPhi = null;
+      entry.seriesAt = at;
+      entry.seriesPhi = phi;
+    },
+    writeGroup: (group: Group): void => {
+      const status = group.status();
+      if (status === null) return;
+      batch(`c:${group.plan.id}`, (out) => {
+        clusterSeries({ status, ...group.numbers(), mostSuspect: null }, group.leaderChanges(), out);
+        consumerSeries(status.id, group.consumers(), out);
+        memberSeries(status, group.metrics(), out);
+        if (status.system !== 'heartbeats') {
+          out('quorate_cluster_unknown', { cluster: status.id }, Number(status.level === 'unknown'));
+          out('quorate_cluster_unreadable_members', { cluster: status.id }, group.unreadable());
+        }
+        if (status.leader !== null)
+          out(
+            'quorate_cluster_restarted_leaders',
+            { cluster: status.id },
+            group.memory.leaderChanges.restarted(),
+          );
+        const unclean = group.uncleanElections();
+        if (unclean !== null) out('quorate_cluster_unclean_elections_total', { cluster: status.id }, unclean);
+      });
+    },
+    /** Ends the series of a node that is no longer monitored, or rules would see its last state for minutes. */
+    endNode: (id: NodeId): void => end(`n:${id}`),
+    endGroup: (id: string): void => end(`c:${id}`),
+    writeMonitor: (readout: MonitorReadout): void =>
+      batch('m', (out) => monitorSeries(monitor, readout, out)),
+  };
+};
+
+export type DerivedMetrics = ReturnType<typeof createDerivedMetrics>;

@@ -1,0 +1,56 @@
+import type { NodeId } from '#lib/model/node.ts';
+import type { Instant } from '#lib/model/time.ts';
+
+import type { MonitoredNode } from '../nodes/monitored-node.ts';
+import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
+import type { MonitorReadout } from './series.ts';
+
+const SERIES_MS = 15_000;
+const MIN_SERIES_INTERVAL_MS = 1000;
+/**
+ * Nodes written per call, so that writing thousands of them doesn't delay their heartbeats. Any number of them is written
+ * within this many calls, long before the next round.
+ */
+const MIN_NODES = 50;
+const MAX_CALLS = 100;
+
+/** Writes the series of all nodes and groups every 15 seconds, even if nothing about them has changed. */
+export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output' | 'versions'>) => {
+  const { failures, registry, health, isolation, derivedMetrics } = options;
+  let wroteAt = -Infinity; // write the first series immediately: rules need them
+  /** The nodes still to be written in this round. */
+  let rest: MapIterator<[NodeId, MonitoredNode]> = new Map().entries();
+  let wroteMonitor: MonitorReadout = { stallSeconds: 0, isIsolated: false };
+  return {
+    /** The monitor's own series are also written as soon as they change. */
+    writeDue: (at: Instant): void => {
+      const isDue = at.mono - wroteAt >= SERIES_MS;
+      const readout = { stallSeconds: health.stallSeconds(), isIsolated: isolation.isIsolated() };
+      if (
+        isDue ||
+        readout.stallSeconds !== wroteMonitor.stallSeconds ||
+        readout.isIsolated !== wroteMonitor.isIsolated
+      ) {
+        wroteMonitor = readout;
+        derivedMetrics.writeMonitor(readout);
+      }
+      if (isDue) {
+        wroteAt = at.mono;
+        rest = registry.nodes.entries();
+      }
+      for (const [node, entry] of rest.take(Math.max(MIN_NODES, Math.ceil(registry.nodes.size / MAX_CALLS))))
+        try {
+          if (at.mono - entry.seriesAt >= MIN_SERIES_INTERVAL_MS) derivedMetrics.writeNode(entry, at.mono);
+        } catch (cause) {
+          failures.note({ cluster: null, node, cause }, at);
+        }
+      if (!isDue) return;
+      for (const [cluster, group] of registry.groups)
+        try {
+          derivedMetrics.writeGroup(group);
+        } catch (cause) {
+          failures.note({ cluster, node: null, cause }, at);
+        }
+    },
+  };
+};

@@ -1,0 +1,234 @@
+import type { ConsumerGroup } from '#lib/consensus/consumer-groups.ts';
+import type { MemberMetrics } from '#lib/consensus/member-metrics.ts';
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
+import type { Expiries } from '#lib/model/certificate.ts';
+import { NODE_STATES, ROLES } from '#lib/model/node.ts';
+import type { ProbeOutcome } from '#lib/model/node.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Histogram } from '#lib/model/reading.ts';
+import { refusalIn } from '#lib/model/write-refusal.ts';
+
+import type { JudgedNode, LiveCluster } from '../live.ts';
+
+/**
+ * Derived metrics as series, for rules, panels and replay. Series of nodes have the labels `node`, `zone` and
+ * `host`, but no `cluster`: a node may be in several, and `quorate_member_info` joins them.
+ */
+
+export interface SeriesOut {
+  (name: string, labels: Labels, value: number): void;
+}
+
+/** The series last written for a node, for a cluster or for the monitor. Most write the same ones again. */
+export interface Written {
+  labelSets: readonly Labels[];
+}
+
+export interface NodeReadout {
+  readonly node: JudgedNode;
+  /** The largest suspicion level since the last write; null: never heard from. */
+  readonly phi: number | null;
+  readonly silentMs: number | null;
+  readonly timeToDownMs: number | null;
+  readonly lastOutcome: ProbeOutcome | null;
+  readonly lastRttMs: number | null;
+  readonly expiries?: Expiries | undefined;
+  /** Its state is left to the rules of users about `up`. Absent: false. */
+  readonly isSecondary?: boolean;
+}
+
+interface NodeSeries {
+  readonly name: string;
+  /** Whether it has the label `monitor`: another monitor may measure something else. */
+  readonly isObserved?: true;
+  readonly labels?: Labels;
+  /** Null: there is no such series now. */
+  readonly value: (readout: NodeReadout) => number | null;
+}
+
+const seconds = (ms: number | null): number | null => (ms === null ? null : ms / 1000);
+
+const NODE_SERIES: readonly NodeSeries[] = [
+  { name: 'quorate_node_suspicion_phi', isObserved: true, value: ({ phi }) => phi },
+  { name: 'quorate_node_down_limit_phi', value: ({ node }) => node.downLimit },
+  { name: 'quorate_node_silent_seconds', isObserved: true, value: ({ silentMs }) => seconds(silentMs) },
+  {
+    name: 'quorate_probe_success',
+    isObserved: true,
+    value: ({ lastOutcome }) => (lastOutcome === null ? null : Number(lastOutcome === 'ok')),
+  },
+  { name: 'quorate_probe_duration_seconds', isObserved: true, value: ({ lastRttMs }) => seconds(lastRttMs) },
+  ...NODE_STATES.map((state): NodeSeries => ({
+    name: 'quorate_node_state',
+    labels: { state },
+    value: ({ node, isSecondary }) => (isSecondary === true ? null : Number(state === node.status.state)),
+  })),
+  { name: 'quorate_node_withheld', value: ({ node }) => Number(node.status.flags.includes('withheld')) },
+  { name: 'quorate_node_time_to_down_seconds', value: ({ timeToDownMs }) => seconds(timeToDownMs) },
+];
+
+/** The label sets of all series that a node can have, with their names. */
+export const nodeLabelSets = (
+  { id, labels: { zone, host } }: JudgedNode['status'],
+  monitor: string,
+): Labels[] =>
+  NODE_SERIES.map(({ name, isObserved, labels }) => ({
+    __name__: name,
+    node: id,
+    ...(zone === undefined ? {} : { zone }),
+    ...(host === undefined ? {} : { host }),
+    ...(isObserved === true ? { monitor } : {}),
+    ...labels,
+  }));
+
+/** @param labelSets the result of `nodeLabelSets`, which thousands of nodes shouldn't create for each write */
+export const nodeSeries = (
+  readout: NodeReadout,
+  labelSets: readonly Labels[],
+): { labels: Labels; value: number }[] => {
+  const samples: { labels: Labels; value: number }[] = [];
+  labelSets.forEach((labels, i) => {
+    const value = NODE_SERIES[i]?.value(readout) ?? null;
+    if (value !== null) samples.push({ labels, value });
+  });
+  // Few nodes have certificates, so these label sets aren't kept.
+  for (const certificate of readout.expiries === undefined ? [] : (['server', 'client'] as const)) {
+    const value = seconds(readout.expiries?.[certificate] ?? null);
+    if (value !== null)
+      samples.push({ labels: { ...labelSets[0], __name__: CERTIFICATE_METRIC, certificate }, value });
+  }
+  return samples;
+};
+
+/** For each member, how many peers report that they hear it, and how many that they don't. */
+export const heardCounts = ({
+  status,
+  peers,
+}: Pick<LiveCluster, 'status' | 'peers'>): { node: string; heard: number; unheard: number }[] => {
+  const counts = new Map(status.members.map(({ node }) => [node, { node, heard: 0, unheard: 0 }]));
+  for (const { by, to, up } of peers) {
+    const count = counts.get(to);
+    if (by !== 'member' || count === undefined) continue;
+    if (up === true) count.heard += 1;
+    if (up === false) count.unheard += 1;
+  }
+  return [...counts.values()];
+};
+
+const leaderSeries = (status: ClusterStatus, cluster: Labels, out: SeriesOut): void => {
+  const { leader } = status;
+  if (leader === null) return;
+  // Members that we can't read may still follow a leader, so unknown doesn't mean that there is none.
+  if (leader.state !== 'unknown') out('quorate_cluster_has_leader', cluster, leader.state === 'one' ? 1 : 0);
+  out('quorate_cluster_split', cluster, Number(status.splitLeaders !== undefined));
+  out('quorate_cluster_contested', cluster, leader.state === 'contested' ? 1 : 0);
+  if (leader.node !== null) out('quorate_cluster_leader_info', { ...cluster, node: leader.node }, 1);
+  if (leader.term !== null) out('quorate_cluster_term', cluster, Number(leader.term.major));
+};
+
+export interface MonitorReadout {
+  readonly stallSeconds: number;
+  readonly isIsolated: boolean;
+}
+
+/** Metrics of the monitor itself. The counter starts at 0, so that `increase` includes the first stall. */
+export const monitorSeries = (
+  monitor: string,
+  { stallSeconds, isIsolated }: MonitorReadout,
+  out: SeriesOut,
+): void => {
+  out('quorate_monitor_stall_seconds_total', { monitor }, stallSeconds);
+  out('quorate_monitor_isolated', { monitor }, isIsolated ? 1 : 0);
+};
+
+/** How far consumer groups are behind, for all that were read: a rule must not lose one because others are worse. */
+export const consumerSeries = (cluster: string, groups: readonly ConsumerGroup[], out: SeriesOut): void => {
+  for (const { id: group, lag, lagMs } of groups) {
+    const labels = { cluster, group };
+    if (lag !== null) out('quorate_consumer_group_lag_records', labels, lag);
+    if (lagMs !== null) out('quorate_consumer_group_lag_seconds', labels, lagMs / 1000);
+  }
+};
+
+/** A histogram as in the Prometheus text format. */
+const histogramSeries = (
+  name: string,
+  labels: Labels,
+  { sum, count, buckets }: Histogram,
+  out: SeriesOut,
+) => {
+  for (const bucket of buckets)
+    out(
+      `${name}_bucket`,
+      { ...labels, le: bucket.le === Infinity ? '+Inf' : String(bucket.le) },
+      bucket.count,
+    );
+  out(`${name}_sum`, labels, sum);
+  out(`${name}_count`, labels, count);
+};
+
+/** Alarms of the members' own system, and readings that only this system has. */
+export const memberSeries = (
+  { id, system }: Pick<ClusterStatus, 'id' | 'system'>,
+  members: readonly MemberMetrics[],
+  out: SeriesOut,
+): void => {
+  for (const { node, alarms, values } of members) {
+    const labels = { cluster: id, node };
+    for (const alarm of alarms) out('quorate_member_alarm', { ...labels, system, alarm }, 1);
+    for (const [name, value] of values)
+      if (typeof value === 'number') out(name, labels, value);
+      else histogramSeries(name, labels, value, out);
+  }
+};
+
+export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: SeriesOut): void => {
+  const { status } = live;
+  const cluster = { cluster: status.id };
+  out('quorate_cluster_info', { ...cluster, system: status.system }, 1);
+  leaderSeries(status, cluster, out);
+  out('quorate_cluster_leader_changes_total', cluster, leaderChanges);
+  if (live.commit?.index != null) out('quorate_cluster_commit_index', cluster, Number(live.commit.index));
+  const rttsMs = live.peers.flatMap((peer) => (peer.rttMs === null ? [] : [peer.rttMs]));
+  if (rttsMs.length > 0) out('quorate_cluster_peer_rtt_seconds', cluster, Math.max(...rttsMs) / 1000);
+  if (status.quorum !== null) {
+    out('quorate_cluster_voters', cluster, status.quorum.voters);
+    for (const view of ['optimistic', 'pessimistic'] as const)
+      out('quorate_cluster_quorum_margin', { ...cluster, view }, status.quorum.margin[view]);
+  }
+  const refusal = refusalIn(status.sentence);
+  if (refusal !== null)
+    out('quorate_cluster_writes_refused', { ...cluster, system: status.system, ...refusal }, 1);
+  if (status.size !== undefined) out('quorate_cluster_missing_members', cluster, status.size.missing.length);
+  if (live.groups !== null) {
+    const { total, withoutLeader, underReplicated, belowMinIsr } = live.groups;
+    out('quorate_cluster_groups', cluster, total);
+    out('quorate_cluster_groups_without_leader', cluster, withoutLeader);
+    out('quorate_cluster_groups_under_replicated', cluster, underReplicated);
+    out('quorate_cluster_groups_below_min_isr', cluster, belowMinIsr);
+  }
+  for (const { node, heard, unheard } of live.peers.length === 0 ? [] : heardCounts(live)) {
+    out('quorate_member_heard_by', { ...cluster, node }, heard);
+    out('quorate_member_unheard_by', { ...cluster, node }, unheard);
+  }
+  // In a fleet of plain nodes, all are peers and stay so.
+  const hasRoles = status.members.some(({ role }) => role !== 'peer');
+  const numbers = new Map(live.members.map((member) => [member.node, member]));
+  for (const member of status.members) {
+    const labels = { ...cluster, node: member.node };
+    out('quorate_member_info', { ...labels, membership: member.membership }, 1);
+    for (const role of hasRoles ? ROLES : [])
+      out('quorate_member_role', { ...labels, role }, role === member.role ? 1 : 0);
+    const {
+      lag = null,
+      lagMs = null,
+      commitIndex = null,
+      appliedIndex = null,
+    } = numbers.get(member.node) ?? {};
+    if (lag !== null) out('quorate_member_applied_lag', labels, lag);
+    if (lagMs !== null) out('quorate_member_applied_lag_seconds', labels, lagMs / 1000);
+    if (commitIndex !== null) out('quorate_member_commit_index', labels, Number(commitIndex));
+    if (appliedIndex !== null) out('quorate_member_applied_index', labels, Number(appliedIndex));
+  }
+};

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
-import { openPushKeys } from '#lib/alerting/service/push-keys.ts';
+import { openPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { writeJsonFile } from '#lib/runtime/json-file.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';

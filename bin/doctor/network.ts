@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { Readable } from 'node:stream';
 
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
-import type { Integration } from '#lib/alerting/routing/route.ts';
-import { testMessage } from '#lib/alerting/service/receiver-test.ts';
+import type { Integration } from '#lib/alerting/notify/route.ts';
+import { testMessage } from '#lib/alerting/receivers/service/receiver-test.ts';
 import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
 import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
 import type { Discovered } from '#lib/config/config-manager.ts';

@@ -2,7 +2,7 @@ import type { Projection } from '#lib/events/projection.ts';
 import type { AlertContext } from '#lib/model/alert-matching.ts';
 
 import { nodeClusters } from './node-clusters.ts';
-import { routingContext } from './routing/routed-alert.ts';
+import { routingContext } from './notify/routed-alert.ts';
 import type { Alert } from './rules/rule.ts';
 
 /** An alert, as far as silences and inhibition rules look at it. */

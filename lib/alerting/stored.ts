@@ -2,9 +2,9 @@ import type { JsonObject } from '#lib/model/event.ts';
 import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
 
 import type { StoredObjective } from './objectives/objective.ts';
-import type { NotificationLogEntry } from './routing/notification-log.ts';
-import type { Rotation } from './routing/rotation.ts';
-import type { SilenceDraft } from './routing/silence.ts';
+import type { NotificationLogEntry } from './notify/notification-log.ts';
+import type { Rotation } from './notify/rotation.ts';
+import type { SilenceDraft } from './silences/silence.ts';
 import type { Alert, GroupSettings, RuleDraft, RuleGroup } from './rules/rule.ts';
 import type { PingRecord } from './watchdogs/pings.ts';
 

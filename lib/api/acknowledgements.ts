@@ -2,7 +2,7 @@ import 'server-only';
 
 import type { z } from 'zod';
 
-import { silenceMatchers } from '#lib/alerting/routing/silence.ts';
+import { silenceMatchers } from '#lib/alerting/silences/silence.ts';
 import { matchersFor } from '#lib/model/silence-matchers.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';

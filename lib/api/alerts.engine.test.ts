@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Event, JsonObject } from '#lib/model/event.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';

@@ -10,7 +10,7 @@ import type { AlertStatus } from '#lib/events/projection.ts';
 import { alertOf } from '#lib/events/reduce.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import { message } from '#lib/messages/message.ts';
 import { countTerms, MAX_FILTER_TERMS } from '#lib/model/alert-filter.ts';
 import type { Text } from '#lib/model/text.ts';

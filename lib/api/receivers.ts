@@ -4,7 +4,7 @@ import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { formShape } from '#lib/alerting/receivers/receiver-type.ts';
 import type { ReceiverType } from '#lib/alerting/receivers/receiver-type.ts';
 import { shownSettings } from '#lib/alerting/receivers/secrets.ts';
-import { previewOf } from '#lib/alerting/service/receiver-preview.ts';
+import { previewOf } from '#lib/alerting/receivers/service/receiver-preview.ts';
 import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';

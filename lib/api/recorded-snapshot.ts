@@ -2,7 +2,7 @@ import 'server-only';
 
 import { listAlerts } from '#lib/alerting/listing.ts';
 import type { Listed } from '#lib/alerting/listing.ts';
-import { deliveryOf } from '#lib/alerting/service/past-receivers.ts';
+import { deliveryOf } from '#lib/alerting/receivers/service/past-receivers.ts';
 import type { LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { DataStatus } from '#lib/engine/services.ts';

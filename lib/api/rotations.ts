@@ -2,7 +2,7 @@ import 'server-only';
 
 import type { z } from 'zod';
 
-import type { RotationDraft, RotationView } from '#lib/alerting/service/rotations.ts';
+import type { RotationDraft, RotationView } from '#lib/alerting/receivers/service/rotations.ts';
 
 import { iso } from './dto.ts';
 import { live } from './live.ts';

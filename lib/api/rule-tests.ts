@@ -1,6 +1,6 @@
 import 'server-only';
 
-import { groupWith } from '#lib/alerting/service/rule-groups.ts';
+import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
 import type { RuleDraft } from '#lib/alerting/rules/rule.ts';
 

@@ -3,7 +3,7 @@ import 'server-only';
 import { z } from 'zod';
 
 import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
-import { groupWith } from '#lib/alerting/service/rule-groups.ts';
+import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 import { conditionsOf } from '#lib/alerting/rules/conditions.ts';

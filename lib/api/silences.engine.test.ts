@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 

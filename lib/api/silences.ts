@@ -2,10 +2,10 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { MatcherError } from '#lib/alerting/routing/matcher.ts';
-import type { LabelMatcher } from '#lib/alerting/routing/matcher.ts';
-import { SILENCE_STATES, silenceMatchers, silenceState } from '#lib/alerting/routing/silence.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
+import { MatcherError } from '#lib/alerting/notify/matcher.ts';
+import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
+import { SILENCE_STATES, silenceMatchers, silenceState } from '#lib/alerting/silences/silence.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 import type { Ms } from '#lib/model/time.ts';

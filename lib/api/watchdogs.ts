@@ -2,7 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import type { WatchdogEdit, WatchdogView } from '#lib/alerting/service/watchdogs.ts';
+import type { WatchdogEdit, WatchdogView } from '#lib/alerting/watchdogs/service/watchdogs.ts';
 import type { Signal } from '#lib/alerting/watchdogs/pings.ts';
 import type { Watchdog } from '#lib/model/watchdog.ts';
 

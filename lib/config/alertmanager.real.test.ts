@@ -11,12 +11,12 @@ import { promisify } from 'node:util';
 
 import fc from 'fast-check';
 
-import { createDispatcher } from '#lib/alerting/routing/dispatch.ts';
-import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
-import { createInhibitor } from '#lib/alerting/routing/inhibit.ts';
-import { webhookPayload } from '#lib/alerting/routing/payload.ts';
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import { routesFor } from '#lib/alerting/routing/route.ts';
+import { createDispatcher } from '#lib/alerting/notify/dispatch.ts';
+import type { RoutedAlert } from '#lib/alerting/notify/routed-alert.ts';
+import { createInhibitor } from '#lib/alerting/notify/inhibit.ts';
+import { webhookPayload } from '#lib/alerting/notify/payload.ts';
+import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
+import { routesFor } from '#lib/alerting/notify/route.ts';
 
 import type { NotifyConfig } from './config.ts';
 import { loadConfig } from './load.ts';

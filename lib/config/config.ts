@@ -9,9 +9,9 @@ import type { Ms } from '#lib/model/time.ts';
 import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
 import type { PushSources } from '#lib/ingest/network/push-listeners.ts';
 import type { Objective } from '#lib/alerting/objectives/objective.ts';
-import type { InhibitRule } from '#lib/alerting/routing/inhibit.ts';
-import type { Rotation } from '#lib/alerting/routing/rotation.ts';
-import type { Receiver, Route } from '#lib/alerting/routing/route.ts';
+import type { InhibitRule } from '#lib/alerting/notify/inhibit.ts';
+import type { Rotation } from '#lib/alerting/notify/rotation.ts';
+import type { Receiver, Route } from '#lib/alerting/notify/route.ts';
 
 import type { AuthConfig } from './auth-keys.ts';
 

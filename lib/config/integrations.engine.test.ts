@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
-import { silentRoutes } from '#lib/alerting/service/file-receivers.ts';
+import { silentRoutes } from '#lib/alerting/receivers/service/file-receivers.ts';
 
 import { loadConfig } from './load.ts';
 

@@ -1,7 +1,7 @@
 import type { ReceiverType } from '#lib/alerting/receivers/receiver-type.ts';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { templateProblem } from '#lib/alerting/receivers/template.ts';
-import type { Integration, Receiver } from '#lib/alerting/routing/route.ts';
+import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { AccessReader, Path } from './access.ts';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-import type { Integration } from '#lib/alerting/routing/route.ts';
+import type { Integration } from '#lib/alerting/notify/route.ts';
 
 import type { AccessReader, Path } from './access.ts';
 import { httpOptionsOf } from './http-keys.ts';

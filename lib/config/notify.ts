@@ -1,9 +1,9 @@
-import { MatcherError, parseMatchers } from '#lib/alerting/routing/matcher.ts';
-import type { LabelMatcher } from '#lib/alerting/routing/matcher.ts';
-import type { InhibitRule } from '#lib/alerting/routing/inhibit.ts';
-import type { Rotation } from '#lib/alerting/routing/rotation.ts';
-import type { Receiver, Route } from '#lib/alerting/routing/route.ts';
-import type { TimeInterval } from '#lib/alerting/routing/time-interval.ts';
+import { MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
+import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
+import type { InhibitRule } from '#lib/alerting/notify/inhibit.ts';
+import type { Rotation } from '#lib/alerting/notify/rotation.ts';
+import type { Receiver, Route } from '#lib/alerting/notify/route.ts';
+import type { TimeInterval } from '#lib/alerting/notify/time-interval.ts';
 
 import type { NotifyConfig } from './config.ts';
 import { integrationsOf, notifyDefaults } from './integrations.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { isWithin } from '#lib/alerting/routing/time-interval.ts';
+import { isWithin } from '#lib/alerting/notify/time-interval.ts';
 
 import { timeIntervals } from './time-interval-keys.ts';
 

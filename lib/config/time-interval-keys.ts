@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import type { Range, TimeInterval } from '#lib/alerting/routing/time-interval.ts';
+import type { Range, TimeInterval } from '#lib/alerting/notify/time-interval.ts';
 import { timeZone } from '#lib/model/shift-schema.ts';
 
 /** The formats of Alertmanager's documentation, "Configuration", `<time_interval>`. */

@@ -26,7 +26,7 @@ import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { createSampleHost, withSample } from '#demo/host.ts';
-import { createRuleSandbox } from '#lib/alerting/service/sandbox.ts';
+import { createRuleSandbox } from '#lib/alerting/rules/service/sandbox.ts';
 import { createBackups } from './backups.ts';
 import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';

@@ -2,7 +2,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import type { Accounts } from '#lib/accounts/accounts.ts';
 import type { AuditLog } from '#lib/accounts/audit-log.ts';
 import type { Oidc } from '#lib/accounts/oidc.ts';
-import type { RuleSandbox } from '#lib/alerting/service/rule-sandbox.ts';
+import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
 import type { ConfigStatus } from '#lib/config/config-status.ts';
 import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
 import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';

@@ -6,9 +6,9 @@ import { after, test } from 'node:test';
 
 import { loadConfig } from '#lib/config/load.ts';
 
-import type { WebhookPayload } from '../routing/payload.ts';
-import { createNotificationSender, isPassing } from '../service/notification-sender.ts';
-import { previewOf } from '../service/receiver-preview.ts';
+import type { WebhookPayload } from '../notify/payload.ts';
+import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
+import { previewOf } from './service/receiver-preview.ts';
 import { startDestinations } from './testdata/destinations.ts';
 import { firing, flood, startVendor } from './testdata/vendor.ts';
 

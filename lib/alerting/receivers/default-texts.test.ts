@@ -3,8 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-
+import type { WebhookPayload } from '../notify/payload.ts';
 import { MARKDOWN } from './markup.ts';
 import { RECEIVER_TYPES, receiverTypeOf } from './registry.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-
+import type { WebhookPayload } from '../notify/payload.ts';
 import { byErrorCode } from './error-code.ts';
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line } from './receiver-type.ts';

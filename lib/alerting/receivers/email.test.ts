@@ -9,8 +9,7 @@ import type { TestContext } from 'node:test';
 import { SMTPServer } from 'smtp-server';
 import type { SMTPServerOptions } from 'smtp-server';
 
-import { createNotificationSender, isPassing } from '#lib/alerting/service/notification-sender.ts';
-
+import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
 import { firing } from './testdata/vendor.ts';
 
 /** A real SMTP server on loopback. @returns its port, and the messages that it accepted */

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { hashParts } from '#lib/model/fingerprint.ts';
 import { parseHostPort, toHostPort } from '#lib/model/host-port.ts';
 import { flag } from '#lib/model/scalar.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { HTML, PLAIN } from './markup.ts';
 import { defineReceiverType, line, lineTemplate, template } from './receiver-type.ts';
 import { alertLines, shorten, titleOf } from './text.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { hashParts } from '#lib/model/fingerprint.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
 import { ACKNOWLEDGE, alertLines, headlineOf, shorten } from './text.ts';

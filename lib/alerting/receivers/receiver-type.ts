@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { unseenIn } from '#lib/messages/visible.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { createWriter } from './writer.ts';
 import type { Writer } from './writer.ts';
 

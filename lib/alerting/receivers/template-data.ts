@@ -1,8 +1,9 @@
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { asText } from '#lib/alerting/rules/template/function.ts';
 import { stringMap } from '#lib/alerting/rules/template/value.ts';
 import type { ListValue, MapValue, StructValue, Value } from '#lib/alerting/rules/template/value.ts';
 import type { Labels } from '#lib/model/labels.ts';
+
+import type { WebhookPayload } from '../notify/payload.ts';
 
 export const itemsOf = (value: Value | undefined): readonly Value[] =>
   value !== null && typeof value === 'object' && value.kind === 'list' ? value.items : [];

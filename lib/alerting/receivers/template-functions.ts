@@ -1,4 +1,3 @@
-import { utcOffsetMinutes } from '#lib/alerting/routing/time-interval.ts';
 import { alertFunctions } from '#lib/alerting/rules/template/alert-functions.ts';
 import { asText } from '#lib/alerting/rules/template/function.ts';
 import type { TemplateFunctions } from '#lib/alerting/rules/template/function.ts';
@@ -9,6 +8,7 @@ import { durationValue, valueText } from '#lib/alerting/rules/template/value.ts'
 import type { ListValue, MapValue, Value } from '#lib/alerting/rules/template/value.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { utcOffsetMinutes } from '../notify/time-interval.ts';
 import { itemsOf, texts } from './template-data.ts';
 import { toJson } from './template-json.ts';
 

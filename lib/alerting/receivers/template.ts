@@ -1,4 +1,3 @@
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Template } from '#lib/alerting/rules/template/ast.ts';
 import { executeTemplate } from '#lib/alerting/rules/template/execute.ts';
 import type { Escape } from '#lib/alerting/rules/template/execute.ts';
@@ -8,6 +7,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { DEFAULT_TEMPLATES } from './default-templates.ts';
 import { dataOf } from './template-data.ts';
 import { functionsAt } from './template-functions.ts';

@@ -1,6 +1,6 @@
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import type { Markup } from './markup.ts';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import type { WebhookPayload } from '../routing/payload.ts';
-import type { Delivery, Posted } from '../service/delivery.ts';
-import { createNotificationSender, isPassing } from '../service/notification-sender.ts';
+import type { WebhookPayload } from '../notify/payload.ts';
+import type { Delivery, Posted } from '../notify/service/delivery.ts';
+import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
 import { startChat } from './testdata/chat.ts';
 import { firing, flood } from './testdata/vendor.ts';
 

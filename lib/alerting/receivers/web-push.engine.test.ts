@@ -6,8 +6,8 @@ import { after, test } from 'node:test';
 
 import { isBackedUp } from '#lib/storage/contents.ts';
 
-import { createNotificationSender } from '../service/notification-sender.ts';
-import { openPushKeys } from '../service/push-keys.ts';
+import { createNotificationSender } from '../notify/service/notification-sender.ts';
+import { openPushKeys } from './service/push-keys.ts';
 import { startPushService } from './testdata/push-service.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';
 

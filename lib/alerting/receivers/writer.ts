@@ -1,7 +1,7 @@
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { WebhookPayload } from '../notify/payload.ts';
 import { expand, expandOrThrow } from './template.ts';
 
 /** A setting that a message can't do without has no usable value for it. Another attempt would end the same way. */

@@ -1,20 +1,20 @@
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
-import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import { listAlerts } from '#lib/alerting/listing.ts';
-import { alertmanagerView } from '#lib/alerting/routing/alertmanager.ts';
+import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
+import { alertmanagerView } from '../notify/alertmanager.ts';
+import { routedAlertOf } from '../notify/service/notifications.ts';
+import type { Notifications } from '../notify/service/notifications.ts';
+import type { Routing } from '../notify/service/outbox-row.ts';
+import type { Suppression } from '../rules/service/transition-store.ts';
 import type { Lease } from './external-alerts.ts';
-import { routedAlertOf } from './notifications.ts';
-import type { Notifications } from './notifications.ts';
-import type { Routing } from './outbox-row.ts';
 import type { AlertPlace, AlertsService } from './services.ts';
-import type { Suppression } from './transition-store.ts';
 
 export interface AlertsServiceOptions {
   readonly clock: Clock;

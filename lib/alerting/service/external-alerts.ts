@@ -6,7 +6,7 @@ import type { Labels } from '#lib/model/labels.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
-import type { createTransitionStore } from './transition-store.ts';
+import type { createTransitionStore } from '../rules/service/transition-store.ts';
 
 /** An alert of another program, such as a Prometheus server. */
 export interface PostedAlert {

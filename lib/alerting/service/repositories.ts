@@ -1,14 +1,14 @@
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
-import type { Rotation } from '#lib/alerting/routing/rotation.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import type { GroupSettings, RuleDraft } from '#lib/alerting/rules/rule.ts';
 import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
 import type { StateChange, StateReader, Version, VersionedKind } from '#lib/storage/state/state-store.ts';
 import { createVersionedRepository } from '#lib/storage/versioned-repository.ts';
 
+import type { Rotation } from '../notify/rotation.ts';
+import type { FileReceiverDraft } from '../receivers/service/file-receiver-versions.ts';
+import type { ReceiverDraft } from '../receivers/service/receivers.ts';
 import type { ReceiverJson, RuleFileDraft } from '../stored.ts';
-import type { FileReceiverDraft } from './file-receiver-versions.ts';
-import type { ReceiverDraft } from './receivers.ts';
 
 /** Written from a `ReceiverDraft`, or by `storeFileReceivers` from a `FileReceiverDraft`. */
 const versionsOf = <T>(stored: readonly Version<ReceiverJson>[] = []): Version<T>[] =>

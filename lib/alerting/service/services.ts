@@ -1,20 +1,20 @@
 import type { Listed, Listing, ListQuery } from '#lib/alerting/listing.ts';
-import type { Lease, PostedAlert } from './external-alerts.ts';
+import type { Band } from '#lib/alerting/rules/backtest.ts';
+import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { AlertmanagerView, Place } from '#lib/alerting/routing/alertmanager.ts';
-import type { RoutedAlert } from '#lib/alerting/routing/routed-alert.ts';
-import type { Band } from '#lib/alerting/rules/backtest.ts';
-import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';
 
-import type { SilentRoute } from './file-receivers.ts';
-import type { ReceiverPreview } from './receiver-preview.ts';
-import type { ReceiverDraft } from './receivers.ts';
-import type { GroupDefaults } from './rule-sandbox.ts';
-import type { GroupEvaluation } from './group-evaluations.ts';
-import type { LastDelivery } from './delivery-statuses.ts';
+import type { AlertmanagerView, Place } from '../notify/alertmanager.ts';
+import type { RoutedAlert } from '../notify/routed-alert.ts';
+import type { LastDelivery } from '../notify/service/delivery-statuses.ts';
+import type { SilentRoute } from '../receivers/service/file-receivers.ts';
+import type { ReceiverPreview } from '../receivers/service/receiver-preview.ts';
+import type { ReceiverDraft } from '../receivers/service/receivers.ts';
+import type { GroupEvaluation } from '../rules/service/group-evaluations.ts';
+import type { GroupDefaults } from '../rules/service/rule-sandbox.ts';
+import type { Lease, PostedAlert } from './external-alerts.ts';
 
 /** A rule with the result of its last evaluation. */
 export interface RuleView {

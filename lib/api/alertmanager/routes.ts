@@ -2,13 +2,13 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { routingContext } from '#lib/alerting/routing/routed-alert.ts';
-import { alertmanagerFingerprint } from '#lib/alerting/routing/fingerprint.ts';
-import { matchesAll, MatcherError, parseMatchers } from '#lib/alerting/routing/matcher.ts';
-import type { LabelMatcher } from '#lib/alerting/routing/matcher.ts';
-import { compareAlerts, compareLabels } from '#lib/alerting/routing/payload.ts';
-import { silenceState } from '#lib/alerting/routing/silence.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
+import { routingContext } from '#lib/alerting/notify/routed-alert.ts';
+import { alertmanagerFingerprint } from '#lib/alerting/notify/fingerprint.ts';
+import { matchesAll, MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
+import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
+import { compareAlerts, compareLabels } from '#lib/alerting/notify/payload.ts';
+import { silenceState } from '#lib/alerting/silences/silence.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { RoutedAlerts } from '#lib/alerting/service/services.ts';
 import { buildInfo } from '#lib/api/build-info.ts';
 import type { Labels } from '#lib/model/labels.ts';

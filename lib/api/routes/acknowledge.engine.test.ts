@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
+import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 
 import {
   AlertNotificationsSchema,

@@ -1,7 +1,7 @@
 import { listAlerts } from '#lib/alerting/listing.ts';
-import { ruleSandbox } from '#lib/alerting/service/rule-sandbox.ts';
-import type { SilenceDraft } from '#lib/alerting/routing/silence.ts';
-import type { RuleSandbox } from '#lib/alerting/service/rule-sandbox.ts';
+import { ruleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
+import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
 import type { ReceiverView, RuleGroupView, RulesView } from '#lib/alerting/service/services.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';

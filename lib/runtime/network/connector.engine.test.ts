@@ -12,7 +12,7 @@ import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
 import { createUndiciClient } from '#lib/metrics/scrape/client.ts';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
-import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
+import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import { createProber } from '#lib/systems/service/probers.ts';
 
 import { createConnector } from './connector.ts';

@@ -9,7 +9,7 @@ import { after, describe, test } from 'node:test';
 
 import type { NewEvent } from '#lib/model/event.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
-import type { NotificationLogEntry } from '#lib/alerting/routing/notification-log.ts';
+import type { NotificationLogEntry } from '#lib/alerting/notify/notification-log.ts';
 import type { Alert, RuleDraft } from '#lib/alerting/rules/rule.ts';
 
 import { openStateReader, openStateWriter } from './sqlite.ts';

@@ -3,8 +3,8 @@ import { createServer } from 'node:http';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { TestContext } from 'node:test';
 
-import type { WebhookPayload } from '#lib/alerting/routing/payload.ts';
-import { createNotificationSender } from '#lib/alerting/service/notification-sender.ts';
+import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
+import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 
 const alertOf = (
   alertname: string,

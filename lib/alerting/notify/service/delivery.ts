@@ -1,0 +1,29 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import type { IncidentMessage } from '../incident-message.ts';
+import type { Receipt } from '../notification-log.ts';
+import type { WebhookPayload } from '../payload.ts';
+import type { Integration } from '../route.ts';
+
+/** One message to an integration. */
+export interface Delivery extends Pick<
+  Integration,
+  'kind' | 'settings' | 'authorization' | 'connection' | 'timeoutMs'
+> {
+  readonly message: WebhookPayload;
+  /** Deduplication key, sent as `Idempotency-Key`. All attempts use the same key. */
+  readonly key: string;
+  /** Null or absent: the message neither updates another nor is updated. */
+  readonly incident?: IncidentMessage | null;
+}
+
+/** The outcome of one attempt. `error` is null if the receiver accepted the message. */
+export interface Posted {
+  readonly status: number | null;
+  readonly error: string | null;
+  /** The delay that the receiver requested with `Retry-After` (RFC 9110, in seconds); null: none. */
+  readonly retryAfterMs: Ms | null;
+  /** Whether the receiver may take the message later, if it said so in another way than by an HTTP status. */
+  readonly isTemporary?: boolean;
+  readonly post?: Receipt['post'];
+}

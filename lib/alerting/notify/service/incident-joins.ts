@@ -1,0 +1,42 @@
+import type { Alert } from '#lib/alerting/rules/rule.ts';
+import { incidentOfAlert } from '#lib/diagnosis/service/incidents.ts';
+import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
+
+import { reportedIn } from '../notification-log.ts';
+import type { NotificationLogEntry } from '../notification-log.ts';
+
+export interface IncidentJoinOptions {
+  readonly projection: () => Projection;
+  /** The current state of an alert. Its annotations may have changed since it started to fire. */
+  readonly current: (alertId: string) => Alert | null;
+}
+
+/**
+ * Finds the alerts that fired before their incident opened or reached their node, and can still join its message. One
+ * that was already reported can't: its first message would never be resolved, and a pager's entry never closed.
+ */
+export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions) => {
+  let seen: ReadonlySet<IncidentStatus> = new Set();
+  return {
+    /** Whether an incident opened or changed since the last search. Its status is then a new object. */
+    isDue: (): boolean =>
+      projection()
+        .incidents.values()
+        .some((incident) => !seen.has(incident)),
+    /**
+     * @param entries of the groups whose routes group by incident
+     * @returns the alerts that join, with their incident
+     */
+    among: (alerts: Iterable<Alert>, entries: readonly NotificationLogEntry[]): Alert[] => {
+      seen = new Set(projection().incidents.values());
+      if (entries.length === 0) return [];
+      const reported = reportedIn(entries);
+      return [...alerts].flatMap(({ id, state, clusters, incident: known }) => {
+        const alert = state === 'firing' && known === undefined && !reported.has(id) ? current(id) : null;
+        if (alert?.state !== 'firing') return [];
+        const incident = incidentOfAlert(projection(), alert);
+        return incident === undefined ? [] : [{ ...alert, clusters, incident }];
+      });
+    },
+  };
+};

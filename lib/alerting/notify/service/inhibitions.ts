@@ -1,0 +1,36 @@
+import type { Matched } from '#lib/alerting/context.ts';
+import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { AlertContext } from '#lib/model/alert-matching.ts';
+import type { Labels } from '#lib/model/labels.ts';
+
+import { createInhibitor } from '../inhibit.ts';
+import type { InhibitRule } from '../inhibit.ts';
+
+/**
+ * Follows which firing alerts inhibit others.
+ * @param labelsOf the labels of an alert as receivers see them
+ */
+export const createInhibitions = (
+  labelsOf: (alert: Alert) => Labels,
+  contextOf: (alert: Matched) => AlertContext,
+) => {
+  let inhibitor = createInhibitor([]);
+  let earlier = 0;
+  const update = (alert: Alert): void =>
+    inhibitor.update(alert.id, labelsOf(alert), alert.state === 'firing', contextOf(alert));
+  return {
+    /** An alert started to fire or resolved. */
+    update,
+    /** Begins again, with other rules or alerts. */
+    restart: (rules: readonly InhibitRule[], alerts: Iterable<Alert>): void => {
+      earlier += inhibitor.version + 1;
+      inhibitor = createInhibitor(rules);
+      for (const alert of alerts) update(alert);
+    },
+    /** The id of the firing alert that inhibits alerts with these labels; null: none. */
+    inhibitedBy: (labels: Labels, alert: Matched): string | null =>
+      inhibitor.version === 0 ? null : inhibitor.inhibitedBy(labels, contextOf(alert)),
+    /** Changes whenever another alert may be inhibited. */
+    version: (): number => earlier + inhibitor.version,
+  };
+};

@@ -1,0 +1,52 @@
+import { zstdCompressSync } from 'node:zlib';
+
+import type { Labels } from '#lib/model/labels.ts';
+import type { OutboxRow } from '#lib/storage/state/state-store.ts';
+
+import type { Notification } from '../alert-group.ts';
+import type { InhibitRule } from '../inhibit.ts';
+import { webhookPayload } from '../payload.ts';
+import type { Rotation } from '../rotation.ts';
+import type { Receiver, Route } from '../route.ts';
+
+export interface Routing {
+  readonly routes: readonly Route[];
+  readonly receivers: ReadonlyMap<string, Receiver>;
+  readonly inhibitRules: readonly InhibitRule[];
+  readonly rotations: readonly Rotation[];
+  readonly externalUrl: string;
+  readonly externalLabels: Labels;
+}
+
+/** Copies the result, because zlib returns a view of a larger buffer. */
+const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSync(JSON.stringify(payload)));
+
+/**
+ * The message for a notification, in Alertmanager's webhook format. It is written in the format of its receiver when
+ * it is sent. None if the receiver no longer exists.
+ */
+export const outboxRow = (
+  notification: Notification,
+  { receivers, externalUrl }: Pick<Routing, 'receivers' | 'externalUrl'>,
+): OutboxRow[] => {
+  const { group, alerts, at, key } = notification;
+  const receiver = receivers.get(group.receiver);
+  const integration = receiver?.integrations[group.webhook];
+  if (receiver === undefined || integration === undefined) return [];
+  return [
+    {
+      key,
+      receiver: group.receiver,
+      webhook: group.webhook,
+      groupId: group.id,
+      payload: compress(webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts)),
+      alerts: alerts.map((alert) => alert.id),
+      state: 'waiting',
+      attempts: 0,
+      nextAt: at,
+      createdAt: at,
+      settledAt: null,
+      lastError: null,
+    },
+  ];
+};

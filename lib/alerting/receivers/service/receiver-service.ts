@@ -1,0 +1,161 @@
+import { randomUUID } from 'node:crypto';
+
+import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
+import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
+import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
+import type { Routing } from '#lib/alerting/notify/service/outbox-row.ts';
+import type { Repositories } from '#lib/alerting/service/repositories.ts';
+import type { ReceiversService, ReceiverTested } from '#lib/alerting/service/services.ts';
+import type { ReceiverJson } from '#lib/alerting/stored.ts';
+import type { Config } from '#lib/config/config.ts';
+import type { HistoryReads } from '#lib/events/service/history.ts';
+import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Clock } from '#lib/model/time.ts';
+import type { StateLog } from '#lib/storage/state-log.ts';
+import type { Version } from '#lib/storage/state/state-store.ts';
+
+import { storeFileReceivers } from './file-receiver-versions.ts';
+import { fileReceivers, silentRoutes } from './file-receivers.ts';
+import { receiversAt } from './past-receivers.ts';
+import type { PushKeys } from './push-keys.ts';
+import { previewOf } from './receiver-preview.ts';
+import { testIntegration } from './receiver-test.ts';
+import { checkReceiver, receiverOf, routing, shownReceiver, withStoredSecrets } from './receivers.ts';
+import type { ReceiverDraft } from './receivers.ts';
+
+/** The receivers of notifications, from the UI and from the configuration file. */
+export interface ReceiverService {
+  readonly service: ReceiversService;
+  /** Where alerts go with the current configuration. */
+  routing(): Pick<Routing, 'routes' | 'receivers'>;
+  /** Records changes of the receivers in the configuration file. */
+  followFile(): Promise<void>;
+}
+
+export interface ReceiverServiceOptions {
+  readonly clock: Clock;
+  readonly log: StateLog;
+  readonly sender: NotificationSender;
+  readonly pushKeys: PushKeys;
+  readonly config: () => Config;
+  readonly externalUrl: () => string;
+  readonly history: () => HistoryReads;
+  readonly repositories: Pick<Repositories, 'receivers' | 'fileReceivers'>;
+  readonly notifications: Pick<Notifications, 'receiverState'>;
+  /** Called after a receiver was edited in the UI. */
+  readonly onChange: () => void;
+}
+
+const editEvent = (change: 'created' | 'edited' | 'deleted', name: string, id: string): EventDraft => ({
+  kind: 'receiver.changed',
+  severity: 'info',
+  cluster: null,
+  node: null,
+  title: message(`receiver.${change}`, { name }),
+  detail: { id, name, change },
+});
+
+/** Receivers from the UI. Every alert goes through the routing tree of each of them. */
+const MAX_RECEIVERS = 100;
+
+export const createReceiverService = (options: ReceiverServiceOptions): ReceiverService => {
+  const { clock, log, sender, config, notifications } = options;
+  const { receivers: versions, fileReceivers: fileVersions } = options.repositories;
+
+  /** Finds a receiver from the UI or the configuration file, and its integration. */
+  const storedIntegration = (id: string): readonly [Receiver, Integration | undefined] => {
+    const { notify } = config();
+    const own = versions.get(id);
+    const inFile = fileReceivers(notify).find((receiver) => receiver.id === id);
+    const receiver =
+      own !== undefined
+        ? receiverOf(id, own.draft)
+        : notify?.receivers.find(({ id }) => id === inFile?.receiver);
+    if (receiver === undefined) throw refusal('not-found', `no receiver has the id "${id}"`);
+    return [receiver, receiver.integrations[inFile?.webhook ?? 0]];
+  };
+
+  const test = async (
+    [receiver, integration]: readonly [Receiver, Integration | undefined],
+    actor: string,
+  ): Promise<ReceiverTested> => {
+    if (integration === undefined) throw refusal('not-found', 'the receiver has no address');
+    const around = { clock, log, sender, externalUrl: options.externalUrl() };
+    return testIntegration(receiver, integration, around, actor);
+  };
+  const testDraft = async (
+    draft: ReceiverDraft,
+    stored: ReceiverDraft | null,
+    actor: string,
+  ): Promise<ReceiverTested> => {
+    checkReceiver(draft);
+    const receiver = receiverOf('', withStoredSecrets(draft, stored));
+    return test([receiver, receiver.integrations[0]], actor);
+  };
+
+  return {
+    service: {
+      list: () => [
+        ...versions.all().map(({ id, version, draft }) => ({
+          id,
+          source: 'ui' as const,
+          version,
+          draft: shownReceiver(draft),
+          ...notifications.receiverState(`channel:${id}`, 0),
+        })),
+        ...fileReceivers(config().notify).map(({ receiver, webhook, ...view }) => ({
+          ...view,
+          ...notifications.receiverState(receiver, webhook),
+        })),
+      ],
+      coverage: () => ({
+        silentRoutes: silentRoutes(config().notify),
+        forwardsAlerts: config().alerting.alertmanagers.length > 0,
+      }),
+      listAt: async (at) => {
+        await log.settle(at);
+        return receiversAt(at, options.history());
+      },
+      edit: async (edit) => {
+        checkReceiver(edit.draft);
+        if (edit.id !== null && versions.get(edit.id) === undefined)
+          throw edit.id.startsWith('file:')
+            ? refusal(
+                'read-only',
+                'this receiver is defined in the configuration file; change it there and reload',
+              )
+            : refusal('not-found', `no receiver has the id "${edit.id}"`);
+        if (edit.id === null && versions.all().length >= MAX_RECEIVERS)
+          throw refusal(
+            'bad-request',
+            `there are ${MAX_RECEIVERS} receivers already; delete one first, or define receivers in alertmanager.yml`,
+          );
+        const id = edit.id ?? `ch-${randomUUID().slice(0, 8)}`;
+        await log.edit((at, event) => {
+          const draft = withStoredSecrets(edit.draft, versions.get(id)?.draft ?? null);
+          const next = versions.next({ ...edit, id, draft }, at);
+          const json: Version<ReceiverJson> = { ...next, draft: { ...next.draft } };
+          const logged = event(editEvent(edit.change, edit.draft.name, id), edit.actor);
+          return { change: { receivers: [json], events: [logged] }, result: undefined };
+        });
+        options.onChange();
+        return id;
+      },
+      test: async (id, draft, actor) =>
+        draft === null
+          ? test(storedIntegration(id), actor)
+          : testDraft(draft, versions.get(id)?.draft ?? null, actor),
+      testNew: (draft, actor) => testDraft(draft, null, actor),
+      preview: (id) => {
+        const [{ name }, integration] = storedIntegration(id);
+        if (integration === undefined) throw refusal('not-found', 'the receiver has no address');
+        return previewOf(name, integration, clock.wall(), options.externalUrl());
+      },
+      pushKey: options.pushKeys.publicKey,
+    },
+    routing: () => routing(config().notify, versions.all()),
+    followFile: () => storeFileReceivers(config().notify, fileVersions, log),
+  };
+};

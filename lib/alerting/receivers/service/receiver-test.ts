@@ -1,0 +1,85 @@
+import { randomUUID } from 'node:crypto';
+
+import { webhookPayload } from '#lib/alerting/notify/payload.ts';
+import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
+import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
+import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
+import type { ReceiverTested } from '#lib/alerting/service/services.ts';
+import { message as text } from '#lib/messages/message.ts';
+import type { Clock } from '#lib/model/time.ts';
+import type { StateLog } from '#lib/storage/state-log.ts';
+
+/** The user waits for the response, and the call times out after 10 s. */
+const MAX_WAIT_MS = 5000;
+const NEVER_STOPS = new AbortController().signal;
+
+const TEST = { name: 'QuorateTest', summary: 'Test notification from Quorate. This receiver works.' };
+
+/** A message with one alert that fires now. */
+export const testMessage = (
+  receiver: string,
+  key: string,
+  at: number,
+  externalUrl: string,
+  { name, summary }: { readonly name: string; readonly summary: string } = TEST,
+): WebhookPayload => {
+  const alert = {
+    id: key,
+    labels: { alertname: name, severity: 'info' },
+    annotations: { summary },
+    startsAt: at,
+    endsAt: null,
+    changedAt: at,
+    generatorUrl: externalUrl,
+  };
+  const group = {
+    id: key,
+    receiver,
+    webhook: 0,
+    key: `{}:{alertname="${name}"}`,
+    labels: { alertname: name },
+    nextFlushAt: at,
+    lastDelivery: null,
+    inFlight: [],
+  };
+  return webhookPayload({ key, group, at, alerts: [alert] }, receiver, externalUrl, 0);
+};
+
+/** Sends a test message to an integration immediately, without the outbox, and records the attempt in the event log. */
+export const testIntegration = async (
+  receiver: Receiver,
+  integration: Integration,
+  around: {
+    readonly clock: Clock;
+    readonly log: StateLog;
+    readonly sender: NotificationSender;
+    readonly externalUrl: string;
+  },
+  actor: string,
+): Promise<ReceiverTested> => {
+  const { clock, log, sender, externalUrl } = around;
+  const key = `test-${randomUUID()}`;
+  const message = testMessage(receiver.name, key, clock.wall(), externalUrl);
+  const began = clock.mono();
+  const timeoutMs = Math.min(integration.timeoutMs, MAX_WAIT_MS);
+  const posted = await sender.send({ ...integration, timeoutMs, message, key }, NEVER_STOPS);
+  const elapsedMs = clock.mono() - began;
+  const isSent = posted.error === null;
+  const kind = isSent ? 'notification.sent' : 'notification.failed';
+  const stored = log.apply((_at, event) => {
+    const draft = {
+      kind,
+      severity: isSent ? 'info' : 'warning',
+      cluster: null,
+      node: null,
+      title: text(
+        `${kind}.test`,
+        isSent ? { receiver: receiver.name } : { receiver: receiver.name, error: posted.error },
+      ),
+      detail: { key, receiver: receiver.name, status: posted.status, error: posted.error, isTest: true },
+    } as const;
+    return { change: { events: [event(draft, actor)] }, result: undefined };
+  });
+  stored.catch(() => undefined); // rejects only during shutdown
+  return { status: posted.status, error: posted.error, elapsedMs };
+};

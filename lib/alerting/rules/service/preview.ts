@@ -1,0 +1,224 @@
+import type { PreviewQuery, PreviewView } from '#lib/alerting/service/services.ts';
+import type { FoundSeries } from '#lib/model/found-series.ts';
+import { labelsKey } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Point } from '#lib/model/points.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Task } from '#lib/model/task.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+import { parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';
+import type { EvalOptions, MatrixSeries, Queryable, QueryResult } from '#lib/query/promql/value.ts';
+
+import { backtest } from '../backtest.ts';
+import type { Band, ObservedRange, Steps } from '../backtest.ts';
+import { conditionsOf } from '../conditions.ts';
+import { splitComparison } from '../expr.ts';
+import { overlay, withoutName } from '../labelset.ts';
+
+const MAX_SERIES = 12;
+/** More than a user looks at. Thousands would be copied between threads and sent. */
+const MAX_BANDS = 100;
+const MAX_POINTS = 11_000;
+/** How many values can be evaluated in about a second. */
+const MAX_EVALUATED = 500_000;
+const ALIKE = 'vector contains metrics with the same labelset after applying rule labels';
+
+const seriesOf = (value: QueryResult['value']): readonly MatrixSeries[] =>
+  value.type === 'matrix' ? value.series : [];
+
+/** The value at every step; null where there is none. */
+const pointsOf = (
+  series: MatrixSeries,
+  { from, to, stepMs }: PreviewQuery,
+): (readonly [Ms, number | null])[] => {
+  const values = new Map(Array.from(series.points, ({ at, value }) => [at, value]));
+  return Array.from({ length: Math.floor((to - from) / stepMs) + 1 }, (_, i) => {
+    const value = values.get(from + i * stepMs);
+    return [from + i * stepMs, value === undefined || !Number.isFinite(value) ? null : value] as const;
+  });
+};
+
+const finite = (value: number | undefined): number | null =>
+  value !== undefined && Number.isFinite(value) ? value : null;
+
+/** The state of each series at the end of the time range, starting with those whose condition holds. */
+function* nowOf(
+  active: Iterable<Band>,
+  conditions: readonly MatrixSeries[],
+  quiet: readonly MatrixSeries[],
+  labels: Labels,
+  to: Ms,
+): Task<PreviewView['now']> {
+  const shownLabels = (series: MatrixSeries): Labels => overlay(withoutName(series.labels), labels);
+  const valueOf = new Map<string, Point | undefined>();
+  for (const series of [...quiet, ...conditions]) {
+    const last = series.points.at(-1);
+    if (last?.at === to) valueOf.set(labelsKey(shownLabels(series)), last);
+    yield;
+  }
+  const now: PreviewView['now'][number][] = [];
+  for (const band of active) {
+    yield;
+    const last = band.segments.at(-1);
+    if (last === undefined) continue;
+    const index = band.segments.findLastIndex((segment, i) => band.segments[i - 1]?.to !== segment.from);
+    const value = finite(valueOf.get(labelsKey(band.labels))?.value);
+    now.push({
+      state: last.state,
+      labels: band.labels,
+      value,
+      since: band.segments[index]?.from ?? last.from,
+    });
+  }
+  const known = new Set(now.map((one) => labelsKey(one.labels)));
+  for (const series of quiet) {
+    yield;
+    const shown = shownLabels(series);
+    const last = series.points.at(-1);
+    if (last?.at === to && !known.has(labelsKey(shown)))
+      now.push({ state: 'quiet', labels: shown, value: finite(last.value), since: null });
+  }
+  return now;
+}
+
+/** Counts the series that a query reads. */
+const counting = (queryable: Queryable) => {
+  let series = 0;
+  function* select(...selection: Parameters<Queryable['select']>): Generator<FoundSeries | null> {
+    for (const found of queryable.select(...selection)) {
+      if (found !== null) series += 1;
+      yield found;
+    }
+  }
+  return { queryable: { select }, seriesRead: () => series };
+};
+
+const assertSpan = ({ from, to, stepMs }: PreviewQuery): void => {
+  if (to < from) throw refusal('bad-request', 'to: it must not be earlier than from');
+  if ((to - from) / stepMs > MAX_POINTS)
+    throw refusal(
+      'bad-request',
+      `stepMs: more than ${MAX_POINTS} steps; make the step longer or the span shorter`,
+    );
+};
+
+type PreviewResult = Omit<PreviewView, 'at' | 'elapsedMs' | 'seriesRead'>;
+
+/** Aligns the steps with the end of the time range, so that the current state is evaluated. */
+const stepsOf = ({ from, to }: PreviewQuery, stepMs: Ms): Steps => ({
+  from: to - Math.floor((to - from) / stepMs) * stepMs,
+  to,
+  stepMs,
+});
+
+/** The rule's own evaluation steps, or longer ones if there are too many series. */
+const evaluationOf = (span: PreviewQuery, series: number): Steps => {
+  const affordable = ((span.to - span.from) * Math.max(1, series)) / MAX_EVALUATED;
+  const wanted = Math.max(span.intervalMs ?? span.stepMs, Math.ceil(affordable / 1000) * 1000);
+  return stepsOf(span, Math.min(span.stepMs, wanted));
+};
+
+/** Evaluates an expression over the steps of a back-test. */
+type Evaluate = (expr: string, steps: Steps) => Task<QueryResult>;
+
+function* observe(span: PreviewQuery, steps: Steps, evaluate: Evaluate): Task<ObservedRange | null> {
+  const conditions = conditionsOf(span.expr, span.annotations ?? {});
+  if (conditions === null) return null;
+  const { missingData, present, resolve } = conditions;
+  return {
+    missingData,
+    present: seriesOf((yield* evaluate(present, steps)).value),
+    resolving: resolve === null ? null : seriesOf((yield* evaluate(resolve, steps)).value),
+  };
+}
+
+/**
+ * Simulates an alerting rule.
+ */
+function* alerted(
+  span: PreviewQuery,
+  comparison: ReturnType<typeof splitComparison>,
+  result: QueryResult,
+  evaluate: Evaluate,
+): Task<PreviewResult> {
+  const drawnConditions = seriesOf(result.value);
+  const drawn = comparison === null ? drawnConditions : result.alongside;
+  const steps = evaluationOf(span, Math.max(drawn.length, drawnConditions.length));
+  const conditions =
+    steps.stepMs === span.stepMs ? drawnConditions : seriesOf((yield* evaluate(span.expr, steps)).value);
+  const observed = yield* observe(span, steps, evaluate);
+  const { bands, active, fired } = yield* backtest(conditions, steps, span, span.labels, observed);
+  return {
+    evaluatedEveryMs: steps.stepMs,
+    now: yield* nowOf(active, conditions, drawn, span.labels, span.to),
+    series: drawn
+      .slice(0, MAX_SERIES)
+      .map((series) => ({ labels: series.labels, points: pointsOf(series, span) })),
+    limit: comparison === null ? null : { op: comparison.op, value: comparison.limit },
+    bands: bands.slice(0, MAX_BANDS),
+    bandCount: bands.length,
+    fired,
+    warnings: [],
+  };
+}
+
+/** Simulates a recording rule. */
+const recorded = (span: PreviewQuery, result: QueryResult): PreviewResult => {
+  const made = seriesOf(result.value).map((series) => ({
+    ...series,
+    labels: overlay({ ...series.labels, __name__: span.name }, span.labels),
+  }));
+  const isAlike = new Set(made.map(({ labels }) => labelsKey(labels))).size < made.length;
+  return {
+    evaluatedEveryMs: span.stepMs,
+    now: made.flatMap(({ labels, points }) => {
+      const last = points.at(-1);
+      return last?.at === span.to
+        ? [{ state: 'recorded' as const, labels, value: finite(last.value), since: null }]
+        : [];
+    }),
+    series: made
+      .slice(0, MAX_SERIES)
+      .map((series) => ({ labels: series.labels, points: pointsOf(series, span) })),
+    limit: null,
+    bands: [],
+    bandCount: 0,
+    fired: 0,
+    warnings: isAlike ? [ALIKE] : [],
+  };
+};
+
+/**
+ * What a draft would have done over a time range, and its state at the end of it, as a cooperative task.
+ * @throws PromqlError, PromqlEvalError
+ */
+export function* preview(
+  query: PreviewQuery,
+  queryable: Queryable,
+  clock: Clock,
+  options: Partial<EvalOptions>,
+): Task<PreviewView> {
+  const began = clock.mono();
+  assertSpan(query);
+  const expr = parsePromql(query.expr);
+  const comparison = query.kind === 'record' ? null : splitComparison(expr);
+  const counted = counting(queryable);
+  const span = { ...query, ...stepsOf(query, query.stepMs) };
+  const answer = yield* rangeQuery(expr, counted.queryable, span.from, span.to, span.stepMs, {
+    ...options,
+    ...(comparison === null ? {} : { alongside: comparison.left }),
+  });
+  const result =
+    query.kind === 'record'
+      ? recorded(span, answer)
+      : yield* alerted(span, comparison, answer, (text, steps) =>
+          rangeQuery(parsePromql(text), queryable, steps.from, steps.to, steps.stepMs, options),
+        );
+  return {
+    ...result,
+    at: span.to,
+    elapsedMs: clock.mono() - began,
+    seriesRead: counted.seriesRead(),
+    warnings: [...answer.warnings, ...answer.infos, ...result.warnings],
+  };
+}

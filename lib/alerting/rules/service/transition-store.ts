@@ -1,0 +1,162 @@
+import type { Matched } from '#lib/alerting/context.ts';
+import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
+import type { AlertStatus } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { StateLog } from '#lib/storage/state-log.ts';
+
+import type { AlertTransition } from '../alerting.ts';
+import { clusterOf } from '../cluster-label.ts';
+import type { Alert, Rule } from '../rule.ts';
+import { severityOf } from '../severity-label.ts';
+
+/** The threshold of an alerting rule's expression, as in `> 3`; null: it has none. */
+type LimitOf = (expr: string) => string | null;
+
+const subjectOf = (labels: Alert['labels']): string | null =>
+  labels.node ?? labels.cluster ?? labels.instance ?? labels.watchdog ?? labels.monitor ?? labels.job ?? null;
+
+const alertStatus = (alert: Alert, rule: Rule | null, limitOf: LimitOf): AlertStatus => ({
+  id: alert.id,
+  ruleId: alert.ruleId,
+  rule: alert.labels.alertname ?? rule?.name ?? alert.ruleId,
+  state: alert.state === 'pending' ? 'pending' : 'firing',
+  severity: severityOf(alert.labels),
+  labels: alert.labels,
+  annotations: alert.annotations,
+  ...(alert.generatorUrl === undefined ? {} : { generatorUrl: alert.generatorUrl }),
+  since: alert.activeAt,
+  firedAt: alert.firedAt,
+  value: Number.isFinite(alert.value) ? alert.value : null,
+  limit: rule === null ? null : limitOf(rule.expr),
+  forMs: rule?.forMs ?? 0,
+  incident: alert.incident,
+  expr: rule?.expr,
+  keptSince: alert.keptSince,
+  held: alert.held,
+});
+
+type LoggedState = 'pending' | 'firing' | 'resolved';
+
+/** The state that the event log records, if any. A pending alert that ends is recorded as resolved. */
+const loggedStateOf = ({ from, to }: AlertTransition): LoggedState | null => {
+  if (to !== 'inactive') return to;
+  return from === 'pending' ? 'resolved' : null;
+};
+
+const titleOf = (status: AlertStatus, kind: LoggedState, wasPending: boolean, at: Ms) => {
+  const subject = subjectOf(status.labels);
+  const code = kind === 'resolved' && wasPending ? 'over' : kind;
+  return message(`alert.${code}${subject === null ? '' : '.of'}`, {
+    rule: status.rule,
+    subject,
+    forMs: status.forMs,
+    lastedMs: Math.max(0, at - (status.firedAt ?? status.since)),
+  });
+};
+
+const statusEvent = (
+  kind: LoggedState | 'suppressed' | 'unsuppressed',
+  status: AlertStatus,
+  title: Text,
+): EventDraft => {
+  const { expr, keptSince, held, incident, silencedBy, inhibitedBy, generatorUrl, ...others } = status;
+  const { acknowledgement: _kept, ...rest } = others; // it changes only by its own events
+  const alert: JsonObject = {
+    ...rest,
+    ...(incident === undefined ? {} : { incident }),
+    ...(held === undefined ? {} : { held }),
+    ...(expr === undefined ? {} : { expr }),
+    ...(silencedBy === undefined ? {} : { silencedBy }),
+    ...(inhibitedBy === undefined ? {} : { inhibitedBy }),
+    ...(generatorUrl === undefined ? {} : { generatorUrl }),
+    keptSince: keptSince ?? null,
+  };
+  return {
+    kind: `alert.${kind}`,
+    severity: kind === 'firing' || kind === 'unsuppressed' ? status.severity : 'info',
+    cluster: clusterOf(status.labels),
+    node: status.labels.node ?? null,
+    title,
+    detail: { alert },
+  };
+};
+
+/** Why nobody is notified of a firing alert. */
+export interface Suppression {
+  /** The ids of its active silences. */
+  readonly silencedBy: readonly string[];
+  /** The id of the firing alert that inhibits it; null: none. */
+  readonly inhibitedBy: string | null;
+}
+
+const isSuppressed = ({ silencedBy, inhibitedBy }: Suppression): boolean =>
+  silencedBy.length > 0 || inhibitedBy !== null;
+
+/** The event for a firing alert whose suppression changed. */
+export const suppressionEvent = (status: AlertStatus, suppression: Suppression): EventDraft => {
+  const kind = isSuppressed(suppression) ? 'suppressed' : 'unsuppressed';
+  const { silencedBy = [] } = isSuppressed(suppression) ? suppression : status;
+  const cause = silencedBy.length > 0 ? kind : (`${kind}.inhibited` as const);
+  const subject = subjectOf(status.labels);
+  return statusEvent(
+    kind,
+    { ...status, ...suppression, state: kind === 'suppressed' ? 'suppressed' : 'firing' },
+    message(`alert.${cause}${subject === null ? '' : '.of'}`, { rule: status.rule, subject }),
+  );
+};
+
+/** The events for a transition, if it is recorded. */
+const alertEvents = (
+  transition: AlertTransition,
+  rule: Rule | null,
+  { limitOf, suppressionOf }: Pick<TransitionStoreOptions, 'limitOf' | 'suppressionOf'>,
+  at: Ms,
+): EventDraft[] => {
+  const kind = loggedStateOf(transition);
+  if (kind === null) return [];
+  const status = alertStatus(transition.alert, rule, limitOf);
+  const title = titleOf(status, kind, transition.from === 'pending', at);
+  const suppression = kind === 'firing' ? suppressionOf(transition.alert, at) : null;
+  return [
+    statusEvent(kind, status, title),
+    ...(suppression !== null && isSuppressed(suppression) ? [suppressionEvent(status, suppression)] : []),
+  ];
+};
+
+export interface TransitionStoreOptions {
+  readonly log: StateLog;
+  readonly notifications: Pick<Notifications, 'changeFor'>;
+  readonly limitOf: LimitOf;
+  readonly incidentOf: (alert: Alert) => string | undefined;
+  readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
+}
+
+/** Stores transitions of alerts, their events and their notifications as one change. */
+export const createTransitionStore =
+  ({ log, notifications, incidentOf, ...options }: TransitionStoreOptions) =>
+  async (
+    transitions: readonly AlertTransition[],
+    ruleOf: (id: string) => Rule | null,
+    /** Alerts that need no notification, but whose row changes. */
+    touched: readonly Alert[] = [],
+    extraEvents: readonly EventDraft[] = [],
+  ): Promise<void> => {
+    if (transitions.length + touched.length + extraEvents.length === 0) return;
+    const placed = (alert: Alert): Alert => ({ ...alert, incident: incidentOf(alert) });
+    const inPlace = transitions.map((transition) => ({ ...transition, alert: placed(transition.alert) }));
+    await log.apply((at, event) => ({
+      change: {
+        ...notifications.changeFor(inPlace, touched.map(placed), at),
+        events: [
+          ...inPlace.flatMap((transition) =>
+            alertEvents(transition, ruleOf(transition.alert.ruleId), options, at),
+          ),
+          ...extraEvents,
+        ].map((draft) => event(draft)),
+      },
+      result: undefined,
+    }));
+  };

@@ -1,0 +1,96 @@
+import type { ResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
+import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
+import { acknowledgedUntil } from '#lib/events/projection.ts';
+import type { AlertStatus, Projection } from '#lib/events/projection.ts';
+import type { HistoryReads } from '#lib/events/service/history.ts';
+import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+import type { StateLog } from '#lib/storage/state-log.ts';
+
+export interface AcknowledgeRequest {
+  /** Ids. Those that don't fire any more are left out. */
+  readonly alerts: readonly string[];
+  /** Who takes care of them; null: nobody does any more. */
+  readonly by: string | null;
+  /** When others are notified again; null: not before the alert resolved and fires again. */
+  readonly until: Ms | null;
+  readonly actor: string;
+}
+
+export interface AcknowledgementsService {
+  /** Records who takes care of alerts. Messages about them aren't repeated meanwhile. */
+  acknowledge(request: AcknowledgeRequest): Promise<void>;
+  /**
+   * The alerts of the message whose link has this token, as far as they still fire.
+   * @throws if the token is invalid or has expired
+   */
+  linked(token: string): Promise<readonly string[]>;
+}
+
+export interface AcknowledgementsOptions {
+  readonly clock: Clock;
+  readonly log: StateLog;
+  readonly projection: () => Projection;
+  readonly history: () => Pick<HistoryReads, 'message'>;
+  readonly links: ResponseLinks;
+}
+
+/** The value that all of them share; null: they differ. */
+const shared = (values: readonly (string | null)[]): string | null =>
+  new Set(values).size === 1 ? (values[0] ?? null) : null;
+
+const titleOf = (alerts: readonly AlertStatus[], by: string | null, until: Ms | null): Text => {
+  const about = { rule: alerts[0]?.rule ?? '', more: alerts.length - 1 };
+  if (by === null) return message('alert.released', about);
+  return until === null
+    ? message('alert.acknowledged', { ...about, by })
+    : message('alert.acknowledged.until', { ...about, by, until: new Date(until).toISOString() });
+};
+
+export const createAcknowledgements = (options: AcknowledgementsOptions): AcknowledgementsService => {
+  const { clock, log, projection, history, links } = options;
+  return {
+    acknowledge: async ({ alerts: ids, by, until, actor }) => {
+      await log.edit((at, event) => {
+        if (until !== null && until <= at) throw refusal('bad-request', "end time can't be in the past");
+        const alerts = [...new Set(ids)].flatMap((id) => projection().alerts.get(id) ?? []);
+        // An alert that nobody acknowledged must not escalate later because others of its group are released.
+        const firing = alerts.filter(
+          (alert) => alert.state !== 'pending' && (by !== null || acknowledgedUntil(alert) > at),
+        );
+        if (firing.length === 0)
+          throw refusal(
+            'not-found',
+            `none of these alerts ${by === null ? 'is acknowledged' : 'fires'} any more`,
+          );
+        const before = firing[0]?.acknowledgement?.by ?? actor;
+        const draft: EventDraft = {
+          kind: 'alert.acknowledged',
+          severity: 'info',
+          cluster: shared(firing.map(({ labels }) => clusterOf(labels))),
+          node: shared(firing.map(({ labels }) => labels.node ?? null)),
+          title: titleOf(firing, by, until),
+          detail: {
+            alerts: firing.map(({ id }) => id),
+            acknowledgement: { by: by ?? before, at, until: by === null ? at : until },
+          },
+        };
+        return { change: { events: [event(draft, actor)] }, result: undefined };
+      });
+    },
+    linked: async (token) => {
+      const key = links.keyOf(token, clock.wall());
+      if (key === null)
+        throw refusal('invalid-token', 'this link is invalid or older than a day; open the alert instead');
+      const sent = await history().message(key);
+      return (sent?.alerts ?? []).filter((id) => {
+        const alert = projection().alerts.get(id);
+        // An alert that has resolved and fires again is a new one, which the reader of the message doesn't know.
+        return alert !== undefined && (alert.firedAt ?? Infinity) <= (sent?.createdAt ?? 0);
+      });
+    },
+  };
+};

@@ -1,12 +1,12 @@
 import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
-import { currentPageUrl } from '#lib/api/deprecated.ts';
+import { currentPageUrl } from '#lib/http/deprecated.ts';
 import { embedPageStatus } from '#lib/api/embed-access.ts';
-import { framingHeaders } from '#lib/api/framing.ts';
-import { guard } from '#lib/api/guard.ts';
+import { framingHeaders } from '#lib/http/framing.ts';
+import { guard } from '#lib/http/guard.ts';
 import { loginUrl, mayOpenPage } from '#lib/api/login-page.ts';
-import { malformedPath } from '#lib/api/malformed-path.ts';
+import { malformedPath } from '#lib/http/malformed-path.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 
 /** Who may open and frame our pages. `lib/api/listener.ts` checks requests of the API. */

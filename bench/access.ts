@@ -10,8 +10,8 @@ import { z } from 'zod';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { routes } from '#lib/api/api.ts';
-import { accessOf } from '#lib/api/route.ts';
-import type { Route } from '#lib/api/route.ts';
+import { accessOf } from '#lib/http/route.ts';
+import type { Route } from '#lib/http/route.ts';
 import { checkPanelTokens } from '#lib/api/testdata/panel-tokens.ts';
 import { changeOf, pathFor, sendWith, startTwoClusters } from '#lib/api/testdata/two-clusters.ts';
 import type { Send } from '#lib/api/testdata/two-clusters.ts';

@@ -11,7 +11,7 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 import { createWebServer, openSamplePort } from '#lib/engine/web-server.ts';
 import { prepareWorkers } from '#lib/engine/workers.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { acceptWebSockets } from '#lib/runtime/http-server.ts';
+import { acceptWebSockets } from '#lib/http/server.ts';
 import { builtCommit, DIST, ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { startLog } from '#lib/runtime/log/log.ts';
 

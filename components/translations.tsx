@@ -2,7 +2,7 @@
 
 import { createContext, use, useMemo, useSyncExternalStore } from 'react';
 
-import type { TextDto } from '#lib/api/schema.ts';
+import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import { createTranslator } from '#lib/messages/translator.ts';

@@ -57,7 +57,7 @@ const routeNames = async (client: Client): Promise<Name[]> => {
 
 const streamNames = async (root: string): Promise<Name[]> => {
   const schemas = await load<typeof import('#lib/api/schema.ts')>(root, 'lib/api/schema.ts');
-  const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(root, 'lib/api/openapi.ts');
+  const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(root, 'lib/http/openapi.ts');
   return [
     ...under('snapshot', fieldsOf(jsonSchema(schemas.StreamSnapshotSchema))),
     ...under('delta', fieldsOf(jsonSchema(schemas.StreamDeltaSchema))),

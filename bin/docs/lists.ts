@@ -1,9 +1,10 @@
-import { ROLE_PERMISSIONS, SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
+import { SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
 import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
 import { routes } from '#lib/api/api.ts';
-import { accessOf } from '#lib/api/route.ts';
-import type { Access, Description } from '#lib/api/route.ts';
+import { accessOf } from '#lib/http/route.ts';
+import type { Access, Description } from '#lib/http/route.ts';
 import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
+import { ROLE_PERMISSIONS } from '#lib/model/principal.ts';
 import { RUNBOOKS } from '#lib/model/runbooks.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';

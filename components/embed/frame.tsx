@@ -1,11 +1,12 @@
 import './panel.css';
+
 import { createContext, use } from 'react';
 
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useClock } from '#components/shell/use-now.ts';
 import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
-import type { TextDto } from '#lib/api/schema.ts';
+import type { TextDto } from '#lib/http/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 

@@ -1,5 +1,5 @@
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { TextDto } from '#lib/api/schema.ts';
+import type { TextDto } from '#lib/http/schema.ts';
 
 import { useInstant } from './instant.tsx';
 import { useSnapshot } from './live.ts';

@@ -1,19 +1,17 @@
 import type { GivenToken } from '#lib/config/auth-keys.ts';
+import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/principal.ts';
+import type { LoginSettings, Principal } from '#lib/model/principal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createPasskeys } from './passkeys.ts';
-import { anonymous, LOCAL, ROLE_PERMISSIONS, SCOPE_PERMISSIONS } from './principal.ts';
-import type { Principal } from './principal.ts';
+import { anonymous, SCOPE_PERMISSIONS } from './principal.ts';
 import { createSessions } from './sessions.ts';
 import { hashSecret, newSecret, openStore } from './store.ts';
 import { createTokens } from './tokens.ts';
 import { createUsers } from './users.ts';
 
 /** Whether people need an account, as configured. */
-export interface AccountSettings {
-  readonly isRequired: boolean;
-  /** Whether everybody who reaches Quorate may read. */
-  readonly isAnonymousReader: boolean;
+export interface AccountSettings extends LoginSettings {
   /** The API tokens of the configuration. */
   readonly tokens: readonly GivenToken[];
   /** The reverse proxies on other machines, as addresses or CIDRs; absent: none. */

@@ -4,14 +4,13 @@ import { DatabaseSync } from 'node:sqlite';
 
 import { z } from 'zod';
 
+import { messageOf } from '#lib/model/message-of.ts';
+import type { Principal } from '#lib/model/principal.ts';
 import { CHANGE_ACTIONS } from '#lib/model/role.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { messageOf } from '#lib/model/message-of.ts';
 import { isCorrupt } from '#lib/runtime/sqlite-errors.ts';
 import { openForReading, withDatabase } from '#lib/storage/sqlite/reading.ts';
 import { removeDatabase, repair } from '#lib/storage/sqlite/repair.ts';
-
-import type { Principal } from './principal.ts';
 
 const FILE = 'audit.db';
 const MAX_ENTRIES = 100_000;

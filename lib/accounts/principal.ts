@@ -1,46 +1,12 @@
-import type { Role, Scope } from '#lib/model/role.ts';
-
-/** `ingest`: send samples, spans, log lines and alerts. */
-export type Permission = 'read' | 'ingest' | 'write' | 'administer';
-
-/** Who makes a request, and what they may do. */
-export interface Principal {
-  readonly kind: 'local' | 'anonymous' | 'user' | 'token';
-  /** Recorded with each change. */
-  readonly name: string;
-  readonly permissions: readonly Permission[];
-  /** The only cluster that it may read; null: all. */
-  readonly cluster: string | null;
-  /** The clusters in which it may make changes without the permission `write`. */
-  readonly editorOf: readonly string[];
-  /** The ID of the account; null for all but users. */
-  readonly user: string | null;
-  /** The ID of the session or the token. */
-  readonly credential: string | null;
-}
-
-export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
-  viewer: ['read'],
-  editor: ['read', 'ingest', 'write'],
-  administrator: ['read', 'ingest', 'write', 'administer'],
-};
+import { ROLE_PERMISSIONS } from '#lib/model/principal.ts';
+import type { Permission, Principal } from '#lib/model/principal.ts';
+import type { Scope } from '#lib/model/role.ts';
 
 export const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> = {
   read: ['read'],
   write: ['read', 'ingest', 'write'],
   ingest: ['ingest'],
   administer: ROLE_PERMISSIONS.administrator,
-};
-
-/** Everybody who reaches Quorate while it has no accounts. */
-export const LOCAL: Principal = {
-  kind: 'local',
-  name: 'local',
-  permissions: ROLE_PERMISSIONS.administrator,
-  cluster: null,
-  editorOf: [],
-  user: null,
-  credential: null,
 };
 
 /** @param mayRead whether people without an account may read */

@@ -8,13 +8,13 @@ import { request as post } from 'undici';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { setEngine } from '#lib/engine/handle.ts';
+import { accessOf } from '#lib/http/route.ts';
+import type { Access, Route } from '#lib/http/route.ts';
 import type { Scope } from '#lib/model/role.ts';
 
 import { handle, routes } from './api.ts';
 import { respondToApi } from './listener.ts';
 import { mayOpenPage } from './login-page.ts';
-import { accessOf } from './route.ts';
-import type { Access, Route } from './route.ts';
 import { engine } from './testdata/engine.ts';
 import { serve } from './testdata/servers.ts';
 

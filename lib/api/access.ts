@@ -1,13 +1,13 @@
 import 'server-only';
 
-import type { Permission, Principal } from '#lib/accounts/principal.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
-
-import { clusterEditorText } from './principal.ts';
-import { Problem } from './problem.ts';
-import { queryOf } from './request.ts';
-import { accessOf } from './route.ts';
-import type { Description } from './route.ts';
+import { clusterEditorText, principals } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { queryOf } from '#lib/http/request.ts';
+import { accessOf } from '#lib/http/route.ts';
+import type { Description } from '#lib/http/route.ts';
+import { currentResponse } from '#lib/http/server.ts';
+import type { Permission, Principal } from '#lib/model/principal.ts';
 
 type Params = Readonly<Record<string, string>>;
 
@@ -65,4 +65,20 @@ export const refusalOf = (
       ? 'only people with an account can do this'
       : `${principal.kind === 'token' ? 'the API token' : 'the account'} "${principal.name}" ${NEEDED[needed]}`,
   );
+};
+
+/** Runs a handler for a principal. Its stream ends when the session or token does. */
+export const runAs = async (
+  principal: Principal,
+  route: Description,
+  run: () => Promise<Response>,
+): Promise<Response> => {
+  const connection = currentResponse();
+  if (principal.credential !== null && route.answer === 'text/event-stream' && connection !== null) {
+    const ended = engineOrNull()?.accounts.ended(principal.credential);
+    const end = (): void => void connection.destroy();
+    ended?.addEventListener('abort', end, { once: true });
+    connection.once('close', () => ended?.removeEventListener('abort', end));
+  }
+  return principals.run(principal, run);
 };

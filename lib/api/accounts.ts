@@ -6,18 +6,18 @@ import type { Accounts } from '#lib/accounts/accounts.ts';
 import { clientAddress } from '#lib/accounts/client-address.ts';
 import type { ExternalUser } from '#lib/accounts/oidc.ts';
 import type { Client } from '#lib/accounts/sessions.ts';
-import type { Principal } from '#lib/accounts/principal.ts';
 import type { User } from '#lib/accounts/store.ts';
 import { isLoopbackListen } from '#lib/config/open-pushes.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { principal } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { currentResponse } from '#lib/http/server.ts';
 import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
-import { currentResponse } from '#lib/runtime/http-server.ts';
+import type { Principal } from '#lib/model/principal.ts';
 
 import { cookieName } from './authenticate.ts';
-import { iso, isoOrNull } from './dto.ts';
 import { live } from './live.ts';
-import { principal } from './principal.ts';
-import { Problem } from './problem.ts';
 import type { SessionDto, UserDto } from './schema-accounts.ts';
 
 /** As long as the longest session. The server decides when a session ends. */

@@ -3,16 +3,16 @@ import 'server-only';
 import type { z } from 'zod';
 
 import { silenceMatchers } from '#lib/alerting/silences/silence.ts';
-import { matchersFor } from '#lib/model/silence-matchers.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { TimeSchema } from '#lib/http/query.ts';
+import { parsed } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { matchersFor } from '#lib/model/silence-matchers.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { readAlerts } from './alerts.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
-import { TimeSchema } from './query.ts';
-import { parsed } from './request.ts';
 import type { AcknowledgeRequestSchema, AlertDto, ResponseRequestSchema } from './schema-alerts.ts';
 import { endOf } from './silences.ts';
 

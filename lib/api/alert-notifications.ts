@@ -1,11 +1,11 @@
 import 'server-only';
 
 import type { Engine } from '#lib/engine/handle.ts';
+import { textDto } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { textDto } from './dto.ts';
 import { live } from './live.ts';
 import { eventsIn } from './read-events.ts';
 import type { AlertNotificationsDto } from './schema-alerts.ts';

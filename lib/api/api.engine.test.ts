@@ -9,10 +9,10 @@ import type { z } from 'zod';
 
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
+import type { Route } from '#lib/http/route.ts';
+import { superviseHttpServer } from '#lib/http/server.ts';
 
 import { handle, isApiPath, routes } from './api.ts';
-import type { Route } from './route.ts';
 import { engine, objectiveDraft, receiverDraft, ruleDraft } from './testdata/engine.ts';
 
 /** A plain HTTP server for the routes: some accept only connections from this machine. */

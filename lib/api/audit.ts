@@ -4,15 +4,15 @@ import { stringify } from 'yaml';
 import { z } from 'zod';
 
 import type { Change } from '#lib/accounts/audit-log.ts';
+import { currentPath } from '#lib/http/deprecated.ts';
+import { principal } from '#lib/http/principal.ts';
+import { promptOr } from '#lib/http/prompt.ts';
+import { textOf as bodyText } from '#lib/http/request.ts';
+import { accessOf } from '#lib/http/route.ts';
+import type { Description, Route } from '#lib/http/route.ts';
 import { SECRET } from '#lib/model/secret.ts';
 
-import { currentPath } from './deprecated.ts';
 import { live } from './live.ts';
-import { principal } from './principal.ts';
-import { promptOr } from './prompt.ts';
-import { accessOf } from './route.ts';
-import type { Description, Route } from './route.ts';
-import { textOf as bodyText } from './request.ts';
 
 /** How to read our own API. */
 export interface OwnApi {

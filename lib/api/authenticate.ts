@@ -1,7 +1,7 @@
-import { LOCAL } from '#lib/accounts/principal.ts';
-import type { Principal } from '#lib/accounts/principal.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { LOCAL } from '#lib/model/principal.ts';
+import type { Principal } from '#lib/model/principal.ts';
 
 /** The status of the configuration is too much work for each request. */
 const names = new WeakMap<Engine, string>();

@@ -1,20 +1,21 @@
 import type { z } from 'zod';
 
-import type { Parameters } from './query.ts';
-import type { ParamsOf } from './route.ts';
+import type { Parameters } from '#lib/http/query.ts';
+import type { ParamsOf } from '#lib/http/route.ts';
+
 import type { accountRoutes } from './routes/accounts.ts';
 import type { alertRoutes } from './routes/alerts.ts';
 import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
+import type { logRoutes } from './routes/logs.ts';
+import type { objectiveRoutes } from './routes/objectives.ts';
 import type { passkeyRoutes } from './routes/passkeys.ts';
 import type { processRoutes } from './routes/process.ts';
 import type { ruleRoutes } from './routes/rules.ts';
-import type { objectiveRoutes } from './routes/objectives.ts';
 import type { searchRoutes } from './routes/search.ts';
 import type { stateRoutes } from './routes/state.ts';
 import type { targetRoutes } from './routes/targets.ts';
-import type { logRoutes } from './routes/logs.ts';
 import type { traceRoutes } from './routes/traces.ts';
 import type { watchdogRoutes } from './routes/watchdogs.ts';
 

@@ -1,15 +1,15 @@
-import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
-import type { Event } from '#lib/model/event.ts';
-import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
+import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
-import { renderText } from '#lib/messages/render.ts';
+import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
+import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { message } from '#lib/messages/message.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 import { triedText } from '#lib/systems/tried.ts';
 
@@ -22,23 +22,10 @@ import type {
   NodeRowDto,
   NodesDto,
   ReplicationGroupDto,
-  TextDto,
 } from './schema.ts';
 import type { State } from './snapshot.ts';
 
 /** Converts engine state to the API's types, in the user's language. All functions are pure. */
-
-export const iso = (at: Ms): string => new Date(at).toISOString();
-export const isoOrNull = (at: Ms | null): string | null => (at === null ? null : iso(at));
-/** Text from another system, with invisible characters escaped. */
-export const visibleOrNull = (text: string | null): string | null => (text === null ? null : visible(text));
-
-export const textDto = (text: Text, lang: Lang): TextDto => ({
-  ...text,
-  text: renderText(text, lang),
-});
-export const textOrNull = (text: Text | null, lang: Lang): TextDto | null =>
-  text === null ? null : textDto(text, lang);
 
 /** One segment of a cluster's six-hour status strip. */
 export interface StripSegment {

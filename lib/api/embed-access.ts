@@ -1,10 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 import type { Engine } from '#lib/engine/handle.ts';
+import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from '#lib/http/framing.ts';
+import { isLoopbackHost } from '#lib/http/guard.ts';
 
 import { embedContent, hasValidToken } from './embed-token.ts';
-import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from './framing.ts';
-import { isLoopbackHost } from './guard.ts';
 
 type RequestHeaders = Pick<Headers, 'get'>;
 

@@ -3,10 +3,10 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 
+import { iso } from '#lib/http/dto.ts';
 import { timeGrid, valuesOn } from '#lib/model/time-grid.ts';
 import type { ChartAnswer } from '#lib/query/service/queries.ts';
 
-import { iso } from './dto.ts';
 import { embedProblem, frameOf } from './embed-options.ts';
 import type { EmbedOptions } from './embed-options.ts';
 import { live } from './live.ts';

@@ -4,10 +4,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { LRUCache } from 'lru-cache';
 
+import { iso } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { iso } from './dto.ts';
 import { embedProblem, embedTheme, imageWidth } from './embed-options.ts';
 import { embedContent } from './embed-token.ts';
 import { readSignedEmbed, requireToken } from './embed.ts';

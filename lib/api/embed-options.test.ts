@@ -3,8 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { Problem } from '#lib/http/problem.ts';
+
 import { embedOptions, embedTheme } from './embed-options.ts';
-import { Problem } from './problem.ts';
 
 const read = (text: string) => embedOptions(new URLSearchParams(text), 'en');
 

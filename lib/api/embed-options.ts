@@ -1,12 +1,11 @@
-import { renderText } from '#lib/messages/render.ts';
+import { Problem } from '#lib/http/problem.ts';
+import type { ProblemCode } from '#lib/http/problem.ts';
+import { AT } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { renderText } from '#lib/messages/render.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { Problem } from './problem.ts';
-import type { ProblemCode } from './problem.ts';
-import { AT } from './query.ts';
 
 /** Options in the URL of an embedded panel. */
 export interface EmbedOptions {

@@ -1,8 +1,11 @@
 import 'server-only';
+
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { problemOf } from '#lib/http/problem.ts';
+import { langIn } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -13,8 +16,6 @@ import { embedOptions, embedTheme } from './embed-options.ts';
 import type { EmbedTheme } from './embed-options.ts';
 import { readFramedEmbed } from './embed.ts';
 import { readAcceptedLang } from './page.ts';
-import { problemOf } from './problem.ts';
-import { langIn } from './request.ts';
 import type { EmbedDto } from './schema-embed.ts';
 
 interface EmbedPage {

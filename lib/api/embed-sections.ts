@@ -1,3 +1,4 @@
+import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
@@ -6,7 +7,7 @@ import type { Level } from '#lib/model/node.ts';
 import { embedProblem } from './embed-options.ts';
 import { observedLevel } from './embed.ts';
 import type { EmbedDto, EmbedOf } from './schema-embed.ts';
-import type { ClusterRowDto, NodeRowDto, TextDto } from './schema.ts';
+import type { ClusterRowDto, NodeRowDto } from './schema.ts';
 
 /** What the image of a panel shows, without its layout. */
 

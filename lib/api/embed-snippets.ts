@@ -1,14 +1,14 @@
 import 'server-only';
 
 import type { Embed } from '#lib/embeds/embeds.ts';
+import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { inTime } from '#lib/http/prompt.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 
-import { iso, isoOrNull } from './dto.ts';
 import { embedContent } from './embed-token.ts';
 import { isPanel, readEmbed } from './embed.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { inTime } from './prompt.ts';
 import type { NewSnippetDto, SnippetRequestDto, SnippetsDto } from './schema-embed.ts';
 
 const DAY_MS = 86_400_000;

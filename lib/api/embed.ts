@@ -1,24 +1,24 @@
 import 'server-only';
 
 import { uptimeOf } from '#lib/events/uptime.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem, problemOf } from '#lib/http/problem.ts';
+import { langOf, queryOf } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { readAlerts } from './alerts.ts';
-import { iso } from './dto.ts';
 import { dataRefusal, pageRefusal } from './embed-access.ts';
 import type { EmbedRefusal } from './embed-access.ts';
+import { readChart } from './embed-chart.ts';
 import { embedOptions, embedProblem, frameOf } from './embed-options.ts';
 import type { EmbedOptions } from './embed-options.ts';
 import { hasValidToken } from './embed-token.ts';
 import { readIncidents } from './incidents.ts';
 import { live } from './live.ts';
-import { readChart } from './embed-chart.ts';
-import { Problem, problemOf } from './problem.ts';
 import { readCluster, readClusters, readNode, readNodes, readStatus, readTimeline } from './read.ts';
-import { langOf, queryOf } from './request.ts';
 import { EMBED_PANELS } from './schema-embed.ts';
 import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema-embed.ts';
 import type { ClusterRowDto, NodeDto, TimelineDto } from './schema.ts';

@@ -1,9 +1,9 @@
 import 'server-only';
 
+import { promptOr } from '#lib/http/prompt.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { live } from './live.ts';
-import { promptOr } from './prompt.ts';
 import { readStatus } from './read.ts';
 import type { StatusDto } from './schema.ts';
 

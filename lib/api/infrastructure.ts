@@ -1,14 +1,14 @@
 import 'server-only';
 
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { AT, choice, count, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
 import { isFailing } from '#lib/infrastructure/infrastructure.ts';
 import type { Selected } from '#lib/infrastructure/infrastructure.ts';
 import { workloadId } from '#lib/infrastructure/workloads.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { AT, choice, count, text } from './query.ts';
-import type { Parsed } from './query.ts';
 import type { InfrastructureDto } from './schema-infrastructure.ts';
 import { snapshot } from './snapshot.ts';
 import type { State } from './snapshot.ts';

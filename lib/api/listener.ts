@@ -9,21 +9,21 @@ import { Hono } from 'hono';
 import { compress } from 'hono/compress';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { BufferedResponse } from '#lib/http/buffered-response.ts';
+import { createCors } from '#lib/http/cors.ts';
+import { framingHeaders } from '#lib/http/framing.ts';
+import { guard } from '#lib/http/guard.ts';
+import { malformedPath } from '#lib/http/malformed-path.ts';
+import { retryHeaders } from '#lib/http/problem.ts';
+import { withoutPrefix } from '#lib/http/prometheus/prefix.ts';
+import { unready } from '#lib/http/prometheus/unready.ts';
+import { holdingBody, SMALL_BODY_BYTES } from '#lib/http/request.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { handle, isApiPath } from './api.ts';
-import { BufferedResponse } from './buffered-response.ts';
-import { createCors } from './cors.ts';
-import { framingHeaders } from './framing.ts';
-import { guard } from './guard.ts';
 import { acceptTail } from './loki/web-socket.ts';
-import { malformedPath } from './malformed-path.ts';
-import { retryHeaders } from './problem.ts';
 import { respondDirectly } from './prometheus/direct.ts';
-import { withoutPrefix } from './prometheus/prefix.ts';
-import { unready } from './prometheus/unready.ts';
-import { holdingBody, SMALL_BODY_BYTES } from './request.ts';
 
 /** Its routes check the sender by `push-access` instead, before they read the body. */
 const HEARTBEATS = /^\/api\/heartbeats(?:\/|$)/;

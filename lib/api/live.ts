@@ -2,8 +2,7 @@ import 'server-only';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-
-import { Problem } from './problem.ts';
+import { Problem } from '#lib/http/problem.ts';
 
 /** The running engine. @throws Problem `not-ready` */
 export const live = (): Engine => {

@@ -1,7 +1,7 @@
+import { ELEMENT_SCRIPT, EMBED_PAGE } from '#lib/http/framing.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 
 import { authenticate } from './authenticate.ts';
-import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
 
 const LOGIN = '/login';
 /** Pages with a token in their path, what the login page needs besides its scripts, the service worker, and Next's own requests. */

@@ -1,4 +1,5 @@
 import type { Engine } from '#lib/engine/handle.ts';
+import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible } from '#lib/messages/visible.ts';
@@ -8,7 +9,6 @@ import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 
-import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from './dto.ts';
 import type { HeartbeatTargetsDto, StatusDto, TargetsDto } from './schema.ts';
 import type { Health, ShownHeartbeatTarget, ShownMonitor, ShownScrapeTarget } from './snapshot.ts';
 

@@ -1,16 +1,16 @@
 import 'server-only';
 
+import { iso } from '#lib/http/dto.ts';
+import { choice, count } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
+import { RANGE, rangeOf } from '#lib/http/time-range.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import { joined } from '#lib/traces/trace-search.ts';
 import type { FoundTraces, TraceQuery, TraceSummary } from '#lib/traces/trace-search.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
 import { linesDto } from './logs.ts';
-import { choice, count } from './query.ts';
-import type { Parsed } from './query.ts';
 import type { LogLineDto, NodeSignalsDto } from './schema-logs.ts';
-import { RANGE, rangeOf } from './time-range.ts';
 import { summaryDto } from './traces.ts';
 
 const MAX_TRACES = 500;

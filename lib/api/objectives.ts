@@ -3,13 +3,13 @@ import 'server-only';
 import { eventsOf } from '#lib/alerting/objectives/objective.ts';
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
 import type { RulesView } from '#lib/alerting/service/services.ts';
+import { visibleOrNull } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
-import { visibleOrNull } from './dto.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
 import type { ObjectiveDraftDto, ObjectiveDto, ObjectivePreviewDto } from './schema-objectives.ts';
 import { snapshot } from './snapshot.ts';
 

@@ -1,8 +1,13 @@
 import 'server-only';
+
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { problemOf } from '#lib/http/problem.ts';
+import { promptOr, within } from '#lib/http/prompt.ts';
+import { AT, parseQuery } from '#lib/http/query.ts';
+import { langIn } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -11,16 +16,12 @@ import { authenticate, cookieIn } from './authenticate.ts';
 import { readIncident } from './incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from './infrastructure.ts';
 import { mayReadPages } from './login-page.ts';
-import { problemOf } from './problem.ts';
 import { readCluster, readClusters, readNode, readStatus } from './read.ts';
-import { promptOr, within } from './prompt.ts';
-import { AT, parseQuery } from './query.ts';
-import { langIn } from './request.ts';
 import { readRule } from './rules.ts';
 import type { SessionDto } from './schema-accounts.ts';
-import type { ClustersDto, StatusDto } from './schema.ts';
 import type { InfrastructureDto } from './schema-infrastructure.ts';
 import type { TraceDto } from './schema-traces.ts';
+import type { ClustersDto, StatusDto } from './schema.ts';
 import { readTrace } from './traces.ts';
 
 /** The language and theme from the cookies, or else the browser's preferences. */

@@ -1,12 +1,12 @@
 import 'server-only';
 
+import { lengthOf, partsOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
 import { readPush } from '#lib/runtime/push-bodies.ts';
 import { refusalOf } from '#lib/runtime/push-body.ts';
 import { PUSH_PATHS } from '#lib/runtime/push-route.ts';
 
 import { live } from './live.ts';
-import { lengthOf, partsOf } from './request.ts';
-import { route } from './route.ts';
 
 /** Receive spans and log lines. Thread `telemetry` does it, with the same routes as on its own ports. */
 export const pushRoutes = PUSH_PATHS.map((path) =>

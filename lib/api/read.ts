@@ -3,9 +3,14 @@ import 'server-only';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { promptOr } from '#lib/http/prompt.ts';
+import { choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
+import type { Parsed, QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { EVENT_KINDS } from '#lib/model/event.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level, NodeState } from '#lib/model/node.ts';
@@ -17,7 +22,6 @@ import {
   clusterRowDto,
   countStates,
   eventDto,
-  iso,
   nodeDto,
   nodeRowDto,
   replicationGroupDto,
@@ -25,10 +29,6 @@ import {
 import type { ClustersState, StripSegment } from './dto.ts';
 import { live } from './live.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
-import { Problem } from './problem.ts';
-import { promptOr } from './prompt.ts';
-import { choice, choices, instant, LANG, page, text } from './query.ts';
-import type { Parsed, QueryOf } from './query.ts';
 import type {
   ClusterDto,
   ClustersDto,

@@ -1,20 +1,20 @@
 import 'server-only';
 
-import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { formShape } from '#lib/alerting/receivers/receiver-type.ts';
 import type { ReceiverType } from '#lib/alerting/receivers/receiver-type.ts';
+import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { shownSettings } from '#lib/alerting/receivers/secrets.ts';
 import { previewOf } from '#lib/alerting/receivers/service/receiver-preview.ts';
 import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { iso, visibleOrNull } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownOrigin } from '#lib/runtime/flags.ts';
 
-import { iso, visibleOrNull } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { actor } from './principal.ts';
 import type {
   ReceiverDraftDto,
   ReceiverDto,

@@ -3,13 +3,13 @@ import 'server-only';
 import type { z } from 'zod';
 
 import type { RotationDraft, RotationView } from '#lib/alerting/receivers/service/rotations.ts';
+import { iso } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { TimeSchema } from '#lib/http/query.ts';
+import { parsed } from '#lib/http/request.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
-import { TimeSchema } from './query.ts';
-import { parsed } from './request.ts';
 import type { RotationDraftSchema, RotationDto } from './schema-alerts.ts';
 
 const rotationDto = ({ id, source, version, draft, shift }: RotationView): RotationDto => ({

@@ -4,10 +4,10 @@ import { groupKey, namespaceOf } from '#lib/alerting/rules/rule.ts';
 import type { Rule, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import { toYaml } from '#lib/alerting/rules/to-yaml.ts';
 import type { RuleEdit } from '#lib/alerting/service/services.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
 
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
 import { applyEdits, assertFolder, currentGroups, editOf, settingsEdits } from './rule-changes.ts';
 import { draftDto, storedDraft } from './rule-dto.ts';
 import type { RuleBulkDto } from './schema-rules.ts';

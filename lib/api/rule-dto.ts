@@ -1,7 +1,7 @@
-import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
 import type { RuleDraft } from '#lib/alerting/rules/rule.ts';
+import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
+import { isoOrNull, visibleOrNull } from '#lib/http/dto.ts';
 
-import { isoOrNull, visibleOrNull } from './dto.ts';
 import { settingsDto } from './rule-groups.ts';
 import type { RuleDraftDto, RuleDto } from './schema-rules.ts';
 

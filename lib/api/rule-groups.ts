@@ -1,18 +1,18 @@
 import 'server-only';
 
-import type { Engine } from '#lib/engine/handle.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
 import type { GroupSettings } from '#lib/alerting/rules/rule.ts';
-import type { Ms } from '#lib/model/time.ts';
 import { toYaml } from '#lib/alerting/rules/to-yaml.ts';
+import type { Engine } from '#lib/engine/handle.ts';
+import { iso } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { parsed } from '#lib/http/request.ts';
+import { NameSchema } from '#lib/http/schema.ts';
+import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
-import { parsed } from './request.ts';
-import { NameSchema } from './schema.ts';
 import type { GroupSettingsDto, RuleGroupDto, RuleGroupVersionsDto } from './schema-rules.ts';
 
 export const settingsDto = ({

@@ -3,23 +3,23 @@ import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 
 import type { RulesRead } from '#lib/alerting/rules/file.ts';
-import type { GroupSettings, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
+import type { GroupSettings, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
+import { textDto } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { parsed } from '#lib/http/request.ts';
+import { NameSchema } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import { textDto } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { parsed } from './request.ts';
 import { applyEdits, assertFolder, currentGroups, matchDrafts, settingsEdits } from './rule-changes.ts';
 import { draftDto, ruleDto } from './rule-dto.ts';
 import { settingsDto } from './rule-groups.ts';
 import { GroupSettingsSchema } from './schema-rules.ts';
 import type { RuleImportDto, RuleImportPreviewDto, RulesImportedDto } from './schema-rules.ts';
-import { NameSchema } from './schema.ts';
 
 /** Rejects a rule whose names or group settings the UI wouldn't accept. */
 const assertNames = ({ name, group }: RuleDraft, settings: GroupSettings): void => {

@@ -1,11 +1,11 @@
 import 'server-only';
 
-import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
 import type { RuleDraft } from '#lib/alerting/rules/rule.ts';
+import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
+import { Problem } from '#lib/http/problem.ts';
 
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
 import { settingsFor } from './rule-groups.ts';
 import type { RuleTestsDto } from './schema-rules.ts';
 

@@ -2,23 +2,23 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
-import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
-import type { Engine } from '#lib/engine/handle.ts';
-import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 import { conditionsOf } from '#lib/alerting/rules/conditions.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
-import { messageOf } from '#lib/model/message-of.ts';
 import type { GroupSettings, RuleDraft } from '#lib/alerting/rules/rule.ts';
-import type { Ms } from '#lib/model/time.ts';
+import { groupWith } from '#lib/alerting/rules/service/rule-groups.ts';
 import { ruleToYaml, toYaml } from '#lib/alerting/rules/to-yaml.ts';
+import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
+import type { Engine } from '#lib/engine/handle.ts';
+import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { ReadTimeSchema } from '#lib/http/query.ts';
+import { parsed } from '#lib/http/request.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
-import { iso, isoOrNull } from './dto.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
-import { ReadTimeSchema } from './query.ts';
-import { parsed } from './request.ts';
 import { assertFolder } from './rule-changes.ts';
 import { draftDto, ruleDto, storedDraft } from './rule-dto.ts';
 import { settingsDto, settingsFor, versionsUntil } from './rule-groups.ts';

@@ -4,11 +4,11 @@ import type {
 } from '@simplewebauthn/browser';
 import { z } from 'zod';
 
+import { instant } from '#lib/http/schema.ts';
 import { CHANGE_ACTIONS, ROLES, SCOPES } from '#lib/model/role.ts';
 
 /** Schemas of accounts, sessions and API tokens. */
 
-const instant = z.string().meta({ format: 'date-time' });
 const name = z
   .string()
   .trim()

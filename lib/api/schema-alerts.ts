@@ -1,16 +1,13 @@
 import { z } from 'zod';
 
-import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { formShape } from '#lib/alerting/receivers/receiver-type.ts';
 import type { ReceiverType, SettingField } from '#lib/alerting/receivers/receiver-type.ts';
-
+import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
+import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
 import { localTimestamp, timeZone } from '#lib/model/shift-schema.ts';
-
-import { LineSchema, NameSchema, TextSchema } from './schema.ts';
 
 /** Schemas of `/api/alerts`, `/api/silences…` and `/api/receivers…`. */
 
-const instant = z.string().meta({ format: 'date-time' });
 /** A duration instead of an end. The server adds it to its own time, which a wrong clock of the client can't change. */
 const forMs = z
   .number()

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { instant, TextSchema } from '#lib/http/schema.ts';
 import { LEVELS } from '#lib/model/node.ts';
 
 import { AlertSchema, AlertsSchema } from './schema-alerts.ts';
@@ -9,9 +10,8 @@ import {
   ClusterSchema,
   MatrixSeriesSchema,
   NodeRowSchema,
-  NodesSchema,
   NodeSchema,
-  TextSchema,
+  NodesSchema,
   TimelineSchema,
 } from './schema.ts';
 
@@ -31,7 +31,6 @@ export const EMBED_PANELS = [
 ] as const;
 export type EmbedPanelName = (typeof EMBED_PANELS)[number];
 
-const instant = z.string().meta({ format: 'date-time' });
 const lanes = TimelineSchema.shape.lanes;
 
 const frame = {

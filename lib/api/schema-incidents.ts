@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
+import { instant, LineSchema, TextSchema } from '#lib/http/schema.ts';
+
 import { AlertSchema } from './schema-alerts.ts';
-import { EventSchema, LineSchema, TextSchema } from './schema.ts';
+import { EventSchema } from './schema.ts';
 
 /** Schemas of `/api/incidents…`. An incident groups related problems. */
-
-const instant = z.string().meta({ format: 'date-time' });
 
 export const IncidentSchema = z.object({
   /** Numbered from 1. */

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 
+import { instant } from '#lib/http/schema.ts';
+
 import { TraceSummarySchema, UnreadSchema } from './schema-traces.ts';
 
 /** Schemas of `/api/logs…`. */
 
-const instant = z.string().meta({ format: 'date-time' });
 /** As `LEVELS` in `lib/logs/level.ts`. */
 const LogLevelSchema = z.enum(['critical', 'error', 'warn', 'info', 'debug', 'trace', 'unknown']);
 export type LogLevel = z.infer<typeof LogLevelSchema>;

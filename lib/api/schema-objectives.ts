@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 import { DEFAULT_WINDOW_MS, MAX_WINDOW_MS, MIN_WINDOW_MS } from '#lib/alerting/objectives/objective.ts';
+import { LineSchema, NameSchema } from '#lib/http/schema.ts';
 
 import { RuleDraftSchema } from './schema-rules.ts';
-import { LineSchema, NameSchema } from './schema.ts';
 
 /** Schemas of `/api/objectives…`: service level objectives. */
 

@@ -1,12 +1,10 @@
 import { z } from 'zod';
 
 import { RULE_SOURCES, tooManyTexts } from '#lib/alerting/rules/rule.ts';
-
-import { LineSchema, NameSchema, TextSchema } from './schema.ts';
+import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
 
 /** Schemas of `/api/rules…`: alerting and recording rules. Durations are in milliseconds. */
 
-const instant = z.string().meta({ format: 'date-time' });
 const strings = z.record(z.string(), z.string());
 /** Labels or annotations from a user. Labels must be single-line, annotations can be any text. */
 const sent = (text: z.ZodType<string>) =>

@@ -1,15 +1,14 @@
 import { z } from 'zod';
 
-import { PUSH_FORMATS, PUSH_LOSSES } from '#lib/model/push-loss.ts';
-
+import { instant } from '#lib/http/schema.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
+import { PUSH_FORMATS, PUSH_LOSSES } from '#lib/model/push-loss.ts';
 import { checkSettings } from '#lib/targets/check-settings.ts';
 import { enteredCredentials } from '#lib/targets/credentials.ts';
 import { TARGET_KINDS } from '#lib/targets/kinds.ts';
 
 /** Schemas of `/api/targets…`: targets added without a configuration file. */
 
-const instant = z.string().meta({ format: 'date-time' });
 /** The display name of a target's system; null: it is of a general kind. */
 const systemName = z.string().nullable();
 

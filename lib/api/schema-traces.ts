@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-/** Schemas of `/api/traces…`. Durations are milliseconds with all digits that were received, down to nanoseconds. */
+import { instant } from '#lib/http/schema.ts';
 
-const instant = z.string().meta({ format: 'date-time' });
+/** Schemas of `/api/traces…`. Durations are milliseconds with all digits that were received, down to nanoseconds. */
 
 /** Servers of `read_from` that couldn't be read, so that what they have is missing. */
 export const UnreadSchema = z.array(z.object({ name: z.string(), error: z.string() }));

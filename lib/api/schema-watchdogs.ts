@@ -7,14 +7,12 @@ import {
   MIN_SPAN_MS,
   watchdogLabels,
 } from '#lib/alerting/watchdogs/schedule.ts';
+import { instant, NameSchema } from '#lib/http/schema.ts';
 import { timeZone } from '#lib/model/shift-schema.ts';
 import { WATCHDOG_STATES } from '#lib/model/watchdog.ts';
 
-import { NameSchema } from './schema.ts';
-
 /** Schemas of `/api/watchdogs…`. */
 
-const instant = z.string().meta({ format: 'date-time' });
 const span = z.int().min(MIN_SPAN_MS, 'must be at least 1 s').max(MAX_SPAN_MS, 'must be at most 366 days');
 
 /** A dead man's switch. It has either `periodMs` or `cron`. */

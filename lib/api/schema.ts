@@ -1,12 +1,12 @@
 import { z } from 'zod';
 
-import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
-import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
-import { CANARY_STAGES } from '#lib/model/canary.ts';
-import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
-import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
 import { QuorumSchema, TermSchema } from '#lib/events/projection.ts';
-import { unseenIn } from '#lib/messages/visible.ts';
+import { formerly } from '#lib/http/former-fields.ts';
+import { instant, TextSchema } from '#lib/http/schema.ts';
+import { CANARY_STAGES } from '#lib/model/canary.ts';
+import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
+import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
+import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 import {
   LEVELS,
   MEMBERSHIPS,
@@ -17,6 +17,7 @@ import {
   ROLES,
 } from '#lib/model/node.ts';
 import { GROUP_STATES, GROUP_UNITS } from '#lib/model/replication-group.ts';
+import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 
 /**
  * Schemas of the HTTP API. The browser, the handlers and `openapi.json` all use them. Timestamps are RFC 3339 with
@@ -24,21 +25,7 @@ import { GROUP_STATES, GROUP_UNITS } from '#lib/model/replication-group.ts';
  * renamed.
  */
 
-/** Single-line text from a user, without invisible characters. */
-export const LineSchema = z.string().refine((text) => unseenIn(text) === null, {
-  error: ({ input }) => `it must not contain the control character ${unseenIn(String(input))}`,
-});
-export const NameSchema = LineSchema.min(1).max(200);
-
-const instant = z.string().meta({ format: 'date-time' });
 const integer64 = z.string().regex(/^-?\d+$/);
-
-export const TextSchema = z.object({
-  code: z.string(),
-  params: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
-  text: z.string(),
-});
-export type TextDto = z.infer<typeof TextSchema>;
 
 export type TermDto = z.infer<typeof TermSchema>;
 
@@ -460,15 +447,6 @@ export const MatrixSeriesSchema = z.object({
 });
 export type MatrixSeriesDto = z.infer<typeof MatrixSeriesSchema>;
 
-export const ProblemSchema = z.object({
-  code: z.string(),
-  message: z.string(),
-  field: z.string().optional(),
-  line: z.number().optional(),
-  column: z.number().optional(),
-});
-export type ProblemDto = z.infer<typeof ProblemSchema>;
-
 export const MAX_NODE_NAME = 200;
 const heartbeatBody = {
   incarnation: z.string().max(200).optional(),
@@ -639,3 +617,13 @@ export const StreamDeltaSchema = z.object({
   removedClusters: z.array(z.string()).optional(),
 });
 export type StreamDelta = z.infer<typeof StreamDeltaSchema>;
+
+const { quorum, summary, members, brokenLinks } = ClusterSchema.shape;
+formerly(quorum.unwrap().shape.quorumSize, 'needs');
+formerly(summary.shape.mostSuspect, 'strongest');
+formerly(summary.shape.mostSuspect.unwrap().shape.phi, 'fused');
+formerly(members.element.shape.phi, 'fused');
+formerly(brokenLinks, 'cuts');
+formerly(NodeSchema.shape.phi, 'fused');
+formerly(NodeSchema.shape.suspicion.shape.phi, 'fused');
+formerly(StreamDeltaSchema.shape.removed, 'gone');

@@ -1,12 +1,12 @@
 import 'server-only';
 
+import { Problem } from '#lib/http/problem.ts';
+import { AT, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
 import { live } from './live.ts';
 import { scrapeTargetDto } from './monitor-dto.ts';
-import { Problem } from './problem.ts';
-import { AT, text } from './query.ts';
-import type { Parsed } from './query.ts';
 import type { RelabelStepsDto, TargetsDto } from './schema.ts';
 import { snapshot } from './snapshot.ts';
 

@@ -1,13 +1,13 @@
 import 'server-only';
 
+import { promptOr } from '#lib/http/prompt.ts';
+import { AT, count, LANG, text } from '#lib/http/query.ts';
+import type { QueryOf } from '#lib/http/query.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 
 import { readAlerts } from './alerts.ts';
 import { readIncidents } from './incidents.ts';
 import { live } from './live.ts';
-import { promptOr } from './prompt.ts';
-import { AT, count, LANG, text } from './query.ts';
-import type { QueryOf } from './query.ts';
 import { readClusters, readNodes } from './read.ts';
 import { readRules } from './rules.ts';
 import { SearchSchema } from './schema-search.ts';

@@ -6,17 +6,17 @@ import { MatcherError } from '#lib/alerting/notify/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
 import { SILENCE_STATES, silenceMatchers, silenceState } from '#lib/alerting/silences/silence.ts';
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
+import { iso } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { TimeSchema } from '#lib/http/query.ts';
+import { parsed } from '#lib/http/request.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { TimeSchema } from './query.ts';
-import { parsed } from './request.ts';
-import { actor } from './principal.ts';
 import type { SilenceDraftSchema, SilenceDto, SilencePreviewDto, SilencesDto } from './schema-alerts.ts';
 import { snapshot } from './snapshot.ts';
 

@@ -6,6 +6,7 @@ import type { HeartbeatTarget, LiveChanges, LiveCluster, LiveNode, NodeDetail } 
 import type { Engine } from '#lib/engine/handle.ts';
 import type { DataStatus } from '#lib/engine/services.ts';
 import type { IncidentStatus, MonitorStatus } from '#lib/events/projection.ts';
+import { promptOr } from '#lib/http/prompt.ts';
 import { message } from '#lib/messages/message.ts';
 import type { ScrapeTargetStatus } from '#lib/metrics/service/scraping.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
@@ -14,7 +15,6 @@ import type { Trouble } from '#lib/model/trouble.ts';
 import type { Drafts, Version, VersionedKind } from '#lib/storage/state/state-store.ts';
 import type { AddedTarget } from '#lib/targets/added-targets.ts';
 
-import { promptOr } from './prompt.ts';
 import { recordedSnapshot } from './recorded-snapshot.ts';
 
 /** Nodes, clusters and the monitor at one time. It never changes: an update creates a new one. */

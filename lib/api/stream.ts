@@ -2,20 +2,21 @@ import 'server-only';
 
 import type { LiveNode } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { iso } from '#lib/http/dto.ts';
+import { openEventStream } from '#lib/http/event-stream.ts';
+import type { EventStream } from '#lib/http/event-stream.ts';
+import { withFormerFields } from '#lib/http/former-fields.ts';
+import { Problem } from '#lib/http/problem.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 
-import { withFormerFields } from './deprecated.ts';
-import { clusterDto, clusterRowDto, eventDto, iso, nodeDto, nodeRowDto } from './dto.ts';
+import { clusterDto, clusterRowDto, eventDto, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
-import { openEventStream } from './event-stream.ts';
-import type { EventStream } from './event-stream.ts';
 import { statusDto } from './monitor-dto.ts';
-import { Problem } from './problem.ts';
-import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import { sortClusters, stripsOrNone } from './read.ts';
+import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot, State } from './snapshot.ts';

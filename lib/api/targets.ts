@@ -2,19 +2,19 @@ import 'server-only';
 
 import { NO_FILE } from '#lib/config/reading.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
-import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { promptOr } from '#lib/http/prompt.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 import type { TargetEdit } from '#lib/targets/added-targets.ts';
 import type { Credentials } from '#lib/targets/credentials.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { promptOr } from './prompt.ts';
 import type {
-  AddressReportDto,
   AddedTargetsDto,
+  AddressReportDto,
   ConfigCheckDto,
   WatchRequestDto,
 } from './schema-settings.ts';

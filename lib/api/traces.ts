@@ -1,5 +1,11 @@
 import 'server-only';
 
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { promptOr } from '#lib/http/prompt.ts';
+import { choice, count, instant, parameter, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
+import { milliseconds, RANGE, rangeOf } from '#lib/http/time-range.ts';
 import { attributeText } from '#lib/model/attributes.ts';
 import type { Attributes } from '#lib/model/attributes.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -7,12 +13,7 @@ import { nsBetween } from '#lib/traces/span.ts';
 import type { TraceSummary } from '#lib/traces/trace-search.ts';
 import type { TraceRow } from '#lib/traces/trace-view.ts';
 
-import { iso } from './dto.ts';
 import { live } from './live.ts';
-import { Problem } from './problem.ts';
-import { promptOr } from './prompt.ts';
-import { choice, count, instant, parameter, text } from './query.ts';
-import type { Parsed } from './query.ts';
 import type {
   DifferencesDto,
   LatencyDto,
@@ -24,7 +25,6 @@ import type {
   TraceSummaryDto,
 } from './schema-traces.ts';
 import { snapshot } from './snapshot.ts';
-import { milliseconds, RANGE, rangeOf } from './time-range.ts';
 
 /** Failed traces that are analysed for the sentence above a list. */
 const ANALYSED_TRACES = 20;

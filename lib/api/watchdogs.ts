@@ -2,14 +2,14 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import type { WatchdogEdit, WatchdogView } from '#lib/alerting/watchdogs/service/watchdogs.ts';
 import type { Signal } from '#lib/alerting/watchdogs/pings.ts';
+import type { WatchdogEdit, WatchdogView } from '#lib/alerting/watchdogs/service/watchdogs.ts';
+import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
 import type { Watchdog } from '#lib/model/watchdog.ts';
 
-import { iso, isoOrNull } from './dto.ts';
 import { live } from './live.ts';
-import { actor } from './principal.ts';
-import { Problem } from './problem.ts';
 import type { WatchdogDraftDto, WatchdogDto, WatchdogWithUrlDto } from './schema-watchdogs.ts';
 
 const watchdogDto = ({

@@ -10,7 +10,7 @@ import { readWebConfig } from '#lib/config/web-config.ts';
 import type { WebConfig } from '#lib/config/web-config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
+import { superviseHttpServer } from '#lib/http/server.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 import { expiryOf, isAllowed } from '#lib/runtime/network/server-tls.ts';
 

@@ -2,33 +2,33 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { routingContext } from '#lib/alerting/notify/routed-alert.ts';
 import { alertmanagerFingerprint } from '#lib/alerting/notify/fingerprint.ts';
-import { matchesAll, MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
+import { MatcherError, matchesAll, parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
 import { compareAlerts, compareLabels } from '#lib/alerting/notify/payload.ts';
+import { routingContext } from '#lib/alerting/notify/routed-alert.ts';
+import type { RoutedAlerts } from '#lib/alerting/service/services.ts';
 import { silenceState } from '#lib/alerting/silences/silence.ts';
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
-import type { RoutedAlerts } from '#lib/alerting/service/services.ts';
-import { buildInfo } from '#lib/api/build-info.ts';
+import { buildInfo } from '#lib/http/build-info.ts';
+import { iso } from '#lib/http/dto.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { parameter, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
+import { queryOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
+import type { Route } from '#lib/http/route.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { matcherText } from '#lib/model/matcher-text.ts';
 import { compileRegex } from '#lib/model/regex.ts';
 import type { TextTest } from '#lib/model/regex.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
 import { scopeOfSilence } from '../cluster-scopes.ts';
-import { iso } from '../dto.ts';
 import { live } from '../live.ts';
-import { actor } from '../principal.ts';
-import { Problem } from '../problem.ts';
-import { parameter, text } from '../query.ts';
-import type { Parsed } from '../query.ts';
-import { queryOf } from '../request.ts';
-import { route } from '../route.ts';
-import type { Route } from '../route.ts';
 import { saveSilence, silencesAt } from '../silences.ts';
 import {
   AlertGroupsSchema,
@@ -36,8 +36,8 @@ import {
   AlertmanagerStatusSchema,
   GettableAlertSchema,
   GettableSilenceSchema,
-  PostableSilenceSchema,
   PostableAlertsSchema,
+  PostableSilenceSchema,
 } from './schema.ts';
 import type { AlertGroups, GettableAlert, GettableSilence } from './schema.ts';
 

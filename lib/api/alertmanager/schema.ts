@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { BuildInfoSchema } from '#lib/api/build-info.ts';
+import { BuildInfoSchema } from '#lib/http/build-info.ts';
 import { parseInstant } from '#lib/model/time.ts';
 
 /** Alertmanager's API, version 2 (`api/v2/openapi.yaml` in its repository). Only what clients read or send. */

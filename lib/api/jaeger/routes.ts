@@ -2,15 +2,15 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { Problem } from '#lib/http/problem.ts';
+import { choice, count, instant, parameter, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+import type { Route } from '#lib/http/route.ts';
 import { SPAN_KINDS } from '#lib/traces/span.ts';
 import type { TraceQuery } from '#lib/traces/trace-search.ts';
 
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { choice, count, instant, parameter, text } from '../query.ts';
-import type { Parsed } from '../query.ts';
-import { route } from '../route.ts';
-import type { Route } from '../route.ts';
 
 const JSON_TYPE = 'application/json';
 

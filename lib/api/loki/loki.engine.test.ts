@@ -13,7 +13,7 @@ import { z } from 'zod';
 import { setEngine } from '#lib/engine/handle.ts';
 import { createLogs } from '#lib/logs/service/logs.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { acceptWebSockets } from '#lib/runtime/http-server.ts';
+import { acceptWebSockets } from '#lib/http/server.ts';
 
 import { engine } from '../testdata/engine.ts';
 

@@ -1,10 +1,9 @@
+import { optional } from '#lib/http/prometheus/params.ts';
+import { choice, count, text } from '#lib/http/query.ts';
+import type { Reject } from '#lib/http/query.ts';
+import { secondsOf } from '#lib/logs/logql/units.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { secondsOf } from '#lib/logs/logql/units.ts';
-
-import { optional } from '../prometheus/params.ts';
-import { choice, count, text } from '../query.ts';
-import type { Reject } from '../query.ts';
 
 /** Nanoseconds since 1970, seconds with a fraction, or RFC 3339 (Loki documentation, "Timestamps"). */
 const parseTime = (value: string, reject: Reject): Ms => {

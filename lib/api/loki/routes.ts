@@ -2,16 +2,15 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { problemOf, retryHeaders } from '#lib/http/problem.ts';
+import { parametersOf } from '#lib/http/prometheus/params.ts';
+import { withForm } from '#lib/http/prometheus/route.ts';
+import { count, parseQuery, text } from '#lib/http/query.ts';
+import type { Parameters, Parsed } from '#lib/http/query.ts';
+import type { ParamsOf, Route } from '#lib/http/route.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
 import { live } from '../live.ts';
-import { problemOf, retryHeaders } from '../problem.ts';
-import { parametersOf } from '../prometheus/params.ts';
-import { withForm } from '../prometheus/route.ts';
-import { count, parseQuery, text } from '../query.ts';
-import type { Parameters, Parsed } from '../query.ts';
-import type { ParamsOf, Route } from '../route.ts';
-
 import { LINES, RANGE, rangeOf, SELECTOR, span, time, usualStep } from './params.ts';
 import { matrixData, streamsData, vectorData } from './result.ts';
 

@@ -1,11 +1,11 @@
 import 'server-only';
 
-import { live } from '../live.ts';
-import { problemOf } from '../problem.ts';
-import { openEventStream } from '../event-stream.ts';
-import { text } from '../query.ts';
-import { route } from '../route.ts';
+import { openEventStream } from '#lib/http/event-stream.ts';
+import { problemOf } from '#lib/http/problem.ts';
+import { text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 
+import { live } from '../live.ts';
 import { streamsData } from './result.ts';
 
 const encoder = new TextEncoder();

@@ -2,13 +2,12 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { GO_BOOLEANS, optional, optionalTime } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { live } from '../live.ts';
-
-import { ApiError } from './envelope.ts';
-import { GO_BOOLEANS, optional, optionalTime } from './params.ts';
-import { prometheusRoute } from './route.ts';
 import { NamedSelectorsSchema } from './selectors.ts';
 
 const assertEnabled = (): void => {

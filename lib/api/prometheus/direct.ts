@@ -4,17 +4,17 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { guard } from '#lib/http/guard.ts';
+import { replyOf } from '#lib/http/prometheus/envelope.ts';
+import { isForm, withFormFirst } from '#lib/http/prometheus/params.ts';
+import { hasBeenReady } from '#lib/http/prometheus/unready.ts';
+import { SMALL_BODY_BYTES } from '#lib/http/request.ts';
+import type { Description } from '#lib/http/route.ts';
+import { sendParts } from '#lib/http/send-parts.ts';
 
-import { authenticate } from '../authenticate.ts';
-import { guard } from '../guard.ts';
 import { refusalOf } from '../access.ts';
-import { SMALL_BODY_BYTES } from '../request.ts';
-import type { Description } from '../route.ts';
-import { sendParts } from '../send-parts.ts';
-import { replyOf } from './envelope.ts';
-import { isForm, withFormFirst } from './params.ts';
+import { authenticate } from '../authenticate.ts';
 import { EVALUATIONS } from './query.ts';
-import { hasBeenReady } from './unready.ts';
 import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from './write.ts';
 
 type Common = Readonly<Record<string, string>>;

@@ -1,10 +1,9 @@
 import 'server-only';
 
+import { route } from '#lib/http/route.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { parseDuration, parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { route } from '../route.ts';
 
 const HOUR_MS = 3_600_000;
 /** The ranges of our page. */

@@ -2,13 +2,13 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { buildInfo, BuildInfoSchema } from '#lib/api/build-info.ts';
+import { buildInfo, BuildInfoSchema } from '#lib/http/build-info.ts';
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { optional } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute } from '#lib/http/prometheus/route.ts';
+import { route } from '#lib/http/route.ts';
 
 import { live } from '../live.ts';
-import { route } from '../route.ts';
-import { ApiError } from './envelope.ts';
-import { optional } from './params.ts';
-import { prometheusRoute } from './route.ts';
 import { selectorOf } from './selectors.ts';
 
 /** The newest version that our responses were compared with. Clients choose features by it. */

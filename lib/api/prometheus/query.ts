@@ -2,21 +2,28 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import type { QueryRequest, Shown } from '#lib/query/service/queries.ts';
-import type { Ms } from '#lib/model/time.ts';
+import { ApiError, invalidParameter } from '#lib/http/prometheus/envelope.ts';
+import type { Answer } from '#lib/http/prometheus/envelope.ts';
+import {
+  LIMIT,
+  optional,
+  optionalTime,
+  parseSpan,
+  required,
+  time,
+  TRUNCATED,
+} from '#lib/http/prometheus/params.ts';
+import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
+import { parseQuery } from '#lib/http/query.ts';
+import type { Parameters, Parsed } from '#lib/http/query.ts';
 import { formatInstant, formatValue } from '#lib/model/format-value.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { labelsJson } from '#lib/query/promql/json.ts';
 import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '#lib/query/promql/promql.ts';
+import type { QueryRequest, Shown } from '#lib/query/service/queries.ts';
 
 import { live } from '../live.ts';
-import { parseQuery } from '../query.ts';
-import type { Parameters, Parsed } from '../query.ts';
 import { MatrixSeriesSchema } from '../schema.ts';
-
-import type { Answer } from './envelope.ts';
-import { ApiError, invalidParameter } from './envelope.ts';
-import { LIMIT, optional, optionalTime, parseSpan, required, time, TRUNCATED } from './params.ts';
-import { prometheusRoute, withForm } from './route.ts';
 import { syntaxTree } from './syntax-tree.ts';
 import { visibleQuery } from './visible.ts';
 

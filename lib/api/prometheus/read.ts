@@ -2,14 +2,14 @@ import 'server-only';
 
 import { compress } from 'snappy';
 
+import { problemOf, retryHeaders } from '#lib/http/problem.ts';
+import { bytesOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
 import { live } from '../live.ts';
-import { problemOf, retryHeaders } from '../problem.ts';
-import { bytesOf } from '../request.ts';
-import { route } from '../route.ts';
 
 const PACKING = { encoding: 'snappy', maxBytes: 32 * 1024 * 1024, countValues: valuesInProtobuf } as const;
 

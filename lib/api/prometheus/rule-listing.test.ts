@@ -2,13 +2,12 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 
-import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
-import type { Labels } from '#lib/model/labels.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
+import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
+import { parseQuery } from '#lib/http/query.ts';
+import type { Labels } from '#lib/model/labels.ts';
 
-import { parseQuery } from '../query.ts';
-
-import { invalidParameter } from './envelope.ts';
 import { listRules, RULE_FILTER } from './rule-listing.ts';
 
 const alert: Alert = {

@@ -2,18 +2,17 @@ import { createHash } from 'node:crypto';
 
 import { z } from 'zod';
 
-import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
 import { labelsWithin, namespaceOf } from '#lib/alerting/rules/rule.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
+import { iso } from '#lib/http/dto.ts';
+import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
+import { flag, optional, parseInteger, required } from '#lib/http/prometheus/params.ts';
+import type { Parsed } from '#lib/http/query.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
+import type { Labels } from '#lib/model/labels.ts';
+import type { Matcher } from '#lib/model/matcher.ts';
 
-import { iso } from '../dto.ts';
-import type { Parsed } from '../query.ts';
-
-import { invalidParameter } from './envelope.ts';
-import { flag, optional, parseInteger, required } from './params.ts';
 import { NamedSelectorsSchema } from './selectors.ts';
 
 const NEVER = '0001-01-01T00:00:00Z';

@@ -2,9 +2,9 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { live } from '../live.ts';
+import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 
-import { prometheusRoute } from './route.ts';
+import { live } from '../live.ts';
 import { alertJson, listRules, RULE_FILTER } from './rule-listing.ts';
 
 const texts = z.record(z.string(), z.string());

@@ -3,11 +3,11 @@ import 'server-only';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 
-import { live } from '../live.ts';
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { required } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 
-import { ApiError } from './envelope.ts';
-import { required } from './params.ts';
-import { prometheusRoute } from './route.ts';
+import { live } from '../live.ts';
 
 const jobs = z.object({ scrape_configs: z.array(z.looseObject({ job_name: z.string() })).nullish() });
 

@@ -2,15 +2,14 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { GO_BOOLEANS, optional, parseTime } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
+import type { Parsed } from '#lib/http/query.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import type { Found, Search } from '#lib/query/service/search.ts';
 
 import { live } from '../live.ts';
-import type { Parsed } from '../query.ts';
-
-import { ApiError } from './envelope.ts';
-import { GO_BOOLEANS, optional, parseTime } from './params.ts';
-import { prometheusRoute, withForm } from './route.ts';
 import { SelectorsSchema } from './selectors.ts';
 
 /** Prometheus's limits for its search. */

@@ -1,9 +1,8 @@
 import { z } from 'zod';
 
-import { parsePromql, PromqlError, selectorError } from '#lib/query/promql/promql.ts';
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-
-import { ApiError } from './envelope.ts';
+import { parsePromql, PromqlError, selectorError } from '#lib/query/promql/promql.ts';
 
 const EMPTY = 'match[] must contain at least one non-empty matcher';
 

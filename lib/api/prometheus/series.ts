@@ -2,17 +2,17 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { problemOf, retryHeaders } from '#lib/http/problem.ts';
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { LIMIT, optionalTime, truncate } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
+import { parseQuery } from '#lib/http/query.ts';
+import { queryOf } from '#lib/http/request.ts';
+import type { Route } from '#lib/http/route.ts';
 import { compareLabels, isLabelName } from '#lib/model/labels.ts';
 import { labelsJson } from '#lib/query/promql/json.ts';
 
 import { live } from '../live.ts';
-import { problemOf, retryHeaders } from '../problem.ts';
-import { parseQuery } from '../query.ts';
-import { queryOf } from '../request.ts';
-import type { Route } from '../route.ts';
-import { ApiError } from './envelope.ts';
-import { LIMIT, optionalTime, truncate } from './params.ts';
-import { prometheusRoute, withForm } from './route.ts';
 import { NamedSelectorsSchema, SelectorsSchema } from './selectors.ts';
 import { visibleSelectors } from './visible.ts';
 

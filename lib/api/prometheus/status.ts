@@ -1,26 +1,24 @@
 import 'server-only';
 
-import { hostname } from 'node:os';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, hostname } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 
 import { z } from 'zod';
 
 import { DISCOVERY_KINDS } from '#lib/discovery/registry.ts';
+import { ApiError } from '#lib/http/prometheus/envelope.ts';
+import { optional } from '#lib/http/prometheus/params.ts';
+import { prometheusRoute } from '#lib/http/prometheus/route.ts';
+import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 import { PERMANENT_FEATURES, PROMQL_FEATURES } from '#lib/model/features.ts';
-import { functionNames, isEnabled } from '#lib/query/promql/signature.ts';
-import { BINARY_OPERATORS } from '#lib/query/promql/operators.ts';
-import { AGGREGATORS, isExperimentalAggregator } from '#lib/query/promql/tree.ts';
 import { compileRegex } from '#lib/model/regex.ts';
 import { formatDuration } from '#lib/model/time.ts';
+import { BINARY_OPERATORS } from '#lib/query/promql/operators.ts';
+import { functionNames, isEnabled } from '#lib/query/promql/signature.ts';
+import { AGGREGATORS, isExperimentalAggregator } from '#lib/query/promql/tree.ts';
 import { flags } from '#lib/runtime/flags.ts';
-import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 
 import { live } from '../live.ts';
-
-import { ApiError } from './envelope.ts';
-import { optional } from './params.ts';
-import { prometheusRoute } from './route.ts';
 import { metricFamilies } from './self-metrics.ts';
 
 /** The digits of a ULID. */

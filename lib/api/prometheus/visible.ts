@@ -1,11 +1,9 @@
 import 'server-only';
 
+import { principal } from '#lib/http/principal.ts';
+import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import { parsePromql, printExpr, PromqlError, restrictExpr } from '#lib/query/promql/promql.ts';
-
-import { principal } from '../principal.ts';
-
-import { invalidParameter } from './envelope.ts';
 
 /** What series must have if the sender may read only one cluster; null: any. */
 const matcherOf = (): Matcher | null => {

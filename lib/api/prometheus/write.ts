@@ -1,13 +1,13 @@
 import 'server-only';
 
+import { problemOf, retryHeaders } from '#lib/http/problem.ts';
+import { lengthOf, partsOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
 import { createWriteGroups } from '#lib/metrics/service/write-groups.ts';
 import { describeRejected } from '#lib/metrics/tsdb/ordered-writes.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { live } from '../live.ts';
-import { problemOf, retryHeaders } from '../problem.ts';
-import { partsOf, lengthOf } from '../request.ts';
-import { route } from '../route.ts';
 
 export const MAX_WRITE_BYTES = 32 * 1024 * 1024;
 const PROTOBUF = /^application\/x-protobuf\s*(?:;|$)/i;

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
 import { engineOrNull, setEngine } from '#lib/engine/handle.ts';
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
+import { superviseHttpServer } from '#lib/http/server.ts';
 
 import { withCookie } from '../accounts.ts';
 import { respondToApi } from '../listener.ts';

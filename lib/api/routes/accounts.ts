@@ -1,5 +1,11 @@
 import 'server-only';
 
+import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { actor, principal } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { page } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+
 import {
   accounts,
   clientOf,
@@ -10,12 +16,8 @@ import {
   userDto,
   withCookie,
 } from '../accounts.ts';
-import { iso, isoOrNull } from '../dto.ts';
+import { logFailedLogin } from '../failed-logins.ts';
 import { live } from '../live.ts';
-import { actor, principal } from '../principal.ts';
-import { Problem } from '../problem.ts';
-import { page } from '../query.ts';
-import { route } from '../route.ts';
 import {
   AcceptanceSchema,
   AuditSchema,
@@ -34,7 +36,6 @@ import {
   UserSchema,
   UsersSchema,
 } from '../schema-accounts.ts';
-import { logFailedLogin } from '../failed-logins.ts';
 
 const DAY_MS = 86_400_000;
 const JSON_TYPE = 'application/json';

@@ -2,14 +2,15 @@ import 'server-only';
 
 import { ALERTS_QUERY } from '#lib/api/alerts.ts';
 import { INCIDENTS_QUERY } from '#lib/api/incidents.ts';
+import { AT, LANG } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 
 import { acknowledge, readLinkedAlerts, respondToAlerts } from '../acknowledgements.ts';
 import { explainNotifications } from '../alert-notifications.ts';
 import { readAlerts } from '../alerts.ts';
+import { scopeOfAlerts, scopeOfIncident, scopeOfSilence } from '../cluster-scopes.ts';
 import { closeIncident, noteIncident, ownIncident, readIncident, readIncidents } from '../incidents.ts';
 import { live } from '../live.ts';
-import { scopeOfAlerts, scopeOfIncident, scopeOfSilence } from '../cluster-scopes.ts';
-import { AT, LANG } from '../query.ts';
 import {
   createReceiver,
   deleteReceiver,
@@ -20,20 +21,19 @@ import {
   testReceiver,
 } from '../receivers.ts';
 import { deleteRotation, readRotations, saveRotation } from '../rotations.ts';
-import { route } from '../route.ts';
 import {
   AcknowledgeRequestSchema,
   AlertNotificationsSchema,
   AlertsSchema,
   LinkedAlertsSchema,
   PushKeySchema,
-  ResponseRequestSchema,
   ReceiverDraftSchema,
   ReceiverPreviewSchema,
   ReceiverSchema,
   ReceiversSchema,
   ReceiverTestRequestSchema,
   ReceiverTestSchema,
+  ResponseRequestSchema,
   RotationDraftSchema,
   RotationSchema,
   RotationsSchema,

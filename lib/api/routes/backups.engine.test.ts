@@ -10,7 +10,7 @@ import { z } from 'zod';
 
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
+import { superviseHttpServer } from '#lib/http/server.ts';
 import { isReplaced } from '#lib/storage/contents.ts';
 import { finishRestore, SCRATCH } from '#lib/data-folder/backup/replace.ts';
 

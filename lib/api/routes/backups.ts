@@ -4,15 +4,15 @@ import { finished } from 'node:stream';
 
 import { z } from 'zod';
 
-import { currentResponse } from '#lib/runtime/http-server.ts';
+import { requireLoopback } from '#lib/http/loopback.ts';
+import { patiently } from '#lib/http/patiently.ts';
+import { principal } from '#lib/http/principal.ts';
+import { parameter } from '#lib/http/query.ts';
+import { bytesOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
+import { currentResponse } from '#lib/http/server.ts';
 
 import { live } from '../live.ts';
-import { requireLoopback } from '../loopback.ts';
-import { patiently } from '../patiently.ts';
-import { principal } from '../principal.ts';
-import { parameter } from '../query.ts';
-import { bytesOf } from '../request.ts';
-import { route } from '../route.ts';
 
 /** A whole backup may take longer to arrive than a request may. */
 const PART_BYTES = 4 * 1024 * 1024;

@@ -3,8 +3,9 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
+import { accessOf } from '#lib/http/route.ts';
+
 import { routes } from '../api.ts';
-import { accessOf } from '../route.ts';
 import { AuditSchema, NewTokenSchema, UsersSchema } from '../schema-accounts.ts';
 import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '../schema-embed.ts';
 import { checkPanelTokens } from '../testdata/panel-tokens.ts';

@@ -5,12 +5,12 @@ import { z } from 'zod';
 import { DashboardDraftSchema } from '#lib/dashboards/dashboard.ts';
 import { importGrafana } from '#lib/dashboards/grafana.ts';
 import type { Dashboard } from '#lib/dashboards/service/dashboards.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { parsed } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
 
-import { iso } from '../dto.ts';
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { parsed } from '../request.ts';
-import { route } from '../route.ts';
 
 const DashboardSchema = z.object({
   id: z.string(),

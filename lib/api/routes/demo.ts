@@ -3,11 +3,11 @@ import 'server-only';
 import { z } from 'zod';
 
 import type { Engine } from '#lib/engine/handle.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { route } from '#lib/http/route.ts';
 
-import { iso } from '../dto.ts';
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { route } from '../route.ts';
 import { DemoSchema, FaultRequestSchema } from '../schema.ts';
 import type { DemoDto } from '../schema.ts';
 

@@ -1,13 +1,14 @@
 import 'server-only';
 
+import { LANG, text } from '#lib/http/query.ts';
+import { queryOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
+
 import { scopeOfPanel } from '../cluster-scopes.ts';
 import { readBadge } from '../embed-badge.ts';
 import { readImage } from '../embed-image.ts';
-import { readEmbed, readEmbedFor } from '../embed.ts';
 import { createSnippet, findSnippet, readSnippets, revokeSnippet } from '../embed-snippets.ts';
-import { LANG, text } from '../query.ts';
-import { queryOf } from '../request.ts';
-import { route } from '../route.ts';
+import { readEmbed, readEmbedFor } from '../embed.ts';
 import {
   EMBED_PANELS,
   EmbedSchema,

@@ -1,5 +1,9 @@
 import 'server-only';
 
+import { patiently } from '#lib/http/patiently.ts';
+import { choice } from '#lib/http/query.ts';
+import { bytesOf } from '#lib/http/request.ts';
+import { route } from '#lib/http/route.ts';
 import {
   ImportCountsSchema,
   ImportProgressSchema,
@@ -8,10 +12,6 @@ import {
 } from '#lib/model/history-import.ts';
 
 import { live } from '../live.ts';
-import { patiently } from '../patiently.ts';
-import { choice } from '../query.ts';
-import { bytesOf } from '../request.ts';
-import { route } from '../route.ts';
 
 /** What `quorate import` uses. It changes the past, so it is for administrators. */
 export const importRoutes = [

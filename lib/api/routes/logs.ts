@@ -1,5 +1,8 @@
 import 'server-only';
 
+import { route } from '#lib/http/route.ts';
+
+import { live } from '../live.ts';
 import {
   LINES_QUERY,
   LOGS_QUERY,
@@ -11,8 +14,6 @@ import {
   TAIL_QUERY,
 } from '../logs.ts';
 import { NODE_SIGNALS_QUERY, readNodeSignals } from '../node-signals.ts';
-import { live } from '../live.ts';
-import { route } from '../route.ts';
 import {
   AliasRequestSchema,
   LogFacetsSchema,

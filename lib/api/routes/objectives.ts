@@ -1,5 +1,8 @@
 import 'server-only';
 
+import { AT } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+
 import {
   deleteObjective,
   previewObjective,
@@ -7,8 +10,6 @@ import {
   readObjectives,
   saveObjective,
 } from '../objectives.ts';
-import { AT } from '../query.ts';
-import { route } from '../route.ts';
 import {
   ObjectiveDraftSchema,
   ObjectivePreviewSchema,

@@ -1,5 +1,7 @@
 import 'server-only';
 
+import { text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
@@ -15,8 +17,6 @@ import {
 } from '../accounts.ts';
 import { cookieIn, cookieName } from '../authenticate.ts';
 import { live } from '../live.ts';
-import { text } from '../query.ts';
-import { route } from '../route.ts';
 
 const STATE_S = 900;
 const HTML = 'text/html';

@@ -1,8 +1,10 @@
 import 'server-only';
 
+import { iso } from '#lib/http/dto.ts';
+import { route } from '#lib/http/route.ts';
+
 import { accounts, clientOf, currentUser, logInAs, originOf } from '../accounts.ts';
-import { iso } from '../dto.ts';
-import { route } from '../route.ts';
+import { logFailedLogin } from '../failed-logins.ts';
 import {
   PasskeyCreationOptionsSchema,
   PasskeyLoginOptionsSchema,
@@ -10,7 +12,6 @@ import {
   PasskeyRegistrationSchema,
   PasskeysSchema,
 } from '../schema-accounts.ts';
-import { logFailedLogin } from '../failed-logins.ts';
 
 /** Passkeys of the user who makes the request, and login with them. */
 export const passkeyRoutes = [

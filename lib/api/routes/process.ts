@@ -1,15 +1,15 @@
 import 'server-only';
 
 import { engineOrNull } from '#lib/engine/handle.ts';
+import { Problem, retryHeaders } from '#lib/http/problem.ts';
+import { text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { recordChange } from '../audit.ts';
 import { whyUnhealthy, whyUnready } from '../health.ts';
 import { live } from '../live.ts';
-import { Problem, retryHeaders } from '../problem.ts';
-import { text } from '../query.ts';
 import { readStatus } from '../read.ts';
-import { route } from '../route.ts';
 
 const METRICS = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
 const MAX_STALL_MS = 60_000;

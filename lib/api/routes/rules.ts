@@ -1,16 +1,16 @@
 import 'server-only';
 
-import { AT, instant, text } from '../query.ts';
-import { changeRules, exportRules } from '../rule-bulk.ts';
-import { importRules, previewImport } from '../rule-import.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { AT, instant, text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 import { ruleScope } from '#lib/model/cluster-scope.ts';
 
 import { scopeOfRule, scopeOfRuleVersion } from '../cluster-scopes.ts';
-import { editRuleGroup, readRuleGroup, readRuleGroupVersions, restoreRuleGroup } from '../rule-groups.ts';
-import { runRuleTests } from '../rule-tests.ts';
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { route } from '../route.ts';
+import { changeRules, exportRules } from '../rule-bulk.ts';
+import { editRuleGroup, readRuleGroup, readRuleGroupVersions, restoreRuleGroup } from '../rule-groups.ts';
+import { importRules, previewImport } from '../rule-import.ts';
+import { runRuleTests } from '../rule-tests.ts';
 import {
   createRule,
   deleteRule,

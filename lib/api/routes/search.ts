@@ -1,9 +1,9 @@
 import 'server-only';
 
 import { SavedViewDraftSchema } from '#lib/dashboards/saved-view.ts';
+import { route } from '#lib/http/route.ts';
 
 import { live } from '../live.ts';
-import { route } from '../route.ts';
 import { SavedViewSchema, SavedViewsSchema, SearchSchema } from '../schema-search.ts';
 import { search, SEARCH_QUERY } from '../search.ts';
 

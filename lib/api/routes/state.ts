@@ -1,13 +1,14 @@
 import 'server-only';
 
 import { EVENTS_QUERY, GROUPS_QUERY } from '#lib/api/read.ts';
+import { actor } from '#lib/http/principal.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { AT, choice, choices, count, instant, LANG, page, text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/node.ts';
 
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '../infrastructure.ts';
 import { live } from '../live.ts';
-import { actor } from '../principal.ts';
-import { Problem } from '../problem.ts';
-import { AT, choice, choices, count, instant, LANG, page, text } from '../query.ts';
 import {
   readCluster,
   readClusters,
@@ -21,7 +22,7 @@ import {
   readTimeline,
   SORT_NAMES,
 } from '../read.ts';
-import { route } from '../route.ts';
+import { InfrastructureSchema } from '../schema-infrastructure.ts';
 import {
   ClusterSchema,
   ClustersSchema,
@@ -35,7 +36,6 @@ import {
   TIMELINE_KINDS,
   TimelineSchema,
 } from '../schema.ts';
-import { InfrastructureSchema } from '../schema-infrastructure.ts';
 import { liveStream } from '../stream.ts';
 
 const SIX_HOURS_MS = 6 * 3_600_000;

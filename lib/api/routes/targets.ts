@@ -3,24 +3,14 @@ import 'server-only';
 import { z } from 'zod';
 
 import { TARGETS_QUERY } from '#lib/api/scrape-targets.ts';
+import { iso } from '#lib/http/dto.ts';
+import { Problem } from '#lib/http/problem.ts';
+import { AT, parseWith, text } from '#lib/http/query.ts';
+import type { Reject } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import { iso } from '../dto.ts';
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { AT, parseWith, text } from '../query.ts';
-import type { Reject } from '../query.ts';
-import { readRelabelSteps, readTargets } from '../scrape-targets.ts';
-import { route } from '../route.ts';
-import {
-  HeartbeatBatchAnswerSchema,
-  HeartbeatBatchSchema,
-  HeartbeatSchema,
-  MAX_NODE_NAME,
-  RelabelStepsSchema,
-  TargetsSchema,
-} from '../schema.ts';
-import type { PushedHeartbeat } from '../schema.ts';
 import {
   AddedTargetsSchema,
   AddressReportSchema,
@@ -32,6 +22,16 @@ import {
   TargetEditSchema,
   WatchRequestSchema,
 } from '../schema-settings.ts';
+import {
+  HeartbeatBatchAnswerSchema,
+  HeartbeatBatchSchema,
+  HeartbeatSchema,
+  MAX_NODE_NAME,
+  RelabelStepsSchema,
+  TargetsSchema,
+} from '../schema.ts';
+import type { PushedHeartbeat } from '../schema.ts';
+import { readRelabelSteps, readTargets } from '../scrape-targets.ts';
 import {
   addTarget,
   checkConfig,

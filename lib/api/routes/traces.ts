@@ -1,8 +1,9 @@
 import 'server-only';
 
+import { text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+
 import { live } from '../live.ts';
-import { text } from '../query.ts';
-import { route } from '../route.ts';
 import {
   DifferencesSchema,
   FoundSpansSchema,

@@ -2,7 +2,8 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { route } from '../route.ts';
+import { route } from '#lib/http/route.ts';
+
 import {
   WatchdogDraftSchema,
   WatchdogSchema,

@@ -5,11 +5,12 @@ import { z } from 'zod';
 import { namespaceOf } from '#lib/alerting/rules/rule.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
 import { groupToYaml, namespacesToYaml } from '#lib/alerting/rules/to-yaml.ts';
+import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
+import { parsed, textOf } from '#lib/http/request.ts';
+import type { Description, Route } from '#lib/http/route.ts';
+import { NameSchema } from '#lib/http/schema.ts';
 
 import { live } from '../live.ts';
-import { Problem, problemOf, retryHeaders } from '../problem.ts';
-import { parsed, textOf } from '../request.ts';
-import type { Description, Route } from '../route.ts';
 import {
   applyEdits,
   assertFolder,
@@ -19,7 +20,6 @@ import {
   settingsEdits,
 } from '../rule-changes.ts';
 import { acceptedGroups } from '../rule-import.ts';
-import { NameSchema } from '../schema.ts';
 
 /** The ruler's configuration API (Grafana Mimir documentation, "HTTP API", "Ruler"). A namespace is a folder. */
 

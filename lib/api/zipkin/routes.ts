@@ -2,13 +2,13 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { Problem } from '#lib/http/problem.ts';
+import { count, parameter, text } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+import type { Route } from '#lib/http/route.ts';
 import { parseAnnotationQuery } from '#lib/traces/zipkin/trace-conditions.ts';
 
 import { live } from '../live.ts';
-import { Problem } from '../problem.ts';
-import { count, parameter, text } from '../query.ts';
-import { route } from '../route.ts';
-import type { Route } from '../route.ts';
 
 const DAY_MS = 86_400_000;
 const JSON_TYPE = 'application/json';

@@ -32,7 +32,7 @@ export interface WriteRequest {
 /** Why a request wasn't stored. */
 interface WriteRefusal {
   readonly refusal: string;
-  /** One that `lib/api/problem.ts` knows, unless the fault is ours. */
+  /** One that `lib/http/problem.ts` knows, unless the fault is ours. */
   readonly code: string | null;
 }
 

@@ -1,7 +1,7 @@
 import { fill } from '#lib/api/client.ts';
 import type { Address, Changes, Sent } from '#lib/api/client.ts';
-import { ProblemSchema } from '#lib/api/schema.ts';
-import type { ProblemDto } from '#lib/api/schema.ts';
+import { ProblemSchema } from '#lib/http/schema.ts';
+import type { ProblemDto } from '#lib/http/schema.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 
 /** An API error with the server's message and, if there is one, the position of the error. */

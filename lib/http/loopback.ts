@@ -2,10 +2,9 @@ import 'server-only';
 
 import ipaddr from 'ipaddr.js';
 
-import { currentResponse } from '#lib/runtime/http-server.ts';
-
 import { isLoopbackHost } from './guard.ts';
 import { Problem } from './problem.ts';
+import { currentResponse } from './server.ts';
 
 const isLoopbackAddress = (address: string): boolean =>
   ipaddr.isValid(address) && ipaddr.process(address).range() === 'loopback';

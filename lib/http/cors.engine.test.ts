@@ -3,11 +3,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, before, test } from 'node:test';
 
+import { routes } from '#lib/api/api.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 
-import { routes } from './api.ts';
 import { createCors } from './cors.ts';
-import { engine } from './testdata/engine.ts';
 
 const GRAPHS = 'https://graphs.example';
 const [ALLOW_ORIGIN, ALLOW_METHODS] = ['access-control-allow-origin', 'access-control-allow-methods'];
@@ -16,7 +16,7 @@ const server = createServer();
 let url = '';
 before(async () => {
   process.env.QUORATE_CORS_ORIGIN = String.raw`https://(graphs|wiki)\.example`;
-  const { respondToApi } = await import('./listener.ts');
+  const { respondToApi } = await import('#lib/api/listener.ts');
   setEngine(engine);
   server.on('request', respondToApi);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { currentPageUrl, withFormerFields } from './deprecated.ts';
+import { AuditSchema } from '#lib/api/schema-accounts.ts';
+import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
+import { ClusterSchema, EventsSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
+import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
+
+import { currentPageUrl } from './deprecated.ts';
+import { withFormerFields } from './former-fields.ts';
 import { jsonSchema } from './openapi.ts';
-import { AuditSchema } from './schema-accounts.ts';
-import { ReceiverSchema } from './schema-alerts.ts';
-import { ClusterSchema, EventsSchema, StreamDeltaSchema } from './schema.ts';
-import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
-import { serveWebhook, startRaft } from './testdata/servers.ts';
 
 const kv = await startRaft('kv', ['kv-1', 'kv-2', 'kv-3'], '1');
 const hook = await serveWebhook();

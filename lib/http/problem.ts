@@ -1,5 +1,5 @@
-import { messageOf } from '#lib/model/message-of.ts';
 import { machineFault } from '#lib/model/machine-fault.ts';
+import { messageOf } from '#lib/model/message-of.ts';
 
 import type { ProblemDto } from './schema.ts';
 

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { address, extend, fill } from './client.ts';
+import { address, extend, fill } from '#lib/api/client.ts';
+
 import { AT, choices, count, page, parseQuery, text } from './query.ts';
 
 const parse = (schemas: Parameters<typeof parseQuery>[0], query: string): unknown => {

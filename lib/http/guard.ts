@@ -1,4 +1,4 @@
-import type { AccountSettings } from '#lib/accounts/accounts.ts';
+import type { LoginSettings } from '#lib/model/principal.ts';
 
 import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
 import type { ProblemDto } from './schema.ts';
@@ -73,7 +73,7 @@ const isOpenToForeigners = (request: Request): boolean => {
  * Whether accounts prevent DNS rebinding, so that Quorate may have any name: a page at a name that leads here has no
  * session. Where everybody may read, only addresses are accepted, because they can't be made to lead elsewhere.
  */
-const mayHaveAnyName = (host: string, accounts: AccountSettings | null): boolean =>
+const mayHaveAnyName = (host: string, accounts: LoginSettings | null): boolean =>
   accounts?.isRequired === true && (!accounts.isAnonymousReader || ADDRESS.test(host));
 
 /**
@@ -86,7 +86,7 @@ const mayHaveAnyName = (host: string, accounts: AccountSettings | null): boolean
 export const guard = (
   request: Request,
   externalUrl: string | null,
-  accounts: AccountSettings | null = null,
+  accounts: LoginSettings | null = null,
   isShared = false,
 ): Rejection | null => {
   const host = request.headers.get('host') ?? '';

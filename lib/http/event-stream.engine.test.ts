@@ -8,10 +8,9 @@ import type { TestContext } from 'node:test';
 
 import { pipeToNodeResponse } from 'next/dist/server/pipe-readable.js';
 
-import { superviseHttpServer } from '#lib/runtime/http-server.ts';
-
 import { openEventStream } from './event-stream.ts';
 import type { EventStream } from './event-stream.ts';
+import { superviseHttpServer } from './server.ts';
 
 /** Starts a server that streams responses like Next, and connects a client to it. */
 const openStream = async (

@@ -2,33 +2,14 @@ import 'server-only';
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 
-import { LOCAL } from '#lib/accounts/principal.ts';
-import type { Principal } from '#lib/accounts/principal.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { isWithin } from '#lib/model/cluster-scope.ts';
 import type { ClusterScope } from '#lib/model/cluster-scope.ts';
-import { currentResponse } from '#lib/runtime/http-server.ts';
+import { LOCAL } from '#lib/model/principal.ts';
+import type { Principal } from '#lib/model/principal.ts';
 
 import { Problem } from './problem.ts';
-import type { Description } from './route.ts';
 
-const principals = new AsyncLocalStorage<Principal>();
-
-/** Runs a handler for a principal. Its stream ends when the session or token does. */
-export const runAs = async (
-  principal: Principal,
-  route: Description,
-  run: () => Promise<Response>,
-): Promise<Response> => {
-  const connection = currentResponse();
-  if (principal.credential !== null && route.answer === 'text/event-stream' && connection !== null) {
-    const ended = engineOrNull()?.accounts.ended(principal.credential);
-    const end = (): void => void connection.destroy();
-    ended?.addEventListener('abort', end, { once: true });
-    connection.once('close', () => ended?.removeEventListener('abort', end));
-  }
-  return principals.run(principal, run);
-};
+export const principals = new AsyncLocalStorage<Principal>();
 
 /** Who makes the current request. */
 export const principal = (): Principal => principals.getStore() ?? LOCAL;

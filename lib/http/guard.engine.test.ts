@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { routes } from './api.ts';
+import { routes } from '#lib/api/api.ts';
+import { graphLinkRoutes } from '#lib/api/prometheus/graph-links.ts';
+import { oidcRoutes } from '#lib/api/routes/oidc.ts';
+
 import { guard } from './guard.ts';
-import { graphLinkRoutes } from './prometheus/graph-links.ts';
-import { oidcRoutes } from './routes/oidc.ts';
 
 const HOST = '127.0.0.1:9320';
 const WIKI = 'https://wiki.example';

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { respondToApi } from '#lib/api/listener.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-
-import { respondToApi } from '../listener.ts';
-import { engine } from '../testdata/engine.ts';
-import { serve } from '../testdata/servers.ts';
 
 setEngine(engine);
 const server = await serve((request, response) => {

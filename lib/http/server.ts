@@ -4,8 +4,7 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 
 import type { Ms } from '#lib/model/time.ts';
-
-import { closeIfScarce, limitConnections } from './file-reserve.ts';
+import { closeIfScarce, limitConnections } from '#lib/runtime/file-reserve.ts';
 
 const HEADERS_TIMEOUT_MS: Ms = 15_000;
 /** For a whole request with its body: 4 MiB, the largest body that a handler reads, at 1 Mbit/s. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { live } from './live.ts';
+import { runningServices } from './services.ts';
 
 /** The version of Prometheus or Alertmanager that we are like: clients choose features by it. */
 export const BuildInfoSchema = z.object({
@@ -14,7 +14,7 @@ export const BuildInfoSchema = z.object({
 
 export const buildInfo = (version: string): z.infer<typeof BuildInfoSchema> => ({
   version,
-  revision: `quorate-${live().version}`,
+  revision: `quorate-${runningServices().version}`,
   branch: '',
   buildUser: '',
   buildDate: '',

@@ -1,7 +1,8 @@
 import 'server-only';
 
 import type { Ms } from '#lib/model/time.ts';
-import { currentResponse } from '#lib/runtime/http-server.ts';
+
+import { currentResponse } from './server.ts';
 
 /** Queue limit per client. Clients share the frames, so each frame is held in memory only once. */
 const MAX_WAITING_BYTES = 1024 * 1024;

@@ -1,4 +1,4 @@
-import { currentResponse } from '#lib/runtime/http-server.ts';
+import { currentResponse } from './server.ts';
 
 /** Keeps the connection open while nothing is sent, however large the data is. */
 export const patiently = async <T>(work: Promise<T>): Promise<T> => {

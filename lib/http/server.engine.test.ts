@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { test } from 'node:test';
 
-import { currentResponse, superviseHttpServer } from './http-server.ts';
+import { currentResponse, superviseHttpServer } from './server.ts';
 
 /** More than the buffers of a connection hold. */
 const LARGE = Buffer.alloc(64 * 1024 * 1024, '.');

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { withBasePath } from '#lib/model/base-path.ts';
 
-import { formerNameOf } from './deprecated.ts';
+import { formerNameOf } from './former-fields.ts';
 import type { Parameters } from './query.ts';
 import type { Description } from './route.ts';
 import { ProblemSchema } from './schema.ts';

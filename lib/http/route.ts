@@ -2,12 +2,12 @@ import 'server-only';
 
 import type { z } from 'zod';
 
-import type { Permission } from '#lib/accounts/principal.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { ClusterScope } from '#lib/model/cluster-scope.ts';
+import type { Permission } from '#lib/model/principal.ts';
 
-import { currentQuery, withFormerFields } from './deprecated.ts';
+import { currentQuery } from './deprecated.ts';
+import { withFormerFields } from './former-fields.ts';
 import { requireLoopback } from './loopback.ts';
 import { requireEditor } from './principal.ts';
 import { problemOf, retryHeaders } from './problem.ts';
@@ -16,6 +16,7 @@ import { pushAccess } from './push-access.ts';
 import { parseQuery } from './query.ts';
 import type { Parameters, Parsed } from './query.ts';
 import { bodyOf, langOf, queryOf, requireJson, versionOf } from './request.ts';
+import { servicesOrNull } from './services.ts';
 
 type Method = 'get' | 'post' | 'put' | 'delete';
 
@@ -97,7 +98,7 @@ export interface Route extends Description {
   readonly run: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response>;
 }
 
-/** A route whose type tells what a request sends and gets. `client.ts` derives the browser's requests from it. */
+/** A route whose type tells what a request sends and gets. `api/client.ts` derives the browser's requests from it. */
 export interface TypedRoute<
   Verb extends Method,
   Path extends string,
@@ -192,7 +193,7 @@ export const route = <
     answer: (definition.answer ?? null) as Type, // its default is null
     run: async (request, params) => {
       if (access !== 'push') return respond(() => answer(request, params, []), status);
-      const jobs = pushAccess(request, engineOrNull()?.config() ?? { pushJobs: [], externalUrl: null });
+      const jobs = pushAccess(request, servicesOrNull()?.config() ?? { pushJobs: [], externalUrl: null });
       if (!('status' in jobs)) return respond(() => answer(request, params, jobs), status);
       const headers = { 'cache-control': 'no-store', 'www-authenticate': 'Bearer' };
       return Response.json(jobs.body, { status: jobs.status, headers });

@@ -1,0 +1,19 @@
+import type { Lang } from '#lib/messages/lang.ts';
+import { renderText } from '#lib/messages/render.ts';
+import { visible } from '#lib/messages/visible.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { TextDto } from './schema.ts';
+
+export const iso = (at: Ms): string => new Date(at).toISOString();
+export const isoOrNull = (at: Ms | null): string | null => (at === null ? null : iso(at));
+/** Text from another system, with invisible characters escaped. */
+export const visibleOrNull = (text: string | null): string | null => (text === null ? null : visible(text));
+
+export const textDto = (text: Text, lang: Lang): TextDto => ({
+  ...text,
+  text: renderText(text, lang),
+});
+export const textOrNull = (text: Text | null, lang: Lang): TextDto | null =>
+  text === null ? null : textDto(text, lang);

@@ -1,0 +1,26 @@
+import { z } from 'zod';
+
+import { unseenIn } from '#lib/messages/visible.ts';
+
+/** Single-line text from a user, without invisible characters. */
+export const LineSchema = z.string().refine((text) => unseenIn(text) === null, {
+  error: ({ input }) => `it must not contain the control character ${unseenIn(String(input))}`,
+});
+export const NameSchema = LineSchema.min(1).max(200);
+
+export const instant = z.string().meta({ format: 'date-time' });
+export const TextSchema = z.object({
+  code: z.string(),
+  params: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+  text: z.string(),
+});
+export type TextDto = z.infer<typeof TextSchema>;
+
+export const ProblemSchema = z.object({
+  code: z.string(),
+  message: z.string(),
+  field: z.string().optional(),
+  line: z.number().optional(),
+  column: z.number().optional(),
+});
+export type ProblemDto = z.infer<typeof ProblemSchema>;

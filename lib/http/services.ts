@@ -1,0 +1,38 @@
+import type { ConfigStatus } from '#lib/config/config-status.ts';
+import type { Labels } from '#lib/model/labels.ts';
+
+import { Problem } from './problem.ts';
+
+/** What every handler may use. A feature extends it in its `api/services.ts`, and `Engine` extends all of those. */
+export interface ServerServices {
+  readonly config: () => ConfigStatus;
+  /** As in `config`, which is too much work for each request. */
+  readonly externalUrl: () => string | null;
+  readonly externalLabels: () => Labels;
+  /** The settings of the configuration file as YAML, without secrets. */
+  readonly configText: () => string;
+  readonly reload: () => Promise<void>;
+  readonly monitorName: string;
+  readonly version: string;
+  /** Aborted when shutdown starts, which ends all streams. */
+  readonly stopping: AbortSignal;
+}
+
+// In `globalThis`, because the server and the pages each have a copy of this module.
+const KEY = Symbol.for('quorate.engine');
+const slot = globalThis as typeof globalThis & { [KEY]?: ServerServices };
+
+export const publishServices = (services: ServerServices): void => {
+  slot[KEY] = services;
+};
+
+/** The running engine; null before it has started, and during a build. */
+export const servicesOrNull = <Services extends ServerServices = ServerServices>(): Services | null =>
+  (slot[KEY] as Services | undefined) ?? null; // an `Engine` was published
+
+/** The running engine. @throws Problem `not-ready` */
+export const runningServices = <Services extends ServerServices = ServerServices>(): Services => {
+  const services = servicesOrNull<Services>();
+  if (services === null) throw new Problem('not-ready', 'the engine is not running yet');
+  return services;
+};

@@ -5,7 +5,7 @@ import { currentPageUrl } from '#lib/http/deprecated.ts';
 import { embedPageStatus } from '#lib/api/embed-access.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
-import { loginUrl, mayOpenPage } from '#lib/api/login-page.ts';
+import { loginUrl, mayOpenPage } from '#lib/accounts/api/login-page.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 

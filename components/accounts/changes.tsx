@@ -9,7 +9,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { AuditDto } from '#lib/api/schema-accounts.ts';
+import type { AuditDto } from '#lib/accounts/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 
 /** What the last part of a path stands for. Others are shown as they are. */

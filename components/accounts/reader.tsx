@@ -2,7 +2,7 @@
 
 import { createContext, use } from 'react';
 
-import type { SessionDto } from '#lib/api/schema-accounts.ts';
+import type { SessionDto } from '#lib/accounts/api/schema.ts';
 
 const ReaderContext = createContext<SessionDto>({ accounts: false, isExposed: false, user: null });
 export const ReaderProvider = ReaderContext.Provider;

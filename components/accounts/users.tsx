@@ -9,7 +9,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { UserDto } from '#lib/api/schema-accounts.ts';
+import type { UserDto } from '#lib/accounts/api/schema.ts';
 import { ROLES } from '#lib/model/role.ts';
 import type { Role } from '#lib/model/role.ts';
 import { request } from '#lib/view/client/http.ts';

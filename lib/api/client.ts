@@ -1,16 +1,16 @@
 import type { z } from 'zod';
 
+import type { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
+import type { accountRoutes } from '#lib/accounts/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 
-import type { accountRoutes } from './routes/accounts.ts';
 import type { alertRoutes } from './routes/alerts.ts';
 import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
 import type { logRoutes } from './routes/logs.ts';
 import type { objectiveRoutes } from './routes/objectives.ts';
-import type { passkeyRoutes } from './routes/passkeys.ts';
 import type { processRoutes } from './routes/process.ts';
 import type { ruleRoutes } from './routes/rules.ts';
 import type { searchRoutes } from './routes/search.ts';

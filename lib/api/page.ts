@@ -3,6 +3,10 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
+import { sessionOf } from '#lib/accounts/api/accounts.ts';
+import { authenticate, cookieIn } from '#lib/accounts/api/authenticate.ts';
+import { mayReadPages } from '#lib/accounts/api/login-page.ts';
+import type { SessionDto } from '#lib/accounts/api/schema.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { problemOf } from '#lib/http/problem.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
@@ -11,14 +15,10 @@ import { langIn } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { sessionOf } from './accounts.ts';
-import { authenticate, cookieIn } from './authenticate.ts';
 import { readIncident } from './incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from './infrastructure.ts';
-import { mayReadPages } from './login-page.ts';
 import { readCluster, readClusters, readNode, readStatus } from './read.ts';
 import { readRule } from './rules.ts';
-import type { SessionDto } from './schema-accounts.ts';
 import type { InfrastructureDto } from './schema-infrastructure.ts';
 import type { TraceDto } from './schema-traces.ts';
 import type { ClustersDto, StatusDto } from './schema.ts';

@@ -4,13 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { stringify } from 'yaml';
 
+import { recordChange } from '#lib/accounts/api/audit.ts';
 import { groupKey, RULE_SOURCES } from '#lib/alerting/rules/rule.ts';
 import type { GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { GroupEdit, RuleEdit, RuleGroupView } from '#lib/alerting/service/services.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 
-import { recordChange } from './audit.ts';
 import { live } from './live.ts';
 import { draftDto, storedDraft } from './rule-dto.ts';
 import { settingsDto, settingsFor } from './rule-groups.ts';

@@ -1,7 +1,5 @@
 import type { DemoControl } from '#demo/host.ts';
-import type { Accounts } from '#lib/accounts/accounts.ts';
-import type { AuditLog } from '#lib/accounts/audit-log.ts';
-import type { Oidc } from '#lib/accounts/oidc.ts';
+import type { AccountServices } from '#lib/accounts/api/services.ts';
 import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
 import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
 import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';
@@ -18,7 +16,7 @@ import type { Backups } from './backups.ts';
 import type { RemoteServices } from './services.ts';
 
 /** The services of all features. */
-export interface Engine extends ServerServices, RemoteServices {
+export interface Engine extends AccountServices, ServerServices, RemoteServices {
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];
@@ -29,10 +27,7 @@ export interface Engine extends ServerServices, RemoteServices {
   readonly demo: DemoControl;
   readonly targets: TargetCommands;
   readonly embeds: Embeds;
-  readonly accounts: Accounts;
-  readonly audit: AuditLog;
   readonly backups: Backups;
-  readonly oidc: Oidc;
   readonly dashboards: Dashboards;
   readonly savedViews: SavedViews;
   readonly metrics: () => Promise<string>;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { AuditSchema } from '#lib/api/schema-accounts.ts';
+import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
 import { ClusterSchema, EventsSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
 import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';

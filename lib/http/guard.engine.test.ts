@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { routes } from '#lib/api/api.ts';
 import { graphLinkRoutes } from '#lib/api/prometheus/graph-links.ts';
-import { oidcRoutes } from '#lib/api/routes/oidc.ts';
+import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
 
 import { guard } from './guard.ts';
 

@@ -3,6 +3,8 @@ import 'server-only';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
+import { refusalOf } from '#lib/accounts/api/access.ts';
+import { authenticate } from '#lib/accounts/api/authenticate.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { guard } from '#lib/http/guard.ts';
 import { replyOf } from '#lib/http/prometheus/envelope.ts';
@@ -12,8 +14,6 @@ import { SMALL_BODY_BYTES } from '#lib/http/request.ts';
 import type { Description } from '#lib/http/route.ts';
 import { sendParts } from '#lib/http/send-parts.ts';
 
-import { refusalOf } from '../access.ts';
-import { authenticate } from '../authenticate.ts';
 import { EVALUATIONS } from './query.ts';
 import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from './write.ts';
 

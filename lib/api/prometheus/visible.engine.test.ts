@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { NewTokenSchema } from '../schema-accounts.ts';
+import { NewTokenSchema } from '#lib/accounts/api/schema.ts';
+
 import { answer, assertRejected, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
 
 const quorate = await startQuorate({ config: 'auth: { accounts: true }\n' });

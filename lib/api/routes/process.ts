@@ -1,12 +1,12 @@
 import 'server-only';
 
+import { recordChange } from '#lib/accounts/api/audit.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { Problem, retryHeaders } from '#lib/http/problem.ts';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
-import { recordChange } from '../audit.ts';
 import { whyUnhealthy, whyUnready } from '../health.ts';
 import { live } from '../live.ts';
 import { readStatus } from '../read.ts';

@@ -8,10 +8,10 @@ import { after, test } from 'node:test';
 import { parse } from 'yaml';
 import { z } from 'zod';
 
+import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { hasPromtool } from '#lib/alerting/rules/template/testdata/promtool.ts';
 
 import { respondToApi } from '../listener.ts';
-import { AuditSchema } from '../schema-accounts.ts';
 import { AlertsSchema } from '../schema-alerts.ts';
 import { ObjectivePreviewSchema, ObjectiveSchema, ObjectivesSchema } from '../schema-objectives.ts';
 import {

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 
 import { z } from 'zod';
 
-import { NewUserSchema } from '../schema-accounts.ts';
+import { NewUserSchema } from '#lib/accounts/api/schema.ts';
+
 import { AlertsSchema } from '../schema-alerts.ts';
 import { NewSnippetSchema } from '../schema-embed.ts';
 import { IncidentsSchema } from '../schema-incidents.ts';
-
 import { eventually } from './quorate.ts';
 import type { Sent } from './quorate.ts';
 import { startRaft } from './servers.ts';

@@ -6,17 +6,17 @@ import { after, test } from 'node:test';
 
 import { request as post } from 'undici';
 
-import { openAccounts } from '#lib/accounts/accounts.ts';
+import { handle, routes } from '#lib/api/api.ts';
+import { respondToApi } from '#lib/api/listener.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Route } from '#lib/http/route.ts';
 import type { Scope } from '#lib/model/role.ts';
 
-import { handle, routes } from './api.ts';
-import { respondToApi } from './listener.ts';
+import { openAccounts } from '../accounts.ts';
 import { mayOpenPage } from './login-page.ts';
-import { engine } from './testdata/engine.ts';
-import { serve } from './testdata/servers.ts';
 
 /**
  * Every route with every kind of sender. Reads need `read` and changes `write`, so a new route is protected before anybody

@@ -15,9 +15,8 @@ import {
   sessionOf,
   userDto,
   withCookie,
-} from '../accounts.ts';
-import { logFailedLogin } from '../failed-logins.ts';
-import { live } from '../live.ts';
+} from './accounts.ts';
+import { logFailedLogin } from './failed-logins.ts';
 import {
   AcceptanceSchema,
   AuditSchema,
@@ -35,7 +34,8 @@ import {
   UserDraftSchema,
   UserSchema,
   UsersSchema,
-} from '../schema-accounts.ts';
+} from './schema.ts';
+import { live } from './services.ts';
 
 const DAY_MS = 86_400_000;
 const JSON_TYPE = 'application/json';

@@ -1,13 +1,14 @@
-import { engineOrNull } from '#lib/engine/handle.ts';
-import type { Engine } from '#lib/engine/handle.ts';
+import { servicesOrNull } from '#lib/http/services.ts';
 import { LOCAL } from '#lib/model/principal.ts';
 import type { Principal } from '#lib/model/principal.ts';
 
+import type { AccountServices } from './services.ts';
+
 /** The status of the configuration is too much work for each request. */
-const names = new WeakMap<Engine, string>();
+const names = new WeakMap<AccountServices, string>();
 
 /** Browsers send the cookies of one host to all its ports, so each Quorate has a name of its own. */
-export const cookieName = (engine: Engine): string => {
+export const cookieName = (engine: AccountServices): string => {
   const name = names.get(engine) ?? `quorate_${/\d+$/.exec(engine.config().listen)?.[0] ?? ''}`;
   names.set(engine, name);
   return name;
@@ -23,7 +24,7 @@ export const cookieIn = (header: string | null, name: string): string | null => 
  * Who makes a request; null if its API token isn't valid. Before the engine runs, pages can be opened, but have no data.
  */
 export const authenticate = ({ headers }: { readonly headers: Pick<Headers, 'get'> }): Principal | null => {
-  const engine = engineOrNull();
+  const engine = servicesOrNull<AccountServices>();
   return engine === null
     ? LOCAL
     : engine.accounts.authenticate({

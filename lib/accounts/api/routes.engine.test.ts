@@ -3,13 +3,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
+import { respondToApi } from '#lib/api/listener.ts';
+import { startQuorate } from '#lib/api/testdata/quorate.ts';
 import { engineOrNull, setEngine } from '#lib/engine/handle.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 
-import { withCookie } from '../accounts.ts';
-import { respondToApi } from '../listener.ts';
-import { NewTokenSchema, NewUserSchema, SessionSchema, SessionsSchema } from '../schema-accounts.ts';
-import { startQuorate } from '../testdata/quorate.ts';
+import { withCookie } from './accounts.ts';
+import { NewTokenSchema, NewUserSchema, SessionSchema, SessionsSchema } from './schema.ts';
 
 const PASSWORD = 'correct horse battery';
 

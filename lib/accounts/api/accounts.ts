@@ -2,23 +2,24 @@ import 'server-only';
 
 import { stringify } from 'yaml';
 
-import type { Accounts } from '#lib/accounts/accounts.ts';
-import { clientAddress } from '#lib/accounts/client-address.ts';
-import type { ExternalUser } from '#lib/accounts/oidc.ts';
-import type { Client } from '#lib/accounts/sessions.ts';
-import type { User } from '#lib/accounts/store.ts';
 import { isLoopbackListen } from '#lib/config/open-pushes.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { currentResponse } from '#lib/http/server.ts';
+import { servicesOrNull } from '#lib/http/services.ts';
 import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
 import type { Principal } from '#lib/model/principal.ts';
 
+import type { Accounts } from '../accounts.ts';
+import { clientAddress } from '../client-address.ts';
+import type { ExternalUser } from '../oidc.ts';
+import type { Client } from '../sessions.ts';
+import type { User } from '../store.ts';
 import { cookieName } from './authenticate.ts';
-import { live } from './live.ts';
-import type { SessionDto, UserDto } from './schema-accounts.ts';
+import type { SessionDto, UserDto } from './schema.ts';
+import { live } from './services.ts';
+import type { AccountServices } from './services.ts';
 
 /** As long as the longest session. The server decides when a session ends. */
 export const COOKIE_S = 30 * 86_400;
@@ -113,7 +114,7 @@ export const currentUser = (): User => {
 
 /** @param reader null: with an API token that isn’t valid */
 export const sessionOf = (reader: Principal | null): SessionDto => {
-  const engine = engineOrNull();
+  const engine = servicesOrNull<AccountServices>();
   if (engine === null) return { accounts: false, isExposed: false, user: null };
   const { settings, users } = engine.accounts;
   if (!settings().isRequired) {

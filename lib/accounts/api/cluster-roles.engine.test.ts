@@ -3,13 +3,10 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { accessOf } from '#lib/http/route.ts';
-
-import { routes } from '../api.ts';
-import { AuditSchema, NewTokenSchema, UsersSchema } from '../schema-accounts.ts';
-import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '../schema-embed.ts';
-import { checkPanelTokens } from '../testdata/panel-tokens.ts';
-import { send, startQuorate } from '../testdata/quorate.ts';
+import { routes } from '#lib/api/api.ts';
+import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '#lib/api/schema-embed.ts';
+import { checkPanelTokens } from '#lib/api/testdata/panel-tokens.ts';
+import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import {
   alertNamed,
   changeOf,
@@ -21,7 +18,10 @@ import {
   silenceDraft,
   startTwoClusters,
   succeed,
-} from '../testdata/two-clusters.ts';
+} from '#lib/api/testdata/two-clusters.ts';
+import { accessOf } from '#lib/http/route.ts';
+
+import { AuditSchema, NewTokenSchema, UsersSchema } from './schema.ts';
 
 const clusters = await startTwoClusters();
 const quorate = await startQuorate({

@@ -1,13 +1,15 @@
 import 'server-only';
 
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { clusterEditorText, principals } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { queryOf } from '#lib/http/request.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Description } from '#lib/http/route.ts';
 import { currentResponse } from '#lib/http/server.ts';
+import { servicesOrNull } from '#lib/http/services.ts';
 import type { Permission, Principal } from '#lib/model/principal.ts';
+
+import type { AccountServices } from './services.ts';
 
 type Params = Readonly<Record<string, string>>;
 
@@ -41,7 +43,8 @@ export const refusalOf = (
   // These routes check the sender themselves.
   if (access === 'open' || access === 'push' || access === 'embed') return null;
   // Nobody can be identified yet, and the engine may start before the whole body has arrived.
-  if (engineOrNull() === null) return new Problem('not-ready', 'the engine is not running yet');
+  if (servicesOrNull<AccountServices>() === null)
+    return new Problem('not-ready', 'the engine is not running yet');
   if (principal === null)
     return new Problem('unauthorized', 'this API token isn’t valid: it is unknown, revoked or has expired');
   if (access === 'user' && (principal.kind === 'user' || principal.kind === 'local')) return null;
@@ -75,7 +78,7 @@ export const runAs = async (
 ): Promise<Response> => {
   const connection = currentResponse();
   if (principal.credential !== null && route.answer === 'text/event-stream' && connection !== null) {
-    const ended = engineOrNull()?.accounts.ended(principal.credential);
+    const ended = servicesOrNull<AccountServices>()?.accounts.ended(principal.credential);
     const end = (): void => void connection.destroy();
     ended?.addEventListener('abort', end, { once: true });
     connection.once('close', () => ended?.removeEventListener('abort', end));

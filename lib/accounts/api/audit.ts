@@ -3,7 +3,6 @@ import 'server-only';
 import { stringify } from 'yaml';
 import { z } from 'zod';
 
-import type { Change } from '#lib/accounts/audit-log.ts';
 import { currentPath } from '#lib/http/deprecated.ts';
 import { principal } from '#lib/http/principal.ts';
 import { promptOr } from '#lib/http/prompt.ts';
@@ -12,7 +11,8 @@ import { accessOf } from '#lib/http/route.ts';
 import type { Description, Route } from '#lib/http/route.ts';
 import { SECRET } from '#lib/model/secret.ts';
 
-import { live } from './live.ts';
+import type { Change } from '../audit-log.ts';
+import { live } from './services.ts';
 
 /** How to read our own API. */
 export interface OwnApi {

@@ -3,15 +3,15 @@ import 'server-only';
 import { iso } from '#lib/http/dto.ts';
 import { route } from '#lib/http/route.ts';
 
-import { accounts, clientOf, currentUser, logInAs, originOf } from '../accounts.ts';
-import { logFailedLogin } from '../failed-logins.ts';
+import { accounts, clientOf, currentUser, logInAs, originOf } from './accounts.ts';
+import { logFailedLogin } from './failed-logins.ts';
 import {
   PasskeyCreationOptionsSchema,
   PasskeyLoginOptionsSchema,
   PasskeyLoginSchema,
   PasskeyRegistrationSchema,
   PasskeysSchema,
-} from '../schema-accounts.ts';
+} from './schema.ts';
 
 /** Passkeys of the user who makes the request, and login with them. */
 export const passkeyRoutes = [

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { AuditSchema } from './schema-accounts.ts';
-import type { AuditDto } from './schema-accounts.ts';
-import { NewSnippetSchema } from './schema-embed.ts';
-import { ReceiverSchema } from './schema-alerts.ts';
-import { RuleSchema } from './schema-rules.ts';
-import { eventually, read, send, startQuorate } from './testdata/quorate.ts';
+import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
+import { NewSnippetSchema } from '#lib/api/schema-embed.ts';
+import { RuleSchema } from '#lib/api/schema-rules.ts';
+import { eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+
+import { AuditSchema } from './schema.ts';
+import type { AuditDto } from './schema.ts';
 
 const quorate = await startQuorate();
 after(quorate.stop);

@@ -14,9 +14,9 @@ import {
   externalAccount,
   originOf,
   recordLogin,
-} from '../accounts.ts';
-import { cookieIn, cookieName } from '../authenticate.ts';
-import { live } from '../live.ts';
+} from './accounts.ts';
+import { cookieIn, cookieName } from './authenticate.ts';
+import { live } from './services.ts';
 
 const STATE_S = 900;
 const HTML = 'text/html';

@@ -3,10 +3,11 @@ import { after, test } from 'node:test';
 
 import Provider from 'oidc-provider';
 
-import { live } from '../live.ts';
-import { AuditSchema, SessionSchema, UsersSchema } from '../schema-accounts.ts';
-import { read, send, startQuorate } from '../testdata/quorate.ts';
-import { serve } from '../testdata/servers.ts';
+import { live } from '#lib/api/live.ts';
+import { read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
+
+import { AuditSchema, SessionSchema, UsersSchema } from './schema.ts';
 
 const CLIENT_ID = 'quorate';
 const CALLBACK = 'http://127.0.0.1:9320/login/callback';

@@ -1,6 +1,7 @@
 import { chromium } from '@playwright/test';
 
-import type { ClustersDto, EventsDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { startEtcd } from '../e2e/etcd-cluster.ts';
 import { eventually, startProduct } from '../e2e/product.ts';

@@ -3,7 +3,8 @@ import type { ChildProcess } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
 
 import type { AlertsDto } from '#lib/api/schema-alerts.ts';
-import type { ClustersDto, EventsDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';
 

@@ -5,8 +5,9 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/api/schema-alerts.ts';
-import type { ClusterRowDto, ClustersDto, EventDto, EventsDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto, ClustersDto } from '#lib/api/schema.ts';
 import { serveMetrics, startRaft } from '#lib/api/testdata/servers.ts';
+import type { EventDto, EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually, freePort, startProduct } from './product.ts';
 import type { Product } from './product.ts';

@@ -4,7 +4,8 @@ import type { Browser, Page } from 'puppeteer-core';
 import type { ReceiversDto } from '#lib/api/schema-alerts.ts';
 import type { RulesDto } from '#lib/api/schema-rules.ts';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
-import type { EventsDto, NodesDto, StatusDto } from '#lib/api/schema.ts';
+import type { NodesDto, StatusDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { BROWSERS } from './browsers.ts';
 import { requestInEveryWay } from './foreign-requests.ts';

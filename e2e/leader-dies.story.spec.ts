@@ -3,8 +3,9 @@ import type { Page } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/api/schema-alerts.ts';
 import type { IncidentsDto } from '#lib/api/schema-incidents.ts';
-import type { ClusterDto, EventsDto, NodeDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeDto } from '#lib/api/schema.ts';
 import { outage } from '#lib/api/testdata/outage.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';

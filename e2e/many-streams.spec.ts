@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-import type { EventsDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';

@@ -4,7 +4,8 @@ import type { Page } from '@playwright/test';
 import type { ReceiverDto } from '#lib/api/schema-alerts.ts';
 import type { IncidentPageDto, IncidentsDto } from '#lib/api/schema-incidents.ts';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
-import type { ClusterDto, EventsDto, NodeDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';

@@ -6,7 +6,8 @@ import { pathToFileURL } from 'node:url';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClustersDto, EventsDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { noEtcd, startEtcd } from './etcd-cluster.ts';
 import { eventually, startProduct } from './product.ts';

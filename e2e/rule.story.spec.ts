@@ -5,7 +5,8 @@ import path from 'node:path';
 
 import type { AlertsDto, ReceiversDto } from '#lib/api/schema-alerts.ts';
 import type { RulesDto } from '#lib/api/schema-rules.ts';
-import type { EventsDto, TimelineDto } from '#lib/api/schema.ts';
+import type { TimelineDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';

@@ -1,4 +1,5 @@
-import type { EventsDto, NodeDto } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';

@@ -1,8 +1,9 @@
 import { expect, test } from '@playwright/test';
 
-import type { EventsDto, NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/api/schema.ts';
 import { serve, startRaft } from '#lib/api/testdata/servers.ts';
 import type { Served } from '#lib/api/testdata/servers.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually, startProduct } from './product.ts';

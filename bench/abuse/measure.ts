@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-import type { EventsDto, HeartbeatTargetsDto, StatusDto } from '#lib/api/schema.ts';
+import type { HeartbeatTargetsDto, StatusDto } from '#lib/api/schema.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
-import type { Product } from '../../e2e/product.ts';
 import { eventually } from '../../e2e/product.ts';
+import type { Product } from '../../e2e/product.ts';
 
 /** Resident memory of a process, MB (proc(5)); 0 once it has ended. */
 export const memoryOf = (pid: number): number => {

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 
-import type { EventsDto } from '#lib/api/schema.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually } from '../../e2e/product.ts';
 import type { Product } from '../../e2e/product.ts';

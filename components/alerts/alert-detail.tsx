@@ -7,7 +7,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { AlertDto } from '#lib/api/schema-alerts.ts';
-import type { EventDto } from '#lib/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import { isRunbookUrl } from '#lib/model/rule-annotations.ts';
 
 import { AcknowledgeButton } from './acknowledge.tsx';

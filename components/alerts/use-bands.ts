@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 
 import { openEnd, useEventLog } from '#components/charts/use-event-log.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
-import type { EventDto } from '#lib/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const MARK_KINDS = ['leader.elected', 'fault.injected', 'fault.healed', 'deploy', 'annotation'] as const;

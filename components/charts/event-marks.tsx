@@ -1,6 +1,6 @@
 import { GlyphAt } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
-import type { EventDto } from '#lib/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 
 import { textWidth } from './text-width.ts';
 import type { TimeScale } from './time-scale.ts';

@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 
 import { useLang } from '#components/translations.tsx';
-import type { EventDto, MatrixSeriesDto } from '#lib/api/schema.ts';
+import type { MatrixSeriesDto } from '#lib/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Unit } from '#lib/model/unit.ts';
 import { tickText } from '#lib/view/format/measure.ts';

@@ -12,9 +12,9 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
 import { fillLegend, fillVariables } from '#lib/dashboards/variables.ts';
 import type { Choices } from '#lib/dashboards/variables.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
-import type { EventDto } from '#lib/api/schema.ts';
 import { measureText, unitOf } from '#lib/view/format/measure.ts';
 
 const HEIGHT = 190;

@@ -11,8 +11,8 @@ import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
-import type { EventDto } from '#lib/api/schema.ts';
 import { measureText, tickText } from '#lib/view/format/measure.ts';
 
 import type { ChartLine } from './chart-lines.ts';

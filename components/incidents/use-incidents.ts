@@ -4,8 +4,8 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { address } from '#lib/api/client.ts';
 import type { IncidentDto } from '#lib/api/schema-incidents.ts';
-import type { EventDto } from '#lib/api/schema.ts';
 import { isOfIncident } from '#lib/diagnosis/incident-events.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 
 const REFRESH_MS = 10_000;
 /** Open incidents come first. For older ones, the event list shows the individual events. */

@@ -15,8 +15,8 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { IncidentDto } from '#lib/api/schema-incidents.ts';
-import { EventSchema } from '#lib/api/schema.ts';
-import type { EventDto } from '#lib/api/schema.ts';
+import { EventSchema } from '#lib/events/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 
 const GLYPHS: Readonly<Partial<Record<EventDto['kind'], GlyphName>>> = {
   'leader.elected': 'leader',

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { EventDensityDto } from '#lib/api/schema.ts';
+import type { EventDensityDto } from '#lib/events/api/schema.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { useInstant } from './instant.tsx';

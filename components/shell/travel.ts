@@ -1,5 +1,5 @@
 import { address } from '#lib/api/client.ts';
-import type { EventDto } from '#lib/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
 import { readInstant } from './instant.tsx';

@@ -1,13 +1,13 @@
 import 'server-only';
 
 import type { Engine } from '#lib/engine/handle.ts';
+import { eventsIn } from '#lib/events/api/read-events.ts';
 import { textDto } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { live } from './live.ts';
-import { eventsIn } from './read-events.ts';
 import type { AlertNotificationsDto } from './schema-alerts.ts';
 
 /**

@@ -6,6 +6,7 @@ import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { LiveAlert } from '#lib/alerting/service/services.ts';
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { eventsIn } from '#lib/events/api/read-events.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { alertOf } from '#lib/events/reduce.ts';
@@ -22,7 +23,6 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
 import { live } from './live.ts';
-import { eventsIn } from './read-events.ts';
 import type { AlertDto, AlertsDto } from './schema-alerts.ts';
 import { snapshot } from './snapshot.ts';
 

@@ -12,6 +12,7 @@ import { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
 import { accountRoutes } from '#lib/accounts/api/routes.ts';
 import { anonymous } from '#lib/accounts/principal.ts';
 import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
+import { eventRoutes } from '#lib/events/api/routes.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { openApi } from '#lib/http/openapi.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
@@ -62,6 +63,7 @@ let document: Record<string, unknown> | null = null;
 export const routes: readonly Route[] = withFormerRoutes([
   ...searchRoutes,
   ...stateRoutes,
+  ...eventRoutes,
   ...targetRoutes,
   ...traceRoutes,
   ...logRoutes,

@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
-import type { Event } from '#lib/model/event.ts';
+import { eventDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
+import type { Event } from '#lib/model/event.ts';
 import { LEVELS } from '#lib/model/node.ts';
 
-import { clusterDto, clusterRowDto, countStates, eventDto, nodeDto, nodeRowDto } from './dto.ts';
+import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { engine } from './testdata/engine.ts';
 

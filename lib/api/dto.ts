@@ -6,7 +6,6 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
-import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -17,7 +16,6 @@ import { firingOf } from './alert-places.ts';
 import type {
   ClusterDto,
   ClusterRowDto,
-  EventDto,
   NodeDto,
   NodeRowDto,
   NodesDto,
@@ -296,23 +294,5 @@ export const nodeDto = (
       tail: detail.tail.map((point) => ({ ...point })),
     },
     heardBy,
-  };
-};
-
-export const eventDto = (event: Event, lang: Lang): EventDto => {
-  const { status: _status, alerts: _alerts, ...brief } = event.detail; // long, and the API has them elsewhere
-  const shown = event.kind.startsWith('notification.') ? event.detail : brief; // with the receiver's HTTP status
-  return {
-    id: event.id,
-    key: event.key,
-    at: iso(event.at),
-    kind: event.kind,
-    severity: event.severity,
-    monitor: event.monitor,
-    actor: event.actor,
-    cluster: event.cluster,
-    node: event.node,
-    title: textDto(event.title, lang),
-    detail: structuredClone(shown) as EventDto['detail'], // readonly JSON to plain JSON
   };
 };

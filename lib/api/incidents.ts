@@ -5,6 +5,8 @@ import { z } from 'zod';
 import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { eventDto } from '#lib/events/api/dto.ts';
+import { eventsIn } from '#lib/events/api/read-events.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { closedIncidentOf } from '#lib/events/reduce.ts';
 import type { ClosedIncident } from '#lib/events/reduce.ts';
@@ -21,9 +23,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { readAlerts } from './alerts.ts';
-import { eventDto } from './dto.ts';
 import { live } from './live.ts';
-import { eventsIn } from './read-events.ts';
 import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema-incidents.ts';
 import { snapshot } from './snapshot.ts';
 import type { State } from './snapshot.ts';

@@ -7,33 +7,22 @@ import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
-import { choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
-import type { Parsed, QueryOf } from '#lib/http/query.ts';
+import { choice, page, text } from '#lib/http/query.ts';
+import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { EVENT_KINDS } from '#lib/model/event.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level, NodeState } from '#lib/model/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import {
-  clusterDto,
-  clusterRowDto,
-  countStates,
-  eventDto,
-  nodeDto,
-  nodeRowDto,
-  replicationGroupDto,
-} from './dto.ts';
+import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';
 import type { ClustersState, StripSegment } from './dto.ts';
 import { live } from './live.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
 import type {
   ClusterDto,
   ClustersDto,
-  EventDensityDto,
-  EventsDto,
   HeartbeatTargetsDto,
   NodeDto,
   NodesDto,
@@ -191,36 +180,6 @@ export const readNode = async (id: string, { lang, at = null }: ReadOptions): Pr
   const detail = node === undefined ? null : await shown.node(id);
   if (node === undefined || detail === null) throw new Problem('not-found', `no node is called "${id}"`);
   return nodeDto(node, detail, state, engine.monitorName, lang);
-};
-
-export const EVENTS_QUERY = {
-  ...LANG,
-  ...page(100, 10_000),
-  at: instant('a past instant (RFC 3339); absent: now'),
-  from: instant('from this instant'),
-  to: instant('up to this instant; absent: `at`, else now'),
-  kind: choices(EVENT_KINDS, 'kinds, joined by commas'),
-  cluster: text('only of this cluster'),
-  node: text('only of this node'),
-  alert: text('only those about the alert with this id'),
-  order: choice(['newest', 'oldest'], 'newest first, or oldest'),
-};
-
-export const readEvents = async (query: QueryOf<typeof EVENTS_QUERY>): Promise<EventsDto> => {
-  const { from, to, at, kind, cluster, node, alert, limit, cursor, order, lang } = query;
-  const { events, next } = await live().history.readEvents(
-    { from, to: to ?? at, kinds: kind ?? [], cluster, node, alert },
-    limit,
-    cursor === null ? null : String(cursor),
-    order ?? 'newest',
-  );
-  return { events: events.map((event) => eventDto(event, lang)), next };
-};
-
-export const readEventDensity = async (from: Ms, to: Ms, buckets: number): Promise<EventDensityDto> => {
-  if (to <= from) throw new Problem('bad-request', 'to must be later than from', 'to');
-  const counts = await live().history.eventDensity(from, to, buckets);
-  return { from: iso(from), to: iso(to), buckets: counts.map((count) => ({ ...count })) };
 };
 
 export const readTimeline = async (query: TimelineQuery): Promise<TimelineDto> => {

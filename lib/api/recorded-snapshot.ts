@@ -6,16 +6,16 @@ import { deliveryOf } from '#lib/alerting/receivers/service/past-receivers.ts';
 import type { LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { DataStatus } from '#lib/engine/services.ts';
-import type { Event } from '#lib/model/event.ts';
+import { eventsIn } from '#lib/events/api/read-events.ts';
 import { message } from '#lib/messages/message.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
 import type { PastScrapeTarget } from '#lib/metrics/service/past-targets.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { removedTargetAt } from '#lib/targets/past-added-targets.ts';
 
 import { placesOf } from './alert-places.ts';
-import { eventsIn } from './read-events.ts';
 import { phiHistory, readRecorded } from './recorded-state.ts';
 import type { Recorded } from './recorded-state.ts';
 import type { ShownHeartbeatTarget, ShownScrapeTarget, Snapshot } from './snapshot.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
+import { EventSchema } from '#lib/events/api/schema.ts';
 import { instant, LineSchema, TextSchema } from '#lib/http/schema.ts';
 
 import { AlertSchema } from './schema-alerts.ts';
-import { EventSchema } from './schema.ts';
 
 /** Schemas of `/api/incidents…`. An incident groups related problems. */
 

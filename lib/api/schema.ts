@@ -6,7 +6,6 @@ import { instant, TextSchema } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/canary.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
-import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 import {
   LEVELS,
   MEMBERSHIPS,
@@ -383,31 +382,6 @@ export const NodesSchema = z.object({
   next: z.string().nullable(),
 });
 export type NodesDto = z.infer<typeof NodesSchema>;
-
-export const EventSchema = z.object({
-  id: z.string(),
-  key: z.string(),
-  at: instant,
-  kind: z.enum(EVENT_KINDS),
-  severity: z.enum(SEVERITIES),
-  monitor: z.string(),
-  actor: z.string().nullable(),
-  cluster: z.string().nullable(),
-  node: z.string().nullable(),
-  title: TextSchema,
-  detail: z.record(z.string(), z.json()),
-});
-export type EventDto = z.infer<typeof EventSchema>;
-export const EventsSchema = z.object({ events: z.array(EventSchema), next: z.string().nullable() });
-export type EventsDto = z.infer<typeof EventsSchema>;
-
-/** The number of events in each equal step of a time range. */
-export const EventDensitySchema = z.object({
-  from: instant,
-  to: instant,
-  buckets: z.array(z.object({ info: z.number(), warning: z.number(), critical: z.number() })),
-});
-export type EventDensityDto = z.infer<typeof EventDensitySchema>;
 
 export const TIMELINE_KINDS = ['level', 'state', 'role', 'alert'] as const;
 export const TimelineSchema = z.object({

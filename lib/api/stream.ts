@@ -2,6 +2,7 @@ import 'server-only';
 
 import type { LiveNode } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { eventDto } from '#lib/events/api/dto.ts';
 import { iso } from '#lib/http/dto.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
 import type { EventStream } from '#lib/http/event-stream.ts';
@@ -12,7 +13,7 @@ import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 
-import { clusterDto, clusterRowDto, eventDto, nodeDto, nodeRowDto } from './dto.ts';
+import { clusterDto, clusterRowDto, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { statusDto } from './monitor-dto.ts';
 import { sortClusters, stripsOrNone } from './read.ts';

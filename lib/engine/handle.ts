@@ -5,6 +5,7 @@ import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
 import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
+import type { EventServices } from '#lib/events/api/services.ts';
 import { publishServices, runningServices, servicesOrNull } from '#lib/http/services.ts';
 import type { ServerServices } from '#lib/http/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
@@ -16,7 +17,7 @@ import type { Backups } from './backups.ts';
 import type { RemoteServices } from './services.ts';
 
 /** The services of all features. */
-export interface Engine extends AccountServices, ServerServices, RemoteServices {
+export interface Engine extends EventServices, AccountServices, ServerServices, RemoteServices {
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];

@@ -3,9 +3,10 @@ import { after, test } from 'node:test';
 
 import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
-import { ClusterSchema, EventsSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
+import { ClusterSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
 import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
+import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import { currentPageUrl } from './deprecated.ts';
 import { withFormerFields } from './former-fields.ts';

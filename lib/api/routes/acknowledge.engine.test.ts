@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
+import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import {
   AlertNotificationsSchema,
@@ -12,7 +13,6 @@ import {
   SilencesSchema,
 } from '../schema-alerts.ts';
 import type { AlertDto } from '../schema-alerts.ts';
-import { EventsSchema } from '../schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import { serveWebhook } from '../testdata/servers.ts';
 

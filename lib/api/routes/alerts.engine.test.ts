@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { EventsSchema } from '#lib/events/api/schema.ts';
+
 import { AlertsSchema, ReceiverSchema } from '../schema-alerts.ts';
 import type { AlertDto, AlertsDto } from '../schema-alerts.ts';
 import { RuleGroupSchema, RuleSchema } from '../schema-rules.ts';
 import type { RuleDto } from '../schema-rules.ts';
-import { ClustersSchema, EventsSchema } from '../schema.ts';
+import { ClustersSchema } from '../schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import { serveMetrics, serveWebhook } from '../testdata/servers.ts';
 

@@ -3,8 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { ClustersSchema, EventsSchema, StatusSchema } from '../schema.ts';
-import type { EventDto, StatusDto } from '../schema.ts';
+import { EventsSchema } from '#lib/events/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
+
+import { ClustersSchema, StatusSchema } from '../schema.ts';
+import type { StatusDto } from '../schema.ts';
 import { answer, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
 
 const configOf = (...clusters: readonly string[]): string =>

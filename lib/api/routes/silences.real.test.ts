@@ -9,12 +9,13 @@ import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import { z } from 'zod';
 
+import { EventsSchema } from '#lib/events/api/schema.ts';
+
 import { AlertGroupsSchema, AlertmanagerStatusSchema, GettableAlertSchema } from '../alertmanager/schema.ts';
 import { handle } from '../api.ts';
 import { AlertsSchema, SilencePreviewSchema, SilenceSchema, SilencesSchema } from '../schema-alerts.ts';
 import type { SilenceDto } from '../schema-alerts.ts';
 import { RuleGroupSchema, RuleSchema } from '../schema-rules.ts';
-import { EventsSchema } from '../schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import { serve, serveMetrics } from '../testdata/servers.ts';
 

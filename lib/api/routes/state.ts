@@ -1,9 +1,10 @@
 import 'server-only';
 
-import { EVENTS_QUERY, GROUPS_QUERY } from '#lib/api/read.ts';
+import { GROUPS_QUERY } from '#lib/api/read.ts';
+import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { AT, choice, choices, count, instant, LANG, page, text } from '#lib/http/query.ts';
+import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/node.ts';
 
@@ -12,8 +13,6 @@ import { live } from '../live.ts';
 import {
   readCluster,
   readClusters,
-  readEventDensity,
-  readEvents,
   readHeartbeatTargets,
   readNode,
   readNodes,
@@ -26,8 +25,6 @@ import { InfrastructureSchema } from '../schema-infrastructure.ts';
 import {
   ClusterSchema,
   ClustersSchema,
-  EventDensitySchema,
-  EventsSchema,
   HeartbeatTargetsSchema,
   NodeSchema,
   NodesSchema,
@@ -37,8 +34,6 @@ import {
   TimelineSchema,
 } from '../schema.ts';
 import { liveStream } from '../stream.ts';
-
-const SIX_HOURS_MS = 6 * 3_600_000;
 
 export const stateRoutes = [
   route('get /api/status', {
@@ -102,26 +97,6 @@ export const stateRoutes = [
     query: INFRASTRUCTURE_QUERY,
     answer: InfrastructureSchema,
     handle: ({ query }) => readInfrastructure(query),
-  }),
-  route('get /api/events', {
-    summary: 'What happened, newest first',
-    isByCluster: true,
-    query: EVENTS_QUERY,
-    answer: EventsSchema,
-    handle: ({ query, lang }) => readEvents({ ...query, lang }),
-  }),
-  route('get /api/events/density', {
-    summary: 'How many events fell into each step of a range, by severity',
-    query: {
-      from: instant('from this instant; absent: six hours before the end'),
-      to: instant('before this instant; absent: now'),
-      buckets: count(60, 1000, 'how many equal steps, at most 1,000; absent: 60'),
-    },
-    answer: EventDensitySchema,
-    handle: ({ query: { from, to, buckets } }) => {
-      const end = to ?? Date.now();
-      return readEventDensity(from ?? end - SIX_HOURS_MS, end, buckets);
-    },
   }),
   route('get /api/timeline', {
     summary: 'Lanes of level, state, role and alert over a range',

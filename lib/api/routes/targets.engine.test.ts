@@ -3,15 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { EventsSchema } from '#lib/events/api/schema.ts';
+
 import { AddedTargetsSchema, AddressReportSchema, ConfigCheckSchema } from '../schema-settings.ts';
 import type { AddedTargetsDto } from '../schema-settings.ts';
-import {
-  EventsSchema,
-  HeartbeatBatchAnswerSchema,
-  NodeSchema,
-  NodesSchema,
-  TargetsSchema,
-} from '../schema.ts';
+import { HeartbeatBatchAnswerSchema, NodeSchema, NodesSchema, TargetsSchema } from '../schema.ts';
 import type { NodeDto, TargetsDto } from '../schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import type { Sent } from '../testdata/quorate.ts';

@@ -4,10 +4,10 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { EventDto } from '#lib/api/schema.ts';
 import { createFrames, parseScope } from '#lib/api/stream.ts';
 import { engine } from '#lib/api/testdata/engine.ts';
 import type { LiveChanges, LiveCluster, LiveNode } from '#lib/detection/live.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import { LEVELS, NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
 
 import { applyDelta, applyEvents, applySnapshot, emptySnapshot } from './live-store.ts';

@@ -1,12 +1,7 @@
-import { EventSchema, StreamDeltaSchema, StreamSnapshotSchema } from '#lib/api/schema.ts';
-import type {
-  ClusterRowDto,
-  EventDto,
-  NodeRowDto,
-  StatusDto,
-  StreamDelta,
-  StreamSnapshot,
-} from '#lib/api/schema.ts';
+import { StreamDeltaSchema, StreamSnapshotSchema } from '#lib/api/schema.ts';
+import type { ClusterRowDto, NodeRowDto, StatusDto, StreamDelta, StreamSnapshot } from '#lib/api/schema.ts';
+import { EventSchema } from '#lib/events/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { ClusterSchema, NodeSchema, NodesSchema } from '#lib/api/schema.ts';
+import { instantOf, minute, outage } from '#lib/api/testdata/outage.ts';
+import { assertRejected, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { message } from '#lib/messages/message.ts';
 
-import { ClusterSchema, EventDensitySchema, EventsSchema, NodeSchema, NodesSchema } from '../schema.ts';
-import type { EventDto, EventsDto } from '../schema.ts';
-import { instantOf, minute, outage } from '../testdata/outage.ts';
-import { assertRejected, read, startQuorate } from '../testdata/quorate.ts';
+import { EventDensitySchema, EventsSchema } from './schema.ts';
+import type { EventDto, EventsDto } from './schema.ts';
 
 const DEPLOYS = 25;
 /** Many events at the same time, as a deployment of a large fleet makes them. */

@@ -8,8 +8,9 @@ import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/api/schema-alerts.ts';
 import type { RulesDto } from '#lib/api/schema-rules.ts';
-import type { StatusDto, TargetsDto } from '#lib/api/schema.ts';
+import type { StatusDto } from '#lib/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually, startProduct } from './product.ts';

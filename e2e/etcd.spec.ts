@@ -4,8 +4,9 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClusterDto, NodesDto, TargetsDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodesDto } from '#lib/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { makeCertificates, noEtcd, startEtcd } from './etcd-cluster.ts';
 import type { EtcdCluster } from './etcd-cluster.ts';

@@ -7,8 +7,9 @@ import { expect, test } from '@playwright/test';
 import type { AlertsDto, ReceiverDto } from '#lib/api/schema-alerts.ts';
 import type { RuleDto } from '#lib/api/schema-rules.ts';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
-import type { ClustersDto, DemoDto, NodesDto, TargetsDto } from '#lib/api/schema.ts';
+import type { ClustersDto, DemoDto, NodesDto } from '#lib/api/schema.ts';
 import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';

@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import type { TargetsDto } from '#lib/api/schema.ts';
 import type { Served } from '#lib/api/testdata/servers.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { eventually, freePort } from './product.ts';
 

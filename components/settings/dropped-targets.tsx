@@ -1,7 +1,7 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { TargetsDto } from '#lib/api/schema.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { RelabelSteps } from './relabel-steps.tsx';
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 
-import { useJson } from '#components/shell/read.ts';
 import { Failure } from '#components/shell/failure.tsx';
+import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { RelabelStepsDto } from '#lib/api/schema.ts';
+import type { RelabelStepsDto } from '#lib/metrics/api/schema.ts';
 
-import { labelChanges, LabelChanges } from './label-changes.tsx';
+import { LabelChanges, labelChanges } from './label-changes.tsx';
 import type { Labels } from './label-changes.tsx';
 
 type Rule = RelabelStepsDto['data']['steps'][number]['rule'];

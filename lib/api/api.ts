@@ -18,6 +18,11 @@ import { openApi } from '#lib/http/openapi.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { respond, route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
+import { importRoutes } from '#lib/metrics/api/import-routes.ts';
+import { otlpRoutes } from '#lib/metrics/api/otlp.ts';
+import { metricRoutes } from '#lib/metrics/api/routes.ts';
+import { scrapePoolRoutes } from '#lib/metrics/api/scrape-pools.ts';
+import { writeRoute } from '#lib/metrics/api/write.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 
 import { alertmanagerRoutes } from './alertmanager/routes.ts';
@@ -28,22 +33,18 @@ import { tailRoute } from './loki/tail.ts';
 import { adminRoutes } from './prometheus/admin.ts';
 import { graphLinkRoutes } from './prometheus/graph-links.ts';
 import { metadataRoutes } from './prometheus/metadata.ts';
-import { otlpRoutes } from './prometheus/otlp.ts';
 import { queryRoutes } from './prometheus/query.ts';
 import { readRoute } from './prometheus/read.ts';
 import { prometheusRuleRoutes } from './prometheus/rules.ts';
-import { scrapePoolRoutes } from './prometheus/scrape-pools.ts';
 import { prometheusSearchRoutes } from './prometheus/search.ts';
 import { seriesRoutes } from './prometheus/series.ts';
 import { statusRoutes } from './prometheus/status.ts';
-import { writeRoute } from './prometheus/write.ts';
 import { pushRoutes } from './push.ts';
 import { alertRoutes } from './routes/alerts.ts';
 import { backupRoutes } from './routes/backups.ts';
 import { dashboardRoutes } from './routes/dashboards.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
-import { importRoutes } from './routes/imports.ts';
 import { logRoutes } from './routes/logs.ts';
 import { objectiveRoutes } from './routes/objectives.ts';
 import { processRoutes } from './routes/process.ts';
@@ -65,6 +66,7 @@ export const routes: readonly Route[] = withFormerRoutes([
   ...stateRoutes,
   ...eventRoutes,
   ...targetRoutes,
+  ...metricRoutes,
   ...traceRoutes,
   ...logRoutes,
   ...demoRoutes,

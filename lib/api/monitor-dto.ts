@@ -5,12 +5,11 @@ import { message } from '#lib/messages/message.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { CanaryStatus } from '#lib/model/canary.ts';
 import type { NodeState } from '#lib/model/node.ts';
-import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 
-import type { HeartbeatTargetsDto, StatusDto, TargetsDto } from './schema.ts';
-import type { Health, ShownHeartbeatTarget, ShownMonitor, ShownScrapeTarget } from './snapshot.ts';
+import type { HeartbeatTargetsDto, StatusDto } from './schema.ts';
+import type { Health, ShownHeartbeatTarget, ShownMonitor } from './snapshot.ts';
 
 /** Converts the monitor's own status and its targets to the API's types, in the user's language. */
 
@@ -28,24 +27,6 @@ export const heartbeatTargetDto = (
   lastError: visibleOrNull(last?.error ?? null),
   lastAt: isoOrNull(last?.at ?? null),
   rttMs: last?.rttMs ?? null,
-});
-
-const NEVER = '0001-01-01T00:00:00Z';
-
-/** Unknown values of a past time are empty. */
-export const scrapeTargetDto = (target: ShownScrapeTarget): TargetsDto['data']['activeTargets'][number] => ({
-  discoveredLabels: { ...target.discoveredLabels },
-  labels: { ...target.labels },
-  scrapePool: target.scrapePool,
-  scrapeUrl: target.scrapeUrl,
-  globalUrl: target.globalUrl,
-  lastError: visible(target.lastError),
-  lastScrape: target.lastScrapeAt === null ? NEVER : iso(target.lastScrapeAt),
-  lastScrapeDuration: target.lastScrapeDurationMs / 1000,
-  lastScrapeSamples: target.samples,
-  health: target.health,
-  scrapeInterval: target.scrapeIntervalMs === null ? '' : formatDuration(target.scrapeIntervalMs),
-  scrapeTimeout: target.scrapeTimeoutMs === null ? '' : formatDuration(target.scrapeTimeoutMs),
 });
 
 /** The monitor's self-monitoring status. */

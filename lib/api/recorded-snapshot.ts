@@ -9,7 +9,6 @@ import type { DataStatus } from '#lib/engine/services.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
 import { message } from '#lib/messages/message.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
-import type { PastScrapeTarget } from '#lib/metrics/service/past-targets.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -18,7 +17,7 @@ import { removedTargetAt } from '#lib/targets/past-added-targets.ts';
 import { placesOf } from './alert-places.ts';
 import { phiHistory, readRecorded } from './recorded-state.ts';
 import type { Recorded } from './recorded-state.ts';
-import type { ShownHeartbeatTarget, ShownScrapeTarget, Snapshot } from './snapshot.ts';
+import type { ShownHeartbeatTarget, Snapshot } from './snapshot.ts';
 
 const DAY_MS = 86_400_000;
 const NOTIFICATION_KINDS = ['notification.sent', 'notification.failed'];
@@ -77,15 +76,6 @@ const heartbeatTargetAt = (
   url: null,
   intervalMs: null,
   last: lastProbeAt(id, numbers),
-});
-
-const scrapeTargetAt = ({ scrapeUrl, firstError, ...target }: PastScrapeTarget): ShownScrapeTarget => ({
-  ...target,
-  discoveredLabels: {},
-  scrapeUrl: scrapeUrl ?? '',
-  globalUrl: scrapeUrl ?? '',
-  lastError: firstError ?? '',
-  scrapeTimeoutMs: null,
 });
 
 /** The last notification about each firing alert, of the day before a past time. */
@@ -156,7 +146,6 @@ export const recordedSnapshot = (
       const { state, numbers } = await recorded();
       return [...state.nodes.values()].map((node) => heartbeatTargetAt(node, numbers));
     },
-    scrapeTargets: async () => (await engine.scraping.targetsAt(at)).map(scrapeTargetAt),
     addedTargets: async () => {
       const kinds = ['target.changed'];
       const { events } = await eventsIn(engine, { from: at + 1, to: null, kinds, order: 'oldest' });

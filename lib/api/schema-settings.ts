@@ -98,28 +98,6 @@ export const AddedTargetsSchema = z.object({
 });
 export type AddedTargetsDto = z.infer<typeof AddedTargetsSchema>;
 
-/** `GET /api/remote-writes`: the servers of `remote_write`. */
-export const RemoteWritesSchema = z.object({
-  destinations: z.array(
-    z.object({
-      name: z.string(),
-      url: z.string(),
-      /** The version of the protocol that the server understands. */
-      version: z.number(),
-      /** Everything before has been accepted or refused. */
-      sentUntil: z.string(),
-      behindMs: z.number(),
-      /** Why the last request failed; null: it was accepted. */
-      error: z.string().nullable(),
-      samples: z.number(),
-      /** Samples that the server refused. */
-      failed: z.number(),
-      /** Late samples that were forgotten because there were too many. */
-      dropped: z.number(),
-    }),
-  ),
-});
-
 /** `GET /api/pushes`: what applications have sent since the start. */
 export const PushesSchema = z.object({
   formats: z.array(

@@ -480,64 +480,6 @@ export const DemoSchema = z.object({
 });
 export type DemoDto = z.infer<typeof DemoSchema>;
 
-/** `GET /api/v1/targets`, in Prometheus's format (Prometheus documentation, "HTTP API", Targets). */
-export const TargetsSchema = z.object({
-  status: z.literal('success'),
-  data: z.object({
-    activeTargets: z.array(
-      z.object({
-        discoveredLabels: z.record(z.string(), z.string()),
-        labels: z.record(z.string(), z.string()),
-        scrapePool: z.string(),
-        scrapeUrl: z.string(),
-        globalUrl: z.string(),
-        lastError: z.string(),
-        lastScrape: z.string(),
-        lastScrapeDuration: z.number(),
-        /** Only for past times. */
-        lastScrapeSamples: z.number().nullable().optional(),
-        health: z.enum(['up', 'down', 'unknown']),
-        scrapeInterval: z.string(),
-        scrapeTimeout: z.string(),
-      }),
-    ),
-    droppedTargets: z.array(
-      z.object({
-        discoveredLabels: z.record(z.string(), z.string()),
-        scrapePool: z.string(),
-        /** Absent: a relabeling rule dropped it. */
-        error: z.string().optional(),
-      }),
-    ),
-    /** Null if only active targets were requested. */
-    droppedTargetCounts: z.record(z.string(), z.number()).nullable(),
-  }),
-});
-export type TargetsDto = z.infer<typeof TargetsSchema>;
-
-/** `GET /api/v1/targets/relabel_steps`, in Prometheus's format. */
-export const RelabelStepsSchema = z.object({
-  status: z.literal('success'),
-  data: z.object({
-    steps: z.array(
-      z.object({
-        rule: z.object({
-          source_labels: z.array(z.string()).optional(),
-          separator: z.string(),
-          regex: z.string(),
-          modulus: z.number().optional(),
-          target_label: z.string().optional(),
-          replacement: z.string(),
-          action: z.string(),
-        }),
-        output: z.record(z.string(), z.string()),
-        keep: z.boolean(),
-      }),
-    ),
-  }),
-});
-export type RelabelStepsDto = z.infer<typeof RelabelStepsSchema>;
-
 /** Heartbeat checks, shown next to the scrape targets under Settings ▸ Targets. */
 export const HeartbeatTargetsSchema = z.object({
   at: instant,

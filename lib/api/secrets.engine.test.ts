@@ -7,11 +7,12 @@ import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 
 import { EventsSchema } from '#lib/events/api/schema.ts';
+import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 
 import { AlertsSchema, ReceiverSchema, ReceiversSchema, SilenceSchema } from './schema-alerts.ts';
 import { NewSnippetSchema } from './schema-embed.ts';
 import { RuleSchema } from './schema-rules.ts';
-import { HeartbeatTargetsSchema, TargetsSchema } from './schema.ts';
+import { HeartbeatTargetsSchema } from './schema.ts';
 import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
 import { serve } from './testdata/servers.ts';
 

@@ -8,10 +8,10 @@ import type { DataStatus } from '#lib/engine/services.ts';
 import type { IncidentStatus, MonitorStatus } from '#lib/events/projection.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { message } from '#lib/messages/message.ts';
-import type { ScrapeTargetStatus } from '#lib/metrics/service/scraping.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
+import type { Unrecorded } from '#lib/model/unrecorded.ts';
 import type { Drafts, Version, VersionedKind } from '#lib/storage/state/state-store.ts';
 import type { AddedTarget } from '#lib/targets/added-targets.ts';
 
@@ -25,15 +25,8 @@ export interface State {
   readonly monitor: ShownMonitor;
 }
 
-/** `T`, where the fields `K` are null if they aren't recorded. */
-type Recorded<T, K extends keyof T> = Omit<T, K> & { readonly [Key in K]: T[Key] | null };
-
-export type ShownMonitor = Recorded<MonitorStatus & { readonly stallSeconds: number }, 'stallSeconds'>;
-export type ShownHeartbeatTarget = Recorded<HeartbeatTarget, 'kind' | 'url' | 'intervalMs'>;
-export type ShownScrapeTarget = Recorded<ScrapeTargetStatus, 'scrapeIntervalMs' | 'scrapeTimeoutMs'> & {
-  /** How many samples the last scrape had; null: unknown. Absent for the current time. */
-  readonly samples?: number | null;
-};
+export type ShownMonitor = Unrecorded<MonitorStatus & { readonly stallSeconds: number }, 'stallSeconds'>;
+export type ShownHeartbeatTarget = Unrecorded<HeartbeatTarget, 'kind' | 'url' | 'intervalMs'>;
 export type ShownAddedTarget = AddedTarget & { readonly error?: string | null };
 
 /** The status of the monitor itself. */
@@ -64,7 +57,6 @@ export interface Snapshot {
   rules(): Promise<RulesView>;
   receivers(): Promise<readonly ReceiverView[]>;
   heartbeatTargets(): Promise<readonly ShownHeartbeatTarget[]>;
-  scrapeTargets(): Promise<readonly ShownScrapeTarget[]>;
   /** Targets that were added in the UI. */
   addedTargets(): Promise<readonly ShownAddedTarget[]>;
   /** The versioned objects of a kind, as they are stored. */
@@ -186,7 +178,6 @@ const liveSnapshot = (engine: Engine): Omit<Snapshot, 'objects'> => {
     rules: () => engine.rules.list(),
     receivers: () => engine.receivers.list(),
     heartbeatTargets: () => engine.detection.heartbeatTargets(),
-    scrapeTargets: () => engine.scraping.targets(),
     addedTargets: async () => engine.targets.list(),
   };
 };

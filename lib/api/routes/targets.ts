@@ -1,14 +1,8 @@
 import 'server-only';
 
-import { z } from 'zod';
-
-import { TARGETS_QUERY } from '#lib/api/scrape-targets.ts';
-import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { AT, parseWith, text } from '#lib/http/query.ts';
-import type { Reject } from '#lib/http/query.ts';
+import { AT, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
-import type { Labels } from '#lib/model/labels.ts';
 
 import { live } from '../live.ts';
 import {
@@ -18,7 +12,6 @@ import {
   ConfigTextSchema,
   ProbeAddressSchema,
   PushesSchema,
-  RemoteWritesSchema,
   TargetEditSchema,
   WatchRequestSchema,
 } from '../schema-settings.ts';
@@ -27,11 +20,8 @@ import {
   HeartbeatBatchSchema,
   HeartbeatSchema,
   MAX_NODE_NAME,
-  RelabelStepsSchema,
-  TargetsSchema,
 } from '../schema.ts';
 import type { PushedHeartbeat } from '../schema.ts';
-import { readRelabelSteps, readTargets } from '../scrape-targets.ts';
 import {
   addTarget,
   checkConfig,
@@ -43,16 +33,6 @@ import {
 } from '../targets.ts';
 
 const JOB = { job: text('the push job, where the token does not say which one') };
-
-const labelSet = z.record(z.string(), z.string());
-
-const parseLabels = (json: string, reject: Reject): Labels => {
-  try {
-    return labelSet.parse(JSON.parse(json));
-  } catch {
-    return reject('isn’t a JSON object of texts. Example: {"__address__":"10.0.0.1:9100"}');
-  }
-};
 
 const arrived = (node: string, heartbeat: PushedHeartbeat) => ({
   node,
@@ -106,18 +86,6 @@ export const targetRoutes = [
     answer: ConfigCheckSchema,
     handle: ({ body }) => checkConfig(body.text),
   }),
-  route('get /api/remote-writes', {
-    summary: 'The servers that get all samples, and how far each has them',
-    answer: RemoteWritesSchema,
-    handle: async () => ({
-      destinations: (await live().remoteWrite.destinations()).map(
-        ({ shards: _shards, sentUntil, ...each }) => ({
-          ...each,
-          sentUntil: iso(sentUntil),
-        }),
-      ),
-    }),
-  }),
   route('get /api/pushes', {
     summary:
       'How many spans and log lines applications have sent, what wasn’t stored, and who else gets them',
@@ -143,21 +111,6 @@ export const targetRoutes = [
         })),
       };
     },
-  }),
-  route('get /api/v1/targets', {
-    summary: 'Scrape targets in Prometheus format; unknown past values are empty',
-    query: TARGETS_QUERY,
-    answer: TargetsSchema,
-    handle: ({ query }) => readTargets(query),
-  }),
-  route('get /api/v1/targets/relabel_steps', {
-    summary: 'What each relabeling rule of a scrape job does to labels, in Prometheus format',
-    query: {
-      scrapePool: text('the scrape job'),
-      labels: parseWith(parseLabels).describe('the discovered labels of a target, as a JSON object'),
-    },
-    answer: RelabelStepsSchema,
-    handle: ({ query }) => readRelabelSteps(query.scrapePool ?? '', query.labels),
   }),
   route('post /api/heartbeats', {
     summary: 'A batch of pushed heartbeats; carries the token of a push job as `Authorization: Bearer`',

@@ -3,11 +3,11 @@ import 'server-only';
 import { problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { lengthOf, partsOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
-import { createWriteGroups } from '#lib/metrics/service/write-groups.ts';
-import { describeRejected } from '#lib/metrics/tsdb/ordered-writes.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
-import { live } from '../live.ts';
+import { createWriteGroups } from '../service/write-groups.ts';
+import { describeRejected } from '../tsdb/ordered-writes.ts';
+import { live } from './services.ts';
 
 export const MAX_WRITE_BYTES = 32 * 1024 * 1024;
 const PROTOBUF = /^application\/x-protobuf\s*(?:;|$)/i;

@@ -11,7 +11,7 @@ import {
   MAX_IMPORT_BYTES,
 } from '#lib/model/history-import.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 /** What `quorate import` uses. It changes the past, so it is for administrators. */
 export const importRoutes = [

@@ -6,13 +6,13 @@ import { after, test } from 'node:test';
 
 import { compress } from 'snappy';
 
-import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
-import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
+import { respondToApi } from '#lib/api/listener.ts';
+import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
-import { respondToApi } from '../listener.ts';
-import { answer, eventually, startQuorate } from '../testdata/quorate.ts';
-import { serveMetrics } from '../testdata/servers.ts';
+import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
+import { encodeWriteRequest } from '../remote-write/encode-request.ts';
 
 const quorate = await startQuorate({ config: '{}\n' });
 after(quorate.stop);

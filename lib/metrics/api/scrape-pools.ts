@@ -7,7 +7,7 @@ import { ApiError } from '#lib/http/prometheus/envelope.ts';
 import { required } from '#lib/http/prometheus/params.ts';
 import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 const jobs = z.object({ scrape_configs: z.array(z.looseObject({ job_name: z.string() })).nullish() });
 

@@ -5,17 +5,17 @@ import { after, test } from 'node:test';
 import { compress, uncompress } from 'snappy';
 import { z } from 'zod';
 
-import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
-import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
-import type { WrittenSeries } from '#lib/metrics/remote-write/write-request.ts';
+import { eventually, read, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
 import { NO_BUCKETS } from '#lib/model/histogram.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 import { applyFlags } from '#lib/runtime/flags.ts';
 
-import { eventually, read, serveApi, startQuorate } from '../testdata/quorate.ts';
-import { serve } from '../testdata/servers.ts';
+import { encodeWriteRequest } from '../remote-write/encode-request.ts';
+import { decodeWriteRequest } from '../remote-write/write-request.ts';
+import type { WrittenSeries } from '../remote-write/write-request.ts';
 
 process.env.QUORATE_FEATURES = 'st-storage,use-start-timestamps,otlp-deltatocumulative';
 applyFlags();

@@ -8,16 +8,16 @@ import { after, test } from 'node:test';
 import { compress } from 'snappy';
 import { z } from 'zod';
 
-import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
-import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
+import { eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
 import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
-import { eventually, serveApi, startQuorate } from '../testdata/quorate.ts';
-import { serve, serveMetrics } from '../testdata/servers.ts';
+import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
+import { encodeWriteRequest } from '../remote-write/encode-request.ts';
 
 const NOW = Math.floor(Date.now() / 1000);
 const quorate = await startQuorate({ config: 'storage: { retention: { time: 5d }, max_series: 1000 }' });

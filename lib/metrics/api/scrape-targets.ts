@@ -1,14 +1,20 @@
 import 'server-only';
 
+import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
+import { visible } from '#lib/messages/visible.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { Unrecorded } from '#lib/model/unrecorded.ts';
 
-import { live } from './live.ts';
-import { scrapeTargetDto } from './monitor-dto.ts';
+import type { PastScrapeTarget } from '../service/past-targets.ts';
+import type { ScrapeTargetStatus } from '../service/scraping.ts';
 import type { RelabelStepsDto, TargetsDto } from './schema.ts';
-import { snapshot } from './snapshot.ts';
+import { live } from './services.ts';
+import type { MetricServices } from './services.ts';
 
 export const TARGETS_QUERY = {
   ...AT,
@@ -23,7 +29,7 @@ export const readTargets = async (query: Parsed<typeof TARGETS_QUERY>): Promise<
     ['', 'any', kind].includes((state ?? '').toLowerCase());
   const isOfPool = (target: { readonly scrapePool: string }): boolean =>
     !scrapePool || target.scrapePool === scrapePool;
-  const shown = isShown('active') ? await snapshot(live(), at).scrapeTargets() : [];
+  const shown = isShown('active') ? await scrapeTargetsAt(live(), at) : [];
   const dropped =
     isShown('dropped') && at === null ? await live().scraping.dropped() : { targets: [], counts: {} };
   return {
@@ -65,3 +71,42 @@ export const readRelabelSteps = async (pool: string, labels: Labels): Promise<Re
     },
   };
 };
+
+export type ShownScrapeTarget = Unrecorded<ScrapeTargetStatus, 'scrapeIntervalMs' | 'scrapeTimeoutMs'> & {
+  /** How many samples the last scrape had; null: unknown. Absent for the current time. */
+  readonly samples?: number | null;
+};
+
+const scrapeTargetAt = ({ scrapeUrl, firstError, ...target }: PastScrapeTarget): ShownScrapeTarget => ({
+  ...target,
+  discoveredLabels: {},
+  scrapeUrl: scrapeUrl ?? '',
+  globalUrl: scrapeUrl ?? '',
+  lastError: firstError ?? '',
+  scrapeTimeoutMs: null,
+});
+
+const NEVER = '0001-01-01T00:00:00Z';
+
+/** Unknown values of a past time are empty. */
+export const scrapeTargetDto = (target: ShownScrapeTarget): TargetsDto['data']['activeTargets'][number] => ({
+  discoveredLabels: { ...target.discoveredLabels },
+  labels: { ...target.labels },
+  scrapePool: target.scrapePool,
+  scrapeUrl: target.scrapeUrl,
+  globalUrl: target.globalUrl,
+  lastError: visible(target.lastError),
+  lastScrape: target.lastScrapeAt === null ? NEVER : iso(target.lastScrapeAt),
+  lastScrapeDuration: target.lastScrapeDurationMs / 1000,
+  lastScrapeSamples: target.samples,
+  health: target.health,
+  scrapeInterval: target.scrapeIntervalMs === null ? '' : formatDuration(target.scrapeIntervalMs),
+  scrapeTimeout: target.scrapeTimeoutMs === null ? '' : formatDuration(target.scrapeTimeoutMs),
+});
+
+/** The targets at a past time; null: now. */
+export const scrapeTargetsAt = async (
+  { scraping }: MetricServices,
+  at: Ms | null,
+): Promise<readonly ShownScrapeTarget[]> =>
+  at === null ? scraping.targets() : (await scraping.targetsAt(at)).map(scrapeTargetAt);

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
-
-import { answer, eventually, startQuorate } from '../testdata/quorate.ts';
-import { serveMetrics } from '../testdata/servers.ts';
 
 const seconds = Math.floor(Date.now() / 1000) - 10;
 const target = await serveMetrics(

@@ -5,12 +5,12 @@ import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { lengthOf, partsOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
-import { describeRejected } from '#lib/metrics/tsdb/ordered-writes.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
-import { live } from '../live.ts';
+import { describeRejected } from '../tsdb/ordered-writes.ts';
+import { live } from './services.ts';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 const TYPES = { protobuf: 'application/x-protobuf', json: 'application/json' } as const;

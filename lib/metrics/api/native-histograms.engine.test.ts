@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 
-import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
+import { EmbedSchema, NewSnippetSchema } from '#lib/api/schema-embed.ts';
+import { answer, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
 
-import { EmbedSchema, NewSnippetSchema } from '../schema-embed.ts';
-import { answer, eventually, read, startQuorate } from '../testdata/quorate.ts';
-import { serveMetrics } from '../testdata/servers.ts';
+import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
 
 const target = await serveMetrics(() => histogramBody(), PROTOBUF_TYPE);
 const quorate = await startQuorate({

@@ -9,12 +9,12 @@ import { after, test } from 'node:test';
 import { uncompress } from 'snappy';
 
 import { hasPeer } from '#bench/promql/peer.ts';
-import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
-import type { WrittenSeries } from '#lib/metrics/remote-write/write-request.ts';
+import { answer, eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
 import { runSync } from '#lib/model/task.ts';
 
-import { answer, eventually, send, startQuorate } from '../testdata/quorate.ts';
-import { serve, serveMetrics } from '../testdata/servers.ts';
+import { decodeWriteRequest } from '../remote-write/write-request.ts';
+import type { WrittenSeries } from '../remote-write/write-request.ts';
 
 let temperature = 1;
 const target = await serveMetrics(

@@ -5,13 +5,13 @@ import { z } from 'zod';
 
 import { iso } from '#lib/http/dto.ts';
 import { timeGrid, valuesOn } from '#lib/model/time-grid.ts';
+import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import type { ChartAnswer } from '#lib/query/service/queries.ts';
 
 import { embedProblem, frameOf } from './embed-options.ts';
 import type { EmbedOptions } from './embed-options.ts';
 import { live } from './live.ts';
 import type { EmbedOf } from './schema-embed.ts';
-import { MatrixSeriesSchema } from './schema.ts';
 
 const MAX_SERIES = 12;
 /** Classic histograms have one series for each bucket. */

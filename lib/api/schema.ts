@@ -400,27 +400,6 @@ export const TimelineSchema = z.object({
 });
 export type TimelineDto = z.infer<typeof TimelineSchema>;
 
-const seconds = z.number();
-/** One series in the `result` of `/api/v1/query_range`. Numbers and native histograms are listed apart. */
-export const MatrixSeriesSchema = z.object({
-  metric: z.record(z.string(), z.string()),
-  values: z.array(z.tuple([seconds, z.string()])).optional(),
-  histograms: z
-    .array(
-      z.tuple([
-        seconds,
-        z.object({
-          count: z.string(),
-          sum: z.string(),
-          /** Which bounds are included, the lower and the upper bound, and the count. */
-          buckets: z.array(z.tuple([z.number(), z.string(), z.string(), z.string()])).optional(),
-        }),
-      ]),
-    )
-    .optional(),
-});
-export type MatrixSeriesDto = z.infer<typeof MatrixSeriesSchema>;
-
 export const MAX_NODE_NAME = 200;
 const heartbeatBody = {
   incarnation: z.string().max(200).optional(),

@@ -9,6 +9,7 @@ import type { EventServices } from '#lib/events/api/services.ts';
 import { publishServices, runningServices, servicesOrNull } from '#lib/http/services.ts';
 import type { ServerServices } from '#lib/http/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
+import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { Sandbox } from '#lib/runtime/sandbox.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
@@ -19,7 +20,7 @@ import type { RemoteServices } from './services.ts';
 
 /** The services of all features. */
 export interface Engine
-  extends MetricServices, EventServices, AccountServices, ServerServices, RemoteServices {
+  extends QueryServices, MetricServices, EventServices, AccountServices, ServerServices, RemoteServices {
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { routes } from '#lib/api/api.ts';
-import { graphLinkRoutes } from '#lib/api/prometheus/graph-links.ts';
+import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
 import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
 
 import { guard } from './guard.ts';

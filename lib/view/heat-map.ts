@@ -1,5 +1,5 @@
-import type { MatrixSeriesDto } from '#lib/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { MatrixSeriesDto } from '#lib/query/api/schema.ts';
 
 /** How many observations had which values, over time. */
 export interface HeatMap {

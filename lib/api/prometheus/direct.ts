@@ -14,8 +14,7 @@ import { SMALL_BODY_BYTES } from '#lib/http/request.ts';
 import type { Description } from '#lib/http/route.ts';
 import { sendParts } from '#lib/http/send-parts.ts';
 import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from '#lib/metrics/api/write.ts';
-
-import { EVALUATIONS } from './query.ts';
+import { EVALUATIONS } from '#lib/query/api/query.ts';
 
 type Common = Readonly<Record<string, string>>;
 

@@ -12,8 +12,7 @@ import type { Parsed } from '#lib/http/query.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-
-import { NamedSelectorsSchema } from './selectors.ts';
+import { NamedSelectorsSchema } from '#lib/query/api/selectors.ts';
 
 const NEVER = '0001-01-01T00:00:00Z';
 

@@ -1,6 +1,6 @@
-import type { MatrixSeriesDto } from '#lib/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { MatrixSeriesDto } from '#lib/query/api/schema.ts';
 
 /** Requests to our own Prometheus API, with its texts converted to numbers. */
 

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { answer, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { openSampleReader } from '#lib/metrics/storage/reader.ts';
-
-import { answer, send, startQuorate } from '../testdata/quorate.ts';
 
 const MINUTE = 60_000;
 const end = Math.floor(Date.now() / MINUTE) * MINUTE - MINUTE;

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { NewTokenSchema } from '#lib/accounts/api/schema.ts';
-
-import { answer, assertRejected, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
+import { answer, assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 
 const quorate = await startQuorate({ config: 'auth: { accounts: true }\n' });
 after(quorate.stop);

@@ -1,12 +1,13 @@
 import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
 import { formatPlain } from '#lib/model/format-value.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-import { chainOf, isSetOp } from '#lib/query/promql/ast.ts';
-import type { DurationExpr, Expr, TimeShift, ValueType, VectorSelector } from '#lib/query/promql/ast.ts';
-import { typeOf } from '#lib/query/promql/check.ts';
-import { durationMs } from '#lib/query/promql/duration.ts';
-import { MAX_DEPTH, TOO_DEEP } from '#lib/query/promql/node.ts';
-import { signatureOf } from '#lib/query/promql/signature.ts';
+
+import { chainOf, isSetOp } from '../promql/ast.ts';
+import type { DurationExpr, Expr, TimeShift, ValueType, VectorSelector } from '../promql/ast.ts';
+import { typeOf } from '../promql/check.ts';
+import { durationMs } from '../promql/duration.ts';
+import { MAX_DEPTH, TOO_DEEP } from '../promql/node.ts';
+import { signatureOf } from '../promql/signature.ts';
 
 const TYPE_NAMES: Readonly<Record<ValueType, string>> = {
   scalar: 'scalar',

@@ -8,8 +8,8 @@ import { optional } from '#lib/http/prometheus/params.ts';
 import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
 import { selectorOf } from './selectors.ts';
+import { live } from './services.ts';
 
 /** The newest version that our responses were compared with. Clients choose features by it. */
 const PROMETHEUS_VERSION = '3.16.0';

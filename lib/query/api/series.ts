@@ -10,10 +10,10 @@ import { parseQuery } from '#lib/http/query.ts';
 import { queryOf } from '#lib/http/request.ts';
 import type { Route } from '#lib/http/route.ts';
 import { compareLabels, isLabelName } from '#lib/model/labels.ts';
-import { labelsJson } from '#lib/query/promql/json.ts';
 
-import { live } from '../live.ts';
+import { labelsJson } from '../promql/json.ts';
 import { NamedSelectorsSchema, SelectorsSchema } from './selectors.ts';
+import { live } from './services.ts';
 import { visibleSelectors } from './visible.ts';
 
 /**

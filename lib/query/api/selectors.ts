@@ -2,7 +2,8 @@ import { z } from 'zod';
 
 import { ApiError } from '#lib/http/prometheus/envelope.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-import { parsePromql, PromqlError, selectorError } from '#lib/query/promql/promql.ts';
+
+import { parsePromql, PromqlError, selectorError } from '../promql/promql.ts';
 
 const EMPTY = 'match[] must contain at least one non-empty matcher';
 

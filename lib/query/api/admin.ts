@@ -7,8 +7,8 @@ import { GO_BOOLEANS, optional, optionalTime } from '#lib/http/prometheus/params
 import { prometheusRoute } from '#lib/http/prometheus/route.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
-import { live } from '../live.ts';
 import { NamedSelectorsSchema } from './selectors.ts';
+import { live } from './services.ts';
 
 const assertEnabled = (): void => {
   if (!flags().adminApi) throw new ApiError('unavailable', 'admin APIs disabled', 500);

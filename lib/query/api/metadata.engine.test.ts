@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { engine } from '#lib/api/testdata/engine.ts';
+import { answer } from '#lib/api/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-
-import { engine } from '../testdata/engine.ts';
-import { answer } from '../testdata/quorate.ts';
 
 after(() => setEngine(engine));
 

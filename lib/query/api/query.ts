@@ -18,12 +18,12 @@ import { parseQuery } from '#lib/http/query.ts';
 import type { Parameters, Parsed } from '#lib/http/query.ts';
 import { formatInstant, formatValue } from '#lib/model/format-value.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { labelsJson } from '#lib/query/promql/json.ts';
-import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '#lib/query/promql/promql.ts';
-import type { QueryRequest, Shown } from '#lib/query/service/queries.ts';
 
-import { live } from '../live.ts';
-import { MatrixSeriesSchema } from '../schema.ts';
+import { labelsJson } from '../promql/json.ts';
+import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '../promql/promql.ts';
+import type { QueryRequest, Shown } from '../service/queries.ts';
+import { MatrixSeriesSchema } from './schema.ts';
+import { live } from './services.ts';
 import { syntaxTree } from './syntax-tree.ts';
 import { visibleQuery } from './visible.ts';
 

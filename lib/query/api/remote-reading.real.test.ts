@@ -4,10 +4,10 @@ import { test } from 'node:test';
 import { compress } from 'snappy';
 
 import { hasPeer } from '#bench/promql/peer.ts';
-import { startPrometheus } from '#lib/query/promql/testdata/installed-prometheus.ts';
+import { answer, eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
 
-import { answer, eventually, serveApi, startQuorate } from '../testdata/quorate.ts';
-import { serveMetrics } from '../testdata/servers.ts';
+import { startPrometheus } from '../promql/testdata/installed-prometheus.ts';
 
 interface Vector {
   readonly data: {

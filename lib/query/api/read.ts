@@ -9,7 +9,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { valuesInProtobuf } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 const PACKING = { encoding: 'snappy', maxBytes: 32 * 1024 * 1024, countValues: valuesInProtobuf } as const;
 

@@ -7,10 +7,10 @@ import { GO_BOOLEANS, optional, parseTime } from '#lib/http/prometheus/params.ts
 import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import type { Found, Search } from '#lib/query/service/search.ts';
 
-import { live } from '../live.ts';
+import type { Found, Search } from '../service/search.ts';
 import { SelectorsSchema } from './selectors.ts';
+import { live } from './services.ts';
 
 /** Prometheus's limits for its search. */
 const MAX_TERMS = 32;

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { parsePromql } from '#lib/query/promql/promql.ts';
-
+import { parsePromql } from '../promql/promql.ts';
 import { syntaxTree } from './syntax-tree.ts';
 
 const tree = (text: string) => JSON.parse(JSON.stringify(syntaxTree(parsePromql(text))));

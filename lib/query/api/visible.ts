@@ -3,7 +3,8 @@ import 'server-only';
 import { principal } from '#lib/http/principal.ts';
 import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
-import { parsePromql, printExpr, PromqlError, restrictExpr } from '#lib/query/promql/promql.ts';
+
+import { parsePromql, printExpr, PromqlError, restrictExpr } from '../promql/promql.ts';
 
 /** What series must have if the sender may read only one cluster; null: any. */
 const matcherOf = (): Matcher | null => {

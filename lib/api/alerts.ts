@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { stateOf } from '#lib/alerting/listing.ts';
 import type { Listed, ListedState } from '#lib/alerting/listing.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
@@ -24,7 +25,6 @@ import type { Version } from '#lib/storage/state/state-store.ts';
 
 import { live } from './live.ts';
 import type { AlertDto, AlertsDto } from './schema-alerts.ts';
-import { snapshot } from './snapshot.ts';
 
 const DAY_MS = 86_400_000;
 const LISTED_STATES = ['firing', 'pending', 'suppressed', 'resolved'] as const;
@@ -189,7 +189,7 @@ export const readAlerts = async (
   const { cluster, incident, lang } = query;
   const states: readonly ListedState[] = query.state ?? ACTIVE;
   const start = query.cursor ?? 0;
-  const now = snapshot(engine, query.at);
+  const now = alertSnapshot(engine, query.at);
   const { at } = await now.state();
   const lastDay = { from: at - DAY_MS, to: at };
   const asked = {

@@ -11,6 +11,7 @@ import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
 import { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
 import { accountRoutes } from '#lib/accounts/api/routes.ts';
 import { anonymous } from '#lib/accounts/principal.ts';
+import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
 import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
 import { eventRoutes } from '#lib/events/api/routes.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
@@ -66,6 +67,7 @@ export const routes: readonly Route[] = withFormerRoutes([
   ...stateRoutes,
   ...eventRoutes,
   ...targetRoutes,
+  ...heartbeatRoutes,
   ...metricRoutes,
   ...traceRoutes,
   ...logRoutes,

@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import type { EmbedContent } from '#lib/embeds/embeds.ts';
 import { alertScope, joinScopes, matchersScope, ruleScope } from '#lib/model/cluster-scope.ts';
 import type { ClusterScope, ClustersOfNode } from '#lib/model/cluster-scope.ts';
@@ -10,12 +11,11 @@ import { readIncident } from './incidents.ts';
 import { live } from './live.ts';
 import { readRule } from './rules.ts';
 import { matchersOf, silencesAt } from './silences.ts';
-import { snapshot } from './snapshot.ts';
 
 /** Finds the clusters that a change is about, for `clusterScope` of routes. */
 
 const readMemberships = async (): Promise<ClustersOfNode> => {
-  const { clusters } = await snapshot(live(), null).state();
+  const { clusters } = await alertSnapshot(live(), null).state();
   const memberships = Map.groupBy(
     [...clusters.values()].flatMap(({ status }) =>
       status.members.map(({ node }) => ({ node, id: status.id })),
@@ -30,7 +30,7 @@ export const scopeOfAlerts = async (ids: readonly string[]): Promise<ClusterScop
   const states = ['firing', 'pending', 'suppressed'] as const;
   const asked = { ids, cluster: null, incident: null, states, filter: '', limit: ids.length };
   const [{ alerts }, clustersOf] = await Promise.all([
-    snapshot(live(), null).alerts(asked),
+    alertSnapshot(live(), null).alerts(asked),
     readMemberships(),
   ]);
   const labelsOf = new Map(alerts.map(({ status }) => [status.id, status.labels]));

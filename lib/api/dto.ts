@@ -1,5 +1,6 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
+import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
@@ -21,7 +22,6 @@ import type {
   NodesDto,
   ReplicationGroupDto,
 } from './schema.ts';
-import type { State } from './snapshot.ts';
 
 /** Converts engine state to the API's types, in the user's language. All functions are pure. */
 

@@ -2,6 +2,9 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { readRecorded } from '#lib/detection/api/recorded-state.ts';
+import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
+import type { State } from '#lib/detection/api/state.ts';
 import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
 import type { Engine } from '#lib/engine/handle.ts';
@@ -25,13 +28,17 @@ import type { Ms } from '#lib/model/time.ts';
 import { readAlerts } from './alerts.ts';
 import { live } from './live.ts';
 import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema-incidents.ts';
-import { snapshot } from './snapshot.ts';
-import type { State } from './snapshot.ts';
 
 const INCIDENT_STATES = ['open', 'ending', 'closed'] as const;
 const MAX_HISTORY = 500;
 
 type Shown = IncidentStatus & Pick<Partial<ClosedIncident>, 'closedAt' | 'into'>;
+/** Incidents that aren't closed at a past time; null: now. */
+export const openIncidents = async (engine: Engine, at: Ms | null): Promise<readonly IncidentStatus[]> =>
+  at === null
+    ? (await engine.incidents.list()).open
+    : [...(await readRecorded(engine, at)).projection.incidents.values()];
+
 /** Incidents closed by `at`, newest first. */
 const closedBy = async (engine: Engine, at: Ms): Promise<ClosedIncident[]> => {
   const { events } = await eventsIn(engine, { from: null, to: at, kinds: ['incident.closed'] });
@@ -83,8 +90,8 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
   const engine = live();
   const states = new Set(query.state ?? INCIDENT_STATES);
   const start = query.cursor ?? 0;
-  const now = snapshot(engine, query.at);
-  const [state, lasting] = await Promise.all([now.state(), now.incidents()]);
+  const now = nodeSnapshot(engine, query.at);
+  const [state, lasting] = await Promise.all([now.state(), openIncidents(engine, query.at)]);
   const closed = states.has('closed') ? await closedBy(engine, state.at) : [];
   const open = lasting.toSorted(
     (a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null) || b.since - a.since,
@@ -323,8 +330,8 @@ export const readIncident = async (
   { at, lang }: { readonly at: Ms | null; readonly lang: Lang },
 ): Promise<IncidentPageDto> => {
   const engine = live();
-  const now = snapshot(engine, at);
-  const [state, open] = await Promise.all([now.state(), now.incidents()]);
+  const now = nodeSnapshot(engine, at);
+  const [state, open] = await Promise.all([now.state(), openIncidents(engine, at)]);
   const incident: Shown | undefined =
     open.find((each) => each.id === id) ?? (await closedBy(engine, state.at)).find((each) => each.id === id);
   if (incident === undefined) throw new Problem('not-found', `no incident has the number ${id}`);
@@ -332,7 +339,7 @@ export const readIncident = async (
   const around =
     incident.closedAt === undefined
       ? state
-      : { ...state, clusters: (await snapshot(engine, incident.closedAt).state()).clusters };
+      : { ...state, clusters: (await nodeSnapshot(engine, incident.closedAt).state()).clusters };
   const { events, isCut } = await historyOf(engine, incident, around);
   return {
     ...incidentDto(incident, around, lang),

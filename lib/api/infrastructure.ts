@@ -1,5 +1,7 @@
 import 'server-only';
 
+import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
+import type { State } from '#lib/detection/api/state.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
@@ -10,8 +12,6 @@ import { workloadId } from '#lib/infrastructure/workloads.ts';
 
 import { live } from './live.ts';
 import type { InfrastructureDto } from './schema-infrastructure.ts';
-import { snapshot } from './snapshot.ts';
-import type { State } from './snapshot.ts';
 
 export const INFRASTRUCTURE_QUERY = {
   ...AT,
@@ -39,7 +39,7 @@ export const readInfrastructure = async (
   query: Parsed<typeof INFRASTRUCTURE_QUERY>,
 ): Promise<InfrastructureDto> => {
   const engine = live();
-  const state = await snapshot(engine, query.at).state();
+  const state = await nodeSnapshot(engine, query.at).state();
   const { at, hosts, workloads, pods, calls, counts } = await engine.infrastructure.read(
     query.at,
     selectedBy(query, state),

@@ -1,3 +1,5 @@
+import type { ShownHeartbeatTarget } from '#lib/detection/api/snapshot.ts';
+import type { ShownMonitor } from '#lib/detection/api/state.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
@@ -9,7 +11,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 
 import type { HeartbeatTargetsDto, StatusDto } from './schema.ts';
-import type { Health, ShownHeartbeatTarget, ShownMonitor } from './snapshot.ts';
+import type { Health } from './snapshot.ts';
 
 /** Converts the monitor's own status and its targets to the API's types, in the user's language. */
 

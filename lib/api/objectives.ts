@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { eventsOf } from '#lib/alerting/objectives/objective.ts';
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
 import type { RulesView } from '#lib/alerting/service/services.ts';
@@ -11,7 +12,6 @@ import type { Version } from '#lib/storage/state/state-store.ts';
 
 import { live } from './live.ts';
 import type { ObjectiveDraftDto, ObjectiveDto, ObjectivePreviewDto } from './schema-objectives.ts';
-import { snapshot } from './snapshot.ts';
 
 const QUERY_MS = 8000;
 
@@ -39,7 +39,10 @@ export const readObjectives = async (
   only: string | null = null,
 ): Promise<ObjectiveDto[]> => {
   const engine = live();
-  const [versions, rules] = await Promise.all([engine.rules.objectives(at), snapshot(engine, at).rules()]);
+  const [versions, rules] = await Promise.all([
+    engine.rules.objectives(at),
+    alertSnapshot(engine, at).rules(),
+  ]);
   const objectives: ObjectiveDto[] = [];
   // One at a time, so that they don't fill the queue of queries.
   for (const version of versions.toSorted((a, b) => a.id.localeCompare(b.id)))

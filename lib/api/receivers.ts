@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { formShape } from '#lib/alerting/receivers/receiver-type.ts';
 import type { ReceiverType } from '#lib/alerting/receivers/receiver-type.ts';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
@@ -23,7 +24,6 @@ import type {
   ReceiversDto,
   ReceiverTestDto,
 } from './schema-alerts.ts';
-import { snapshot } from './snapshot.ts';
 
 const receiverDto = ({ id, source, version, draft, waiting, last }: ReceiverView): ReceiverDto => ({
   id,
@@ -62,7 +62,7 @@ export const receiverForms = RECEIVER_TYPES.map(formOf);
 
 /** Returns the current receivers, or those at a past time. */
 export const readReceivers = async (at: Ms | null): Promise<ReceiversDto> => {
-  const receivers = await snapshot(live(), at).receivers();
+  const receivers = await alertSnapshot(live(), at).receivers();
   return { receivers: receivers.map(receiverDto), ...(at === null ? await live().receivers.coverage() : {}) };
 };
 

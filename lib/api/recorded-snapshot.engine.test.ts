@@ -3,15 +3,18 @@ import { test } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event } from '#lib/model/event.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { scrapeTargetsAt } from '#lib/metrics/api/scrape-targets.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { openIncidents } from './incidents.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
+import { addedTargetsAt } from './targets.ts';
 import { engine as idle } from './testdata/engine.ts';
 
 const AT = Date.parse('2026-01-31T12:00:00Z');
@@ -79,7 +82,15 @@ const recorded = (
         .filter(({ at }) => at >= from && at <= to),
   };
   const engine: Engine = { ...idle, past, history: { ...idle.history, ...history }, ...parts };
-  return { shown: snapshot(engine, AT), reads };
+  return {
+    shown: {
+      ...snapshot(engine, AT),
+      scrapeTargets: () => scrapeTargetsAt(engine, AT),
+      incidents: () => openIncidents(engine, AT),
+      addedTargets: () => addedTargetsAt(engine, AT),
+    },
+    reads,
+  };
 };
 
 test('the page of a node has the measurements that are stored, and what is unknown stays unknown', async () => {

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { conditionsOf } from '#lib/alerting/rules/conditions.ts';
 import { groupKey } from '#lib/alerting/rules/rule.ts';
 import type { GroupSettings, RuleDraft } from '#lib/alerting/rules/rule.ts';
@@ -30,10 +31,9 @@ import type {
   RulesDto,
   RuleVersionsDto,
 } from './schema-rules.ts';
-import { snapshot } from './snapshot.ts';
 
 export const readRules = async (past: Ms | null): Promise<RulesDto> => {
-  const { at, groups, problems } = await snapshot(live(), past).rules();
+  const { at, groups, problems } = await alertSnapshot(live(), past).rules();
   return {
     at: iso(at),
     groups: groups.map((group) => ({
@@ -55,7 +55,7 @@ const find = async (
   id: string,
   at: Ms | null = null,
 ): Promise<{ group: RuleGroupView; view: RuleView }> => {
-  const { groups } = await snapshot(engine, at).rules();
+  const { groups } = await alertSnapshot(engine, at).rules();
   for (const group of groups) {
     const view = group.rules.find(({ rule }) => rule.id === id);
     if (view !== undefined) return { group, view };

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { MatcherError } from '#lib/alerting/notify/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
 import { SILENCE_STATES, silenceMatchers, silenceState } from '#lib/alerting/silences/silence.ts';
@@ -18,7 +19,6 @@ import type { Version } from '#lib/storage/state/state-store.ts';
 
 import { live } from './live.ts';
 import type { SilenceDraftSchema, SilenceDto, SilencePreviewDto, SilencesDto } from './schema-alerts.ts';
-import { snapshot } from './snapshot.ts';
 
 const PREVIEWED = 100;
 
@@ -45,7 +45,7 @@ const inOrder = (at: Ms) => {
 
 /** Returns the current silences, or those at a past time, in the order of Alertmanager. */
 export const silencesAt = async (at: Ms | null): Promise<readonly Version<SilenceDraft>[]> =>
-  (await snapshot(live(), at).objects('silences')).toSorted(inOrder(at ?? Date.now()));
+  (await alertSnapshot(live(), at).objects('silences')).toSorted(inOrder(at ?? Date.now()));
 
 export const readSilences = async (past: Ms | null): Promise<SilencesDto> => {
   const silences = await silencesAt(past);

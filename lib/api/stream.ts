@@ -1,5 +1,6 @@
 import 'server-only';
 
+import type { State } from '#lib/detection/api/state.ts';
 import type { LiveNode } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
@@ -20,7 +21,7 @@ import { sortClusters, stripsOrNone } from './read.ts';
 import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import { snapshot } from './snapshot.ts';
-import type { Snapshot, State } from './snapshot.ts';
+import type { Snapshot } from './snapshot.ts';
 
 const STRIPS_MS: Ms = 10_000;
 const STATUS_MS: Ms = 1000;

@@ -2,14 +2,17 @@ import 'server-only';
 
 import { NO_FILE } from '#lib/config/reading.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
+import type { Engine } from '#lib/engine/handle.ts';
+import { eventsIn } from '#lib/events/api/read-events.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
-import type { TargetEdit } from '#lib/targets/added-targets.ts';
+import type { AddedTarget, TargetEdit } from '#lib/targets/added-targets.ts';
 import type { Credentials } from '#lib/targets/credentials.ts';
+import { removedTargetAt } from '#lib/targets/past-added-targets.ts';
 
 import { live } from './live.ts';
 import type {
@@ -18,8 +21,6 @@ import type {
   ConfigCheckDto,
   WatchRequestDto,
 } from './schema-settings.ts';
-import { snapshot } from './snapshot.ts';
-import type { ShownAddedTarget } from './snapshot.ts';
 
 /** The names of all systems that Quorate knows. */
 export const systemNames = (): readonly string[] => SYSTEMS.map(({ name }) => name);
@@ -84,7 +85,7 @@ const addedTargetDto = ({
 });
 
 export const readAddedTargets = async (at: Ms | null): Promise<AddedTargetsDto> => {
-  const targets = await snapshot(live(), at).addedTargets();
+  const targets = await addedTargetsAt(live(), at);
   return { targets: targets.map(addedTargetDto) };
 };
 
@@ -151,4 +152,18 @@ export const checkConfig = async (text: string): Promise<ConfigCheckDto> => {
     })),
     undiscovered: [...undiscovered],
   };
+};
+
+export type ShownAddedTarget = AddedTarget & { readonly error?: string | null };
+
+/** Targets that were added in the UI, at a past time; null: now. */
+export const addedTargetsAt = async (engine: Engine, at: Ms | null): Promise<readonly ShownAddedTarget[]> => {
+  if (at === null) return engine.targets.list();
+  const { events } = await eventsIn(engine, {
+    from: at + 1,
+    to: null,
+    kinds: ['target.changed'],
+    order: 'oldest',
+  });
+  return removedTargetAt(engine.targets.list(), events);
 };

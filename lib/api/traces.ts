@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
@@ -24,7 +25,6 @@ import type {
   TracesDto,
   TraceSummaryDto,
 } from './schema-traces.ts';
-import { snapshot } from './snapshot.ts';
 
 /** Failed traces that are analysed for the sentence above a list. */
 const ANALYSED_TRACES = 20;
@@ -199,7 +199,7 @@ const DETECTED_AFTER_MS = 10_000;
 /** The nodes of a trace that were recognized as down or suspect by its end or soon after. */
 const awayAt = async (nodes: readonly string[], at: Ms): Promise<string[]> => {
   const by = at + DETECTED_AFTER_MS;
-  const state = await promptOr(snapshot(live(), by < Date.now() ? by : null).state(), null);
+  const state = await promptOr(nodeSnapshot(live(), by < Date.now() ? by : null).state(), null);
   return nodes.filter((node) => {
     const known = state?.nodes.get(node)?.status.state;
     return known === 'down' || known === 'suspect';

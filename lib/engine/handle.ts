@@ -4,6 +4,7 @@ import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
 import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
 import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
+import type { DetectionServices } from '#lib/detection/api/services.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
 import type { EventServices } from '#lib/events/api/services.ts';
 import { publishServices, runningServices, servicesOrNull } from '#lib/http/services.ts';
@@ -20,7 +21,14 @@ import type { RemoteServices } from './services.ts';
 
 /** The services of all features. */
 export interface Engine
-  extends QueryServices, MetricServices, EventServices, AccountServices, ServerServices, RemoteServices {
+  extends
+    DetectionServices,
+    QueryServices,
+    MetricServices,
+    EventServices,
+    AccountServices,
+    ServerServices,
+    RemoteServices {
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];

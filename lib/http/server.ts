@@ -5,6 +5,7 @@ import type { Duplex } from 'node:stream';
 
 import type { Ms } from '#lib/model/time.ts';
 import { closeIfScarce, limitConnections } from '#lib/runtime/file-reserve.ts';
+import { perProcess } from '#lib/runtime/per-process.ts';
 
 const HEADERS_TIMEOUT_MS: Ms = 15_000;
 /** For a whole request with its body: 4 MiB, the largest body that a handler reads, at 1 Mbit/s. */
@@ -23,10 +24,7 @@ const MAX_CONNECTIONS = 12_000;
  */
 const FORBIDDEN_METHODS = new Set(['CONNECT', 'TRACE', 'TRACK']);
 
-const KEY = Symbol.for('quorate.http-response');
-type Slot = { [KEY]?: AsyncLocalStorage<ServerResponse> };
-const slot = globalThis as typeof globalThis & Slot; // one per process, even if the bundler copies this module
-const responses = (slot[KEY] ??= new AsyncLocalStorage());
+const responses = perProcess('http-response', new AsyncLocalStorage<ServerResponse>());
 
 /**
  * Limits the resources that slow and idle clients can hold, and provides each request's `ServerResponse`.

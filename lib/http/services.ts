@@ -1,5 +1,6 @@
 import type { ConfigStatus } from '#lib/config/config-status.ts';
 import type { Labels } from '#lib/model/labels.ts';
+import { perProcess } from '#lib/runtime/per-process.ts';
 
 import { Problem } from './problem.ts';
 
@@ -18,17 +19,15 @@ export interface ServerServices {
   readonly stopping: AbortSignal;
 }
 
-// In `globalThis`, because the server and the pages each have a copy of this module.
-const KEY = Symbol.for('quorate.engine');
-const slot = globalThis as typeof globalThis & { [KEY]?: ServerServices };
+const slot = perProcess<{ engine?: ServerServices }>('engine', {});
 
 export const publishServices = (services: ServerServices): void => {
-  slot[KEY] = services;
+  slot.engine = services;
 };
 
 /** The running engine; null before it has started, and during a build. */
 export const servicesOrNull = <Services extends ServerServices = ServerServices>(): Services | null =>
-  (slot[KEY] as Services | undefined) ?? null; // an `Engine` was published
+  (slot.engine as Services | undefined) ?? null; // an `Engine` was published
 
 /** The running engine. @throws Problem `not-ready` */
 export const runningServices = <Services extends ServerServices = ServerServices>(): Services => {

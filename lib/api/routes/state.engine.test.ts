@@ -3,10 +3,12 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
+import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
+
+import { SavedViewSchema, SavedViewsSchema, SearchSchema } from '../schema-search.ts';
 import {
   ClusterSchema,
   ClustersSchema,
-  HeartbeatBatchAnswerSchema,
   HeartbeatTargetsSchema,
   NodeSchema,
   NodesSchema,
@@ -14,7 +16,6 @@ import {
   TimelineSchema,
 } from '../schema.ts';
 import type { ClusterDto, NodesDto } from '../schema.ts';
-import { SavedViewSchema, SavedViewsSchema, SearchSchema } from '../schema-search.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import { startRaft } from '../testdata/servers.ts';
 

@@ -3,13 +3,14 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { AddedTargetsSchema, AddressReportSchema, ConfigCheckSchema } from '../schema-settings.ts';
 import type { AddedTargetsDto } from '../schema-settings.ts';
-import { HeartbeatBatchAnswerSchema, NodeSchema, NodesSchema } from '../schema.ts';
+import { NodeSchema, NodesSchema } from '../schema.ts';
 import type { NodeDto } from '../schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import type { Sent } from '../testdata/quorate.ts';

@@ -1,7 +1,6 @@
 import 'server-only';
 
-import { Problem } from '#lib/http/problem.ts';
-import { AT, text } from '#lib/http/query.ts';
+import { AT } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
 import { live } from '../live.ts';
@@ -16,13 +15,6 @@ import {
   WatchRequestSchema,
 } from '../schema-settings.ts';
 import {
-  HeartbeatBatchAnswerSchema,
-  HeartbeatBatchSchema,
-  HeartbeatSchema,
-  MAX_NODE_NAME,
-} from '../schema.ts';
-import type { PushedHeartbeat } from '../schema.ts';
-import {
   addTarget,
   checkConfig,
   editTarget,
@@ -31,17 +23,6 @@ import {
   removeTarget,
   restoreTarget,
 } from '../targets.ts';
-
-const JOB = { job: text('the push job, where the token does not say which one') };
-
-const arrived = (node: string, heartbeat: PushedHeartbeat) => ({
-  node,
-  incarnation: heartbeat.incarnation ?? null,
-  seq: heartbeat.seq ?? null,
-  intervalMs: heartbeat.intervalMs ?? null,
-  labels: heartbeat.labels ?? {},
-  arrivedAt: Date.now(),
-});
 
 export const targetRoutes = [
   route('get /api/targets', {
@@ -110,31 +91,6 @@ export const targetRoutes = [
           lost: lost.map(([reason, count]) => ({ reason, count })),
         })),
       };
-    },
-  }),
-  route('post /api/heartbeats', {
-    summary: 'A batch of pushed heartbeats; carries the token of a push job as `Authorization: Bearer`',
-    access: 'push',
-    query: JOB,
-    body: HeartbeatBatchSchema,
-    answer: HeartbeatBatchAnswerSchema,
-    handle: async ({ body, jobs }) => {
-      const heartbeats = body.map((heartbeat) => arrived(heartbeat.node, heartbeat));
-      const { accepted, rejected } = await live().detection.push(heartbeats, jobs);
-      return { accepted, rejected: [...rejected] };
-    },
-  }),
-  route('post /api/heartbeats/{node}', {
-    summary: 'One pushed heartbeat; carries the token of a push job as `Authorization: Bearer`',
-    access: 'push',
-    query: JOB,
-    body: HeartbeatSchema,
-    handle: async ({ params: { node }, body, jobs }) => {
-      if (node.length > MAX_NODE_NAME)
-        throw new Problem('bad-request', `the name of a node is ${MAX_NODE_NAME} characters at most`, 'node');
-      const { rejected } = await live().detection.push([arrived(node, body)], jobs);
-      const [first] = rejected;
-      if (first !== undefined) throw new Problem('conflict', first.message, first.code);
     },
   }),
 ];

@@ -2,9 +2,6 @@ import 'server-only';
 
 import { headingsOf } from '#lib/consensus/headings.ts';
 import type { PeerLiveness } from '#lib/consensus/member-numbers.ts';
-import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
-import type { LiveCluster, LiveNode, NodeDetail } from '#lib/detection/live.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { projectionFromJson } from '#lib/events/projection.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
@@ -12,7 +9,10 @@ import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 
-import type { State } from './snapshot.ts';
+import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
+import type { LiveCluster, LiveNode, NodeDetail } from '../live.ts';
+import type { DetectionServices } from './services.ts';
+import type { State } from './state.ts';
 
 const HISTORY_MS = 5 * 60_000;
 const SPARK_STEPS = 60;
@@ -161,8 +161,11 @@ const clusterAt = (
 };
 
 /** φ of a node over the five minutes before `at`. */
-export const phiHistory = (engine: Engine, node: NodeId, at: Ms): Promise<NodeDetail['phiHistory']> =>
-  engine.past.phi(node, at - HISTORY_MS, at);
+export const phiHistory = (
+  engine: DetectionServices,
+  node: NodeId,
+  at: Ms,
+): Promise<NodeDetail['phiHistory']> => engine.past.phi(node, at - HISTORY_MS, at);
 
 /**
  * φ in equal steps up to `at`. Each sample covers the time since the previous one; steps without a sample are null.
@@ -179,7 +182,7 @@ const sparkOf = (history: NodeDetail['phiHistory'], at: Ms): (number | null)[] =
 };
 
 const mostSuspectAt = async (
-  engine: Engine,
+  engine: DetectionServices,
   { members }: ClusterStatus,
   nodes: ReadonlyMap<NodeId, LiveNode>,
   at: Ms,
@@ -199,7 +202,7 @@ export interface Recorded {
   readonly numbers: PastNumbers;
 }
 
-const read = async (engine: Engine, at: Ms): Promise<Recorded> => {
+const read = async (engine: DetectionServices, at: Ms): Promise<Recorded> => {
   const [json, numbers] = await Promise.all([engine.history.projectionAt(at), engine.past.numbers(at)]);
   const projection = projectionFromJson(json);
   const nodes = nodesAt(projection, numbers, at);
@@ -219,7 +222,7 @@ const read = async (engine: Engine, at: Ms): Promise<Recorded> => {
 const reading = new Map<Ms, Promise<Recorded>>();
 
 /** Reads the state at a past time. The requests of a page arrive together, so they share one read. */
-export const readRecorded = (engine: Engine, at: Ms): Promise<Recorded> => {
+export const readRecorded = (engine: DetectionServices, at: Ms): Promise<Recorded> => {
   const pending = reading.get(at) ?? read(engine, at).finally(() => reading.delete(at));
   reading.set(at, pending);
   return pending;

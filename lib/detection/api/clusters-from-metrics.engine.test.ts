@@ -3,10 +3,10 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { AddressReportSchema } from './schema-settings.ts';
-import { ClusterSchema, ClustersSchema } from './schema.ts';
-import { eventually, read, startQuorate } from './testdata/quorate.ts';
-import { serve } from './testdata/servers.ts';
+import { AddressReportSchema } from '#lib/api/schema-settings.ts';
+import { ClusterSchema, ClustersSchema } from '#lib/api/schema.ts';
+import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
 
 const becomes = (id: string, level: string, members = 3): Promise<unknown> =>
   eventually(`${id} is ${level}`, async () => {

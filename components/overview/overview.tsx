@@ -24,7 +24,7 @@ import { Headings } from '#components/topology/headings.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/api/schema.ts';
-import type { InfrastructureDto } from '#lib/api/schema-infrastructure.ts';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';
 import { ClusterTable } from './cluster-table.tsx';

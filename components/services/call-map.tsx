@@ -3,7 +3,7 @@ import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { CallDto, WorkloadDto } from '#lib/api/schema-infrastructure.ts';
+import type { CallDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { layoutCalls } from '#lib/view/topology/call-layout.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';

@@ -3,7 +3,7 @@ import { Table } from '#components/marks/table.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { CallDto } from '#lib/api/schema-infrastructure.ts';
+import type { CallDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 

@@ -2,7 +2,7 @@ import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { HostDto } from '#lib/api/schema-infrastructure.ts';
+import type { HostDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText } from '#lib/view/format/number.ts';
 
 /** From here on, a resource is nearly exhausted. */

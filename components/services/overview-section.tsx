@@ -3,7 +3,7 @@ import { SERVICES_HREF } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { InfrastructureDto } from '#lib/api/schema-infrastructure.ts';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 
 import { CallTable } from './call-table.tsx';
 import { HostTable } from './host-table.tsx';

@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { WorkloadDto } from '#lib/api/schema-infrastructure.ts';
+import type { WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 
 /** How Kubernetes writes the kinds of workloads, in every language. */
 export const KIND_NAMES = {

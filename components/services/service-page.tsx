@@ -9,7 +9,7 @@ import { Headline, Lead } from '#components/shell/headline.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { InfrastructureDto } from '#lib/api/schema-infrastructure.ts';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { CallMap } from './call-map.tsx';

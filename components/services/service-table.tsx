@@ -3,7 +3,7 @@ import { Table } from '#components/marks/table.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { WorkloadDto } from '#lib/api/schema-infrastructure.ts';
+import type { WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { KIND_NAMES, Replicas } from './replicas.tsx';

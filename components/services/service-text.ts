@@ -1,5 +1,5 @@
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import type { CallDto, InfrastructureDto, WorkloadDto } from '#lib/api/schema-infrastructure.ts';
+import type { CallDto, InfrastructureDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 
 /** Returns a function that writes what is wrong with services, worst first; empty: nothing. */
 export const useTroubleText = (): ((

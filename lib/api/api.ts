@@ -19,6 +19,7 @@ import { openApi } from '#lib/http/openapi.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { respond, route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
+import { infrastructureRoutes } from '#lib/infrastructure/api/routes.ts';
 import { importRoutes } from '#lib/metrics/api/import-routes.ts';
 import { otlpRoutes } from '#lib/metrics/api/otlp.ts';
 import { metricRoutes } from '#lib/metrics/api/routes.ts';
@@ -65,6 +66,7 @@ let document: Record<string, unknown> | null = null;
 export const routes: readonly Route[] = withFormerRoutes([
   ...searchRoutes,
   ...stateRoutes,
+  ...infrastructureRoutes,
   ...eventRoutes,
   ...targetRoutes,
   ...heartbeatRoutes,

@@ -8,7 +8,6 @@ import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.
 import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/node.ts';
 
-import { INFRASTRUCTURE_QUERY, readInfrastructure } from '../infrastructure.ts';
 import { live } from '../live.ts';
 import {
   readCluster,
@@ -21,7 +20,6 @@ import {
   readTimeline,
   SORT_NAMES,
 } from '../read.ts';
-import { InfrastructureSchema } from '../schema-infrastructure.ts';
 import {
   ClusterSchema,
   ClustersSchema,
@@ -91,12 +89,6 @@ export const stateRoutes = [
     query: { ...LANG, ...AT },
     answer: NodeSchema,
     handle: ({ params, query, lang }) => readNode(params.node, { lang, at: query.at }),
-  }),
-  route('get /api/infrastructure', {
-    summary: 'Hosts, workloads and the calls between them, from metrics; worst first',
-    query: INFRASTRUCTURE_QUERY,
-    answer: InfrastructureSchema,
-    handle: ({ query }) => readInfrastructure(query),
   }),
   route('get /api/timeline', {
     summary: 'Lanes of level, state, role and alert over a range',

@@ -1,4 +1,4 @@
-import type { CallDto, WorkloadDto } from '#lib/api/schema-infrastructure.ts';
+import type { CallDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import type { Level } from '#lib/model/node.ts';
 
 /** One workload, or a service that no workload responds for, with the calls that it is part of. */

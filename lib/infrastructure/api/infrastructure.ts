@@ -6,12 +6,12 @@ import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
-import { isFailing } from '#lib/infrastructure/infrastructure.ts';
-import type { Selected } from '#lib/infrastructure/infrastructure.ts';
-import { workloadId } from '#lib/infrastructure/workloads.ts';
 
-import { live } from './live.ts';
-import type { InfrastructureDto } from './schema-infrastructure.ts';
+import { isFailing } from '../infrastructure.ts';
+import type { Selected } from '../infrastructure.ts';
+import { workloadId } from '../workloads.ts';
+import type { InfrastructureDto } from './schema.ts';
+import { live } from './services.ts';
 
 export const INFRASTRUCTURE_QUERY = {
   ...AT,

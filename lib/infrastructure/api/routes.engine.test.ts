@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { istioMetrics } from '#lib/infrastructure/testdata/istio.ts';
+import { assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
 
-import { InfrastructureSchema } from '../schema-infrastructure.ts';
-import { assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
-import { serveMetrics } from '../testdata/servers.ts';
+import { istioMetrics } from '../testdata/istio.ts';
+import { InfrastructureSchema } from './schema.ts';
 
 let requests = 0;
 const exporter = await serveMetrics(() => {

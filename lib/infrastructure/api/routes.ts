@@ -1,0 +1,13 @@
+import { route } from '#lib/http/route.ts';
+
+import { INFRASTRUCTURE_QUERY, readInfrastructure } from './infrastructure.ts';
+import { InfrastructureSchema } from './schema.ts';
+
+export const infrastructureRoutes = [
+  route('get /api/infrastructure', {
+    summary: 'Hosts, workloads and the calls between them, from metrics; worst first',
+    query: INFRASTRUCTURE_QUERY,
+    answer: InfrastructureSchema,
+    handle: ({ query }) => readInfrastructure(query),
+  }),
+];

@@ -3,7 +3,7 @@ import path from 'node:path';
 
 import { chromium } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ClusterDto, ClustersDto, FaultRequest, StatusDto } from '#lib/api/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';

@@ -6,8 +6,8 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
-import type { RulesDto } from '#lib/api/schema-rules.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { StatusDto } from '#lib/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';

@@ -4,8 +4,9 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import type { AlertsDto, ReceiverDto } from '#lib/api/schema-alerts.ts';
-import type { RuleDto } from '#lib/api/schema-rules.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
 import type { ClustersDto, DemoDto, NodesDto } from '#lib/api/schema.ts';
 import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { IncidentsDto } from '#lib/api/schema-incidents.ts';
 import type { ClusterDto, NodeDto } from '#lib/api/schema.ts';
 import { outage } from '#lib/api/testdata/outage.ts';

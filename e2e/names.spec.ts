@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 
 import { expect, test } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NewSnippetDto } from '#lib/api/schema-embed.ts';
 import type { NodesDto } from '#lib/api/schema.ts';
 

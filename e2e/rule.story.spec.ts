@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import type { AlertsDto, ReceiversDto } from '#lib/api/schema-alerts.ts';
-import type { RulesDto } from '#lib/api/schema-rules.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
+import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { TimelineDto } from '#lib/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 

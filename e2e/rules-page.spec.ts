@@ -3,7 +3,12 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import type { RuleDto, RuleGroupDto, RuleGroupVersionsDto, RulesDto } from '#lib/api/schema-rules.ts';
+import type {
+  RuleDto,
+  RuleGroupDto,
+  RuleGroupVersionsDto,
+  RulesDto,
+} from '#lib/alerting/rules/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';

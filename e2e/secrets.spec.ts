@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import type { ReceiverDto } from '#lib/api/schema-alerts.ts';
+import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import { serveWebhook } from '#lib/api/testdata/servers.ts';
 
 import { faultsOf } from './accessibility.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NodesDto, StatusDto } from '#lib/api/schema.ts';
 
 import { eventually, startProduct } from './product.ts';

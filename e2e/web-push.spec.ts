@@ -1,7 +1,8 @@
 import { expect, test } from '@playwright/test';
 
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { startPushService } from '#lib/alerting/receivers/testdata/push-service.ts';
-import type { AlertsDto, SilencesDto } from '#lib/api/schema-alerts.ts';
+import type { SilencesDto } from '#lib/alerting/silences/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually, startProduct } from './product.ts';

@@ -90,8 +90,8 @@ test('browser code imports the types of routes, but not the routes', () => {
     'lib/api/client.ts':
       "import type { alertRoutes } from './routes/alerts.ts';\nexport type A = typeof alertRoutes;\n",
     'components/address.ts': "import '#lib/api/client.ts';\n",
-    'components/route.ts': "import '#lib/api/routes/alerts.ts';\n",
-    'lib/view/client/route.ts': "import '#lib/api/routes/alerts.ts';\n",
+    'components/route.ts': "import '#lib/alerting/api/routes.ts';\n",
+    'lib/view/client/route.ts': "import '#lib/alerting/api/routes.ts';\n",
   });
   assert.ok(!report.includes('lib/api/client.ts') && !report.includes('components/address.ts'), report);
   assert.ok(report.includes('components/route.ts') && report.includes('lib/view/client/route.ts'), report);

@@ -1,5 +1,5 @@
-import type { ReceiversDto } from '#lib/api/schema-alerts.ts';
-import type { RulesDto } from '#lib/api/schema-rules.ts';
+import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
+import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
 
 import type { Product } from '../../e2e/product.ts';

@@ -1,4 +1,4 @@
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 
 import { valuesBetween } from './truth.ts';
 import type { Truth } from './truth.ts';

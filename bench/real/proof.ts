@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ClusterDto, ClustersDto } from '#lib/api/schema.ts';
 
 import type { Ms } from '#lib/model/time.ts';

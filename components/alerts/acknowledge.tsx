@@ -9,7 +9,7 @@ import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { request } from '#lib/view/client/http.ts';
 

@@ -1,7 +1,7 @@
 import { Marked } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { AcknowledgedBy } from './acknowledge.tsx';

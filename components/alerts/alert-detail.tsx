@@ -6,7 +6,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { isRunbookUrl } from '#lib/model/rule-annotations.ts';
 

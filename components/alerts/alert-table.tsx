@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import { valueText } from '#lib/view/format/number.ts';
 
 import { AcknowledgeButton, AcknowledgedBy } from './acknowledge.tsx';

@@ -19,7 +19,7 @@ import { SearchBox } from '#components/shell/search-box.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { AlertDto, AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
 import { alertFilter } from '#lib/model/alert-filter.ts';
 import type { AlertFilter } from '#lib/model/alert-filter.ts';
 import type { Ms } from '#lib/model/time.ts';

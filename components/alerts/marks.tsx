@@ -1,7 +1,7 @@
 import { Marked } from '#components/marks/glyphs.tsx';
 import { Count } from '#components/marks/state.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 
 /** The most important fact about an alert: its severity while it fires, otherwise its state. */
 const kindOf = ({ state, severity }: Pick<AlertDto, 'state' | 'severity'>) =>

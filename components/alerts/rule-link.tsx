@@ -1,6 +1,6 @@
 import { ruleHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 
 /** A link to the rule of an alert. Other programs have their own pages for theirs, or none. */
 export const RuleLink = ({

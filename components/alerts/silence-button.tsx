@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 
 import { SilenceDrawer } from './silence-form.tsx';
 import { useAlertRights } from './use-alert-rights.ts';

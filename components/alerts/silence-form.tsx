@@ -11,7 +11,7 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { SilenceDraftDto, SilenceDto, SilencePreviewDto } from '#lib/api/schema-alerts.ts';
+import type { SilenceDraftDto, SilenceDto, SilencePreviewDto } from '#lib/alerting/silences/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { localInput } from '#lib/view/format/time.ts';
 

@@ -10,8 +10,9 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { SilenceDraftDto, SilenceDto } from '#lib/alerting/silences/api/schema.ts';
 import { address } from '#lib/api/client.ts';
-import type { AlertsDto, SilenceDraftDto, SilenceDto } from '#lib/api/schema-alerts.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { SilenceButton } from './silence-button.tsx';

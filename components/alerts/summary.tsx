@@ -2,7 +2,7 @@ import { Lead } from '#components/shell/headline.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { AlertCount } from './marks.tsx';

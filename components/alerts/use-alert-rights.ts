@@ -1,6 +1,7 @@
 import { useRights } from '#components/accounts/rights.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import type { AlertDto, SilenceDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
+import type { SilenceDto } from '#lib/alerting/silences/api/schema.ts';
 import { alertScope, joinScopes, matchersScope } from '#lib/model/cluster-scope.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';

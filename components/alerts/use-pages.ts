@@ -1,7 +1,7 @@
 import { useRead } from '#components/shell/read.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { address } from '#lib/api/client.ts';
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 /** Up to this many alerts are shown together, so that equal ones fold into one row. */
 const WHOLE = 1000;

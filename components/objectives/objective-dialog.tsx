@@ -10,7 +10,11 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, showFailure, useSubmit } from '#components/shell/failure.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ObjectiveDraftDto, ObjectiveDto, ObjectivePreviewDto } from '#lib/api/schema-objectives.ts';
+import type {
+  ObjectiveDraftDto,
+  ObjectiveDto,
+  ObjectivePreviewDto,
+} from '#lib/alerting/objectives/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { request } from '#lib/view/client/http.ts';
 import { labelValues } from '#lib/view/client/prometheus.ts';

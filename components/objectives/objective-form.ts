@@ -1,5 +1,5 @@
 import { fromLines, toLines } from '#components/rules/label-text.ts';
-import type { IndicatorDto, ObjectiveDraftDto } from '#lib/api/schema-objectives.ts';
+import type { IndicatorDto, ObjectiveDraftDto } from '#lib/alerting/objectives/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { isRunbookUrl } from '#lib/model/rule-annotations.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';

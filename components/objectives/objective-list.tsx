@@ -9,7 +9,7 @@ import { Failure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { ObjectiveDto } from '#lib/api/schema-objectives.ts';
+import type { ObjectiveDto } from '#lib/alerting/objectives/api/schema.ts';
 
 import { ObjectiveDialog } from './objective-dialog.tsx';
 import { ObjectiveRow, stateOf, STATES } from './objective-row.tsx';

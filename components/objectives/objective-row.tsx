@@ -5,7 +5,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { ruleHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ObjectiveDto } from '#lib/api/schema-objectives.ts';
+import type { ObjectiveDto } from '#lib/alerting/objectives/api/schema.ts';
 
 import { subjectOf } from './objective-form.ts';
 

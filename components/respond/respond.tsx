@@ -12,7 +12,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { LangProvider, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { AlertDto } from '#lib/api/schema-alerts.ts';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { request } from '#lib/view/client/http.ts';

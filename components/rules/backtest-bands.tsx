@@ -2,7 +2,7 @@ import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { PreviewDto } from '#lib/api/schema-rules.ts';
+import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 
 import { distinctTexts, labelText } from './label-text.ts';
 

@@ -1,6 +1,6 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { PreviewDto, RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 
 import { BacktestBands } from './backtest-bands.tsx';
 

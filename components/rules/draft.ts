@@ -1,5 +1,5 @@
 import type { MessageCode } from '#lib/messages/message.ts';
-import type { RuleDraftDto, RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { isRunbookUrl, MISSING_DATA, missingDataOf, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
 import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';

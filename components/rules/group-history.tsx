@@ -1,7 +1,7 @@
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { RuleGroupDto } from '#lib/api/schema-rules.ts';
+import type { RuleGroupDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { useRestore } from './use-restore.ts';

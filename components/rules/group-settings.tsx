@@ -7,7 +7,7 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
-import type { GroupSettingsDto, RuleGroupDto } from '#lib/api/schema-rules.ts';
+import type { GroupSettingsDto, RuleGroupDto } from '#lib/alerting/rules/api/schema.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import { request } from '#lib/view/client/http.ts';
 

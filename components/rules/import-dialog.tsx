@@ -10,7 +10,7 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleImportPreviewDto } from '#lib/api/schema-rules.ts';
+import type { RuleImportPreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { request } from '#lib/view/client/http.ts';
 

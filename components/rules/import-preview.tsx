@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleImportPreviewDto } from '#lib/api/schema-rules.ts';
+import type { RuleImportPreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
 
 import { groupTitle } from './label-text.ts';

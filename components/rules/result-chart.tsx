@@ -2,7 +2,7 @@ import { LineKey } from '#components/charts/line-key.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
 import TimeLines from '#components/charts/time-lines.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { PreviewDto } from '#lib/api/schema-rules.ts';
+import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 
 /** The left side of the rule's comparison over the range, with the limit that it is compared to. */
 const ResultChart = ({ preview, from, to }: { preview: PreviewDto; from: number; to: number }) => {

@@ -2,7 +2,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { PreviewDto } from '#lib/api/schema-rules.ts';
+import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { valueText } from '#lib/view/format/number.ts';
 
 import { labelText } from './label-text.ts';

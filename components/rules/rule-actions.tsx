@@ -8,7 +8,7 @@ import { OBJECTIVES_HREF, ruleHref } from '#components/shell/hrefs.ts';
 import { Link, useHref } from '#components/shell/link.tsx';
 import { mayLeave } from '#components/shell/unsaved.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 const UNDO_MS = 15_000;

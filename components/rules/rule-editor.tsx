@@ -8,7 +8,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useHref } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDraftDto, RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { ruleScope } from '#lib/model/cluster-scope.ts';
 
 import { Backtest } from './backtest.tsx';

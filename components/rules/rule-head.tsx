@@ -2,7 +2,7 @@ import { Segments } from '#components/marks/segments.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
-import type { RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 import type { RuleForm } from './draft.ts';
 import { groupTitle } from './label-text.ts';

@@ -1,6 +1,6 @@
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 /** When the rule was last evaluated, and whether that failed. */

@@ -21,7 +21,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
-import type { RuleDto, RulesDto } from '#lib/api/schema-rules.ts';
+import type { RuleDto, RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';

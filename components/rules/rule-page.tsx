@@ -8,7 +8,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 
 import { RuleEditor } from './rule-editor.tsx';

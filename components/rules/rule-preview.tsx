@@ -3,7 +3,7 @@ import dynamic from 'next/dynamic';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { PreviewDto, RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { comparedPart } from '#lib/view/query/parts.ts';
 
 import { ResultNow } from './result-now.tsx';

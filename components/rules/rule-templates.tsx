@@ -1,7 +1,7 @@
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { draftFrom, RULE_TEMPLATES, TEMPLATE_LIMITS } from '#lib/view/query/rule-templates.ts';
 
 /** Common rules that need only a threshold. Choosing one fills in the editor. */

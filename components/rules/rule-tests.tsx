@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph, Marked } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleTestsDto } from '#lib/api/schema-rules.ts';
+import type { RuleTestsDto } from '#lib/alerting/rules/api/schema.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
 import type { RuleForm } from './draft.ts';

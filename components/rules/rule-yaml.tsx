@@ -3,7 +3,7 @@ import useSWR from 'swr';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { GroupSettingsDto, RuleDraftDto, RuleDto } from '#lib/api/schema-rules.ts';
+import type { GroupSettingsDto, RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 /**

@@ -2,7 +2,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDraftDto, RuleDto, RuleTestsDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto, RuleDto, RuleTestsDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { TestsPassed } from './rule-tests.tsx';

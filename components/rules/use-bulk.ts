@@ -3,7 +3,7 @@ import { toast } from 'sonner';
 
 import { showFailure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 const UNDO_MS = 15_000;

@@ -1,6 +1,6 @@
 import { useJson } from '#components/shell/read.ts';
 import { address } from '#lib/api/client.ts';
-import type { GroupSettingsDto, RuleDto } from '#lib/api/schema-rules.ts';
+import type { GroupSettingsDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 /** Shown until the settings of the group are loaded. */
 const UNKNOWN: GroupSettingsDto = { intervalMs: 5000, limit: 0, queryOffsetMs: 0, labels: {} };

@@ -1,7 +1,12 @@
 import useSWR from 'swr';
 
 import { useDebounced } from '#components/shell/use-debounced.ts';
-import type { GroupSettingsDto, PreviewDto, PreviewRequestDto, RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type {
+  GroupSettingsDto,
+  PreviewDto,
+  PreviewRequestDto,
+  RuleDraftDto,
+} from '#lib/alerting/rules/api/schema.ts';
 import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 
 import { useUnsaved } from '#components/shell/unsaved.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDraftDto, RuleDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { alertNameFor } from '#lib/view/query/parts.ts';
 
 import { EMPTY_FORM, formOf } from './draft.ts';

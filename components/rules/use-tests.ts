@@ -1,7 +1,7 @@
 import useSWR from 'swr';
 
 import { useDebounced } from '#components/shell/use-debounced.ts';
-import type { RuleDraftDto, RuleTestsDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto, RuleTestsDto } from '#lib/alerting/rules/api/schema.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
 import type { ExprFault } from '#components/promql/promql-field.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleVersionsDto } from '#lib/api/schema-rules.ts';
+import type { RuleVersionsDto } from '#lib/alerting/rules/api/schema.ts';
 
 import { VersionDiff } from './yaml-diff.tsx';
 import type { Texts } from './yaml-diff.tsx';

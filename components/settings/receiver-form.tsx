@@ -6,17 +6,17 @@ import { Field } from '#components/marks/field.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { MessageCode } from '#lib/messages/message.ts';
 import type {
   ReceiverDraftDto,
   ReceiverDto,
   ReceiverFormDto,
   ReceiverPreviewDto,
   ReceiverTestDto,
-} from '#lib/api/schema-alerts.ts';
+} from '#lib/alerting/receivers/api/schema.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { request } from '#lib/view/client/http.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { request } from '#lib/view/client/http.ts';
 
 import { MessagePreview } from './message-preview.tsx';
 import { PushSubscription } from './push-subscription.tsx';

@@ -12,8 +12,8 @@ import { Failure, showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import type { ReceiverDto, ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import { address } from '#lib/api/client.ts';
-import type { ReceiverDto, ReceiverFormDto } from '#lib/api/schema-alerts.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { StoredPreview } from './message-preview.tsx';

@@ -5,7 +5,7 @@ import { Field } from '#components/marks/field.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ReceiverDto, RotationDraftDto, RotationDto } from '#lib/api/schema-alerts.ts';
+import type { ReceiverDto, RotationDraftDto, RotationDto } from '#lib/alerting/receivers/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { localInput } from '#lib/view/format/time.ts';
 

@@ -3,7 +3,7 @@ import type { UseFormRegisterReturn } from 'react-hook-form';
 
 import { Button } from '#components/marks/button.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ReceiverFormDto } from '#lib/api/schema-alerts.ts';
+import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import { SECRET } from '#lib/model/secret.ts';
 
 /**

@@ -2,7 +2,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ReceiversDto } from '#lib/api/schema-alerts.ts';
+import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 
 /** The routes of the configuration file whose receiver sends nothing, and why. */
 export const SilentRoutes = ({ routes = [] }: { routes: ReceiversDto['silentRoutes'] }) => {

@@ -6,7 +6,7 @@ import { Segments } from '#components/marks/segments.tsx';
 import { fromLines, toLines } from '#components/rules/label-text.ts';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/api/schema-watchdogs.ts';
+import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import { request } from '#lib/view/client/http.ts';
 

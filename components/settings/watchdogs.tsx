@@ -15,7 +15,7 @@ import { Snippets } from '#components/shell/snippets.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/api/schema-watchdogs.ts';
+import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { WatchdogState } from '#lib/model/watchdog.ts';
 import { request } from '#lib/view/client/http.ts';

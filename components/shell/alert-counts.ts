@@ -1,5 +1,5 @@
 import { address } from '#lib/api/client.ts';
-import type { AlertsDto } from '#lib/api/schema-alerts.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 import { useSnapshot } from './live.ts';
 import { useRead } from './read.ts';

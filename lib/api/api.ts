@@ -11,6 +11,15 @@ import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
 import { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
 import { accountRoutes } from '#lib/accounts/api/routes.ts';
 import { anonymous } from '#lib/accounts/principal.ts';
+import { alertmanagerRoutes } from '#lib/alerting/api/alertmanager/routes.ts';
+import { alertRoutes } from '#lib/alerting/api/routes.ts';
+import { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
+import { receiverRoutes } from '#lib/alerting/receivers/api/routes.ts';
+import { prometheusRuleRoutes } from '#lib/alerting/rules/api/prometheus-routes.ts';
+import { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
+import { rulerRoutes } from '#lib/alerting/rules/api/ruler-routes.ts';
+import { silenceRoutes } from '#lib/alerting/silences/api/routes.ts';
+import { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
 import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
 import { eventRoutes } from '#lib/events/api/routes.ts';
@@ -34,29 +43,24 @@ import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
 
-import { alertmanagerRoutes } from './alertmanager/routes.ts';
 import { jaegerRoutes } from './jaeger/routes.ts';
 import { live } from './live.ts';
 import { lokiRoutes } from './loki/routes.ts';
 import { tailRoute } from './loki/tail.ts';
-import { prometheusRuleRoutes } from './prometheus/rules.ts';
 import { statusRoutes } from './prometheus/status.ts';
 import { pushRoutes } from './push.ts';
-import { alertRoutes } from './routes/alerts.ts';
 import { backupRoutes } from './routes/backups.ts';
 import { dashboardRoutes } from './routes/dashboards.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
+import { incidentRoutes } from './routes/incidents.ts';
 import { logRoutes } from './routes/logs.ts';
-import { objectiveRoutes } from './routes/objectives.ts';
 import { processRoutes } from './routes/process.ts';
-import { ruleRoutes } from './routes/rules.ts';
+import { ruleSourceRoutes } from './routes/rule-sources.ts';
 import { searchRoutes } from './routes/search.ts';
 import { stateRoutes } from './routes/state.ts';
 import { targetRoutes } from './routes/targets.ts';
 import { traceRoutes } from './routes/traces.ts';
-import { watchdogRoutes } from './routes/watchdogs.ts';
-import { rulerRoutes } from './ruler/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from './zipkin/routes.ts';
 
 /** The OpenAPI document, once it was requested. */
@@ -75,8 +79,12 @@ export const routes: readonly Route[] = withFormerRoutes([
   ...logRoutes,
   ...demoRoutes,
   ...alertRoutes,
+  ...incidentRoutes,
+  ...silenceRoutes,
+  ...receiverRoutes,
   ...watchdogRoutes,
   ...ruleRoutes,
+  ...ruleSourceRoutes,
   ...objectiveRoutes,
   ...rulerRoutes,
   ...queryRoutes,

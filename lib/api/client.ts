@@ -2,22 +2,22 @@ import type { z } from 'zod';
 
 import type { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
 import type { accountRoutes } from '#lib/accounts/api/routes.ts';
+import type { alertRoutes } from '#lib/alerting/api/routes.ts';
+import type { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
+import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
+import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 
-import type { alertRoutes } from './routes/alerts.ts';
 import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
 import type { logRoutes } from './routes/logs.ts';
-import type { objectiveRoutes } from './routes/objectives.ts';
 import type { processRoutes } from './routes/process.ts';
-import type { ruleRoutes } from './routes/rules.ts';
 import type { searchRoutes } from './routes/search.ts';
 import type { stateRoutes } from './routes/state.ts';
 import type { targetRoutes } from './routes/targets.ts';
 import type { traceRoutes } from './routes/traces.ts';
-import type { watchdogRoutes } from './routes/watchdogs.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
 type Known = (

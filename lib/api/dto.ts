@@ -13,7 +13,6 @@ import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 import { triedText } from '#lib/systems/tried.ts';
 
-import { firingOf } from './alert-places.ts';
 import type {
   ClusterDto,
   ClusterRowDto,
@@ -295,4 +294,26 @@ export const nodeDto = (
     },
     heardBy,
   };
+};
+
+/**
+ * Counts the alerts that name a cluster or, if they name none, one of its members. Firing alerts with severity `info`
+ * count as warnings, so that none are left out.
+ */
+export const firingOf = (
+  places: readonly AlertPlace[],
+  cluster: Pick<ClusterStatus, 'id' | 'members'>,
+): ClusterRowDto['summary']['firing'] => {
+  const counts = { critical: 0, warning: 0, pending: 0, suppressed: 0 };
+  const members = new Set<string | null>(places.length === 0 ? [] : cluster.members.map(({ node }) => node));
+  for (const place of places)
+    if (
+      place.cluster === null
+        ? members.has(place.node) || place.clusters?.includes(cluster.id)
+        : place.cluster === cluster.id
+    )
+      counts[
+        place.state !== 'firing' ? place.state : place.severity === 'critical' ? 'critical' : 'warning'
+      ] += 1;
+  return counts;
 };

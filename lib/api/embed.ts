@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { readAlerts } from '#lib/alerting/api/alerts.ts';
 import { uptimeOf } from '#lib/events/uptime.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem, problemOf } from '#lib/http/problem.ts';
@@ -9,7 +10,6 @@ import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { readAlerts } from './alerts.ts';
 import { dataRefusal, pageRefusal } from './embed-access.ts';
 import type { EmbedRefusal } from './embed-access.ts';
 import { readChart } from './embed-chart.ts';

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { readAlerts } from '#lib/alerting/api/alerts.ts';
 import { readRecorded } from '#lib/detection/api/recorded-state.ts';
 import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
@@ -20,12 +21,12 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, choices, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import type { ClusterScope } from '#lib/model/cluster-scope.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { readAlerts } from './alerts.ts';
 import { live } from './live.ts';
 import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema-incidents.ts';
 
@@ -362,3 +363,7 @@ export const closeIncident = async (id: string): Promise<void> => live().inciden
 
 export const noteIncident = async (id: string, note: string, author: string | undefined): Promise<void> =>
   live().incidents.note(id, note, author ?? actor());
+
+/** @throws Problem `not-found` */
+export const scopeOfIncident = async (id: string): Promise<ClusterScope> =>
+  (await readIncident(id, { at: null, lang: 'en' })).clusters.map((cluster) => cluster.id);

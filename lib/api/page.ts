@@ -7,6 +7,7 @@ import { sessionOf } from '#lib/accounts/api/accounts.ts';
 import { authenticate, cookieIn } from '#lib/accounts/api/authenticate.ts';
 import { mayReadPages } from '#lib/accounts/api/login-page.ts';
 import type { SessionDto } from '#lib/accounts/api/schema.ts';
+import { readRule } from '#lib/alerting/rules/api/rules.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { problemOf } from '#lib/http/problem.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
@@ -19,7 +20,6 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { readIncident } from './incidents.ts';
 import { readCluster, readClusters, readNode, readStatus } from './read.ts';
-import { readRule } from './rules.ts';
 import type { TraceDto } from './schema-traces.ts';
 import type { ClustersDto, StatusDto } from './schema.ts';
 import { readTrace } from './traces.ts';

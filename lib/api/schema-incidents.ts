@@ -1,9 +1,8 @@
 import { z } from 'zod';
 
+import { AlertSchema } from '#lib/alerting/api/schema.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import { instant, LineSchema, TextSchema } from '#lib/http/schema.ts';
-
-import { AlertSchema } from './schema-alerts.ts';
 
 /** Schemas of `/api/incidents…`. An incident groups related problems. */
 

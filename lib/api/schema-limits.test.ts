@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { ReceiverDraftSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 
-import { ReceiverDraftSchema } from './schema-alerts.ts';
 import { WatchRequestSchema } from './schema-settings.ts';
 
 const LONG = 'x'.repeat(10_000);

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
+import { AlertSchema } from '#lib/alerting/api/schema.ts';
 import { SavedViewDraftSchema } from '#lib/dashboards/saved-view.ts';
 
-import { AlertSchema } from './schema-alerts.ts';
 import { IncidentSchema } from './schema-incidents.ts';
 import { ClusterRowSchema, NodeRowSchema } from './schema.ts';
 

@@ -1,15 +1,15 @@
 import 'server-only';
 
+import { readAlerts } from '#lib/alerting/api/alerts.ts';
+import { readRules } from '#lib/alerting/rules/api/rules.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 
-import { readAlerts } from './alerts.ts';
 import { readIncidents } from './incidents.ts';
 import { live } from './live.ts';
 import { readClusters, readNodes } from './read.ts';
-import { readRules } from './rules.ts';
 import { SearchSchema } from './schema-search.ts';
 import type { SearchDto } from './schema-search.ts';
 

@@ -6,12 +6,14 @@ import { setTimeout } from 'node:timers/promises';
 
 import { z } from 'zod';
 
+import { AlertsSchema } from '#lib/alerting/api/schema.ts';
+import { ReceiverSchema, ReceiversSchema } from '#lib/alerting/receivers/api/schema.ts';
+import { RuleSchema } from '#lib/alerting/rules/api/schema.ts';
+import { SilenceSchema } from '#lib/alerting/silences/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 
-import { AlertsSchema, ReceiverSchema, ReceiversSchema, SilenceSchema } from './schema-alerts.ts';
 import { NewSnippetSchema } from './schema-embed.ts';
-import { RuleSchema } from './schema-rules.ts';
 import { HeartbeatTargetsSchema } from './schema.ts';
 import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
 import { serve } from './testdata/servers.ts';

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { readAlerts } from '#lib/alerting/api/alerts.ts';
 import { configOf, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { EPOCH, playMonitor } from '#lib/diagnosis/testdata/monitor.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { NewEvent } from '#lib/model/event.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
-import type { Ms } from '#lib/model/time.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import { runSync } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
 
-import { readAlerts } from './alerts.ts';
 import { readCluster, readClusters, readNodes, readStatus } from './read.ts';
 import { snapshot } from './snapshot.ts';
 import { engine as idle } from './testdata/engine.ts';

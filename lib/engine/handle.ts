@@ -1,6 +1,6 @@
 import type { DemoControl } from '#demo/host.ts';
 import type { AccountServices } from '#lib/accounts/api/services.ts';
-import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
+import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
 import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
@@ -13,7 +13,6 @@ import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
-import type { Sandbox } from '#lib/runtime/sandbox.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
 import type { ConfigCheck } from '#lib/targets/config-check.ts';
 
@@ -23,6 +22,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    AlertingServices,
     InfrastructureServices,
     DetectionServices,
     QueryServices,
@@ -31,8 +31,6 @@ export interface Engine
     AccountServices,
     ServerServices,
     RemoteServices {
-  /** Reads, checks and tests submitted rules. */
-  readonly ruleSandbox: Sandbox<RuleSandbox>;
   readonly threads: () => ThreadStatus[];
   /** What is wrong with Quorate itself. */
   readonly troubles: DataFolder['troubles'];

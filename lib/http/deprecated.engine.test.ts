@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { AuditSchema } from '#lib/accounts/api/schema.ts';
-import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
+import { ReceiverSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { ClusterSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
 import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { ReceiverSchema } from '#lib/api/schema-alerts.ts';
+import { ReceiverSchema } from '#lib/alerting/receivers/api/schema.ts';
+import { RuleSchema } from '#lib/alerting/rules/api/schema.ts';
 import { NewSnippetSchema } from '#lib/api/schema-embed.ts';
-import { RuleSchema } from '#lib/api/schema-rules.ts';
 import { eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 
 import { AuditSchema } from './schema.ts';

@@ -1,9 +1,7 @@
-import { placesOf } from '#lib/api/alert-places.ts';
 import { readRecorded } from '#lib/detection/api/recorded-state.ts';
 import type { Recorded } from '#lib/detection/api/recorded-state.ts';
 import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { NodeSnapshot } from '#lib/detection/api/snapshot.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -14,6 +12,8 @@ import { listAlerts } from '../listing.ts';
 import type { Listed, Listing, ListQuery } from '../listing.ts';
 import { deliveryOf } from '../receivers/service/past-receivers.ts';
 import type { AlertPlace, LiveAlert, ReceiverView, RulesView } from '../service/services.ts';
+import { placesOf } from './alert-places.ts';
+import type { AlertingServices } from './services.ts';
 
 const known = perProcess<{ places: { readonly version: number; readonly places: readonly AlertPlace[] } }>(
   'alert-places',
@@ -21,7 +21,7 @@ const known = perProcess<{ places: { readonly version: number; readonly places: 
 );
 
 /** While the store is loading, or `data` is busy or restarting, the last known alerts are kept. */
-const livePlaces = async (engine: Engine, at: Ms): Promise<readonly AlertPlace[]> => {
+const livePlaces = async (engine: AlertingServices, at: Ms): Promise<readonly AlertPlace[]> => {
   known.places = (await promptOr(engine.alerts.places(known.places.version, at), null)) ?? known.places;
   return known.places.places;
 };
@@ -39,7 +39,7 @@ export interface AlertSnapshot extends NodeSnapshot {
 }
 type AlertParts = Omit<AlertSnapshot, keyof NodeSnapshot | 'objects'>;
 
-const liveAlerts = (engine: Engine, { state }: NodeSnapshot): AlertParts => ({
+const liveAlerts = (engine: AlertingServices, { state }: NodeSnapshot): AlertParts => ({
   places: async () => livePlaces(engine, (await state()).at),
   alerts: async (query, resolved = []) => engine.alerts.list((await state()).at, resolved, query),
   rules: () => engine.rules.list(),
@@ -52,7 +52,7 @@ const PAGE_EVENTS = 1000;
 
 /** The last notification about each firing alert, of the day before a past time. */
 const lastNotifications = async (
-  engine: Engine,
+  engine: AlertingServices,
   at: Ms,
   alerts: readonly Listed[],
 ): Promise<ReadonlyMap<string, Event>> => {
@@ -77,7 +77,7 @@ const lastNotifications = async (
   return found;
 };
 
-const recordedAlerts = (engine: Engine, at: Ms): AlertParts => {
+const recordedAlerts = (engine: AlertingServices, at: Ms): AlertParts => {
   const recorded = (): Promise<Recorded> => readRecorded(engine, at);
   return {
     places: async () => placesOf((await recorded()).projection),
@@ -96,7 +96,7 @@ const recordedAlerts = (engine: Engine, at: Ms): AlertParts => {
 };
 
 /** The snapshot at a past time; null: now. */
-export const alertSnapshot = (engine: Engine, at: Ms | null): AlertSnapshot => {
+export const alertSnapshot = (engine: AlertingServices, at: Ms | null): AlertSnapshot => {
   const nodes = nodeSnapshot(engine, at);
   return {
     ...nodes,

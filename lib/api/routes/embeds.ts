@@ -4,9 +4,9 @@ import { LANG, text } from '#lib/http/query.ts';
 import { queryOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
 
-import { scopeOfPanel } from '../cluster-scopes.ts';
 import { readBadge } from '../embed-badge.ts';
 import { readImage } from '../embed-image.ts';
+import { scopeOfPanel } from '../embed-scope.ts';
 import { createSnippet, findSnippet, readSnippets, revokeSnippet } from '../embed-snippets.ts';
 import { readEmbed, readEmbedFor } from '../embed.ts';
 import {

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { AlertsSchema } from '../schema-alerts.ts';
-import { ClusterSchema, TimelineSchema } from '../schema.ts';
+import { AlertsSchema } from '#lib/alerting/api/schema.ts';
+
 import { IncidentPageSchema, IncidentsSchema } from '../schema-incidents.ts';
 import type { IncidentPageDto, IncidentsDto } from '../schema-incidents.ts';
+import { ClusterSchema, TimelineSchema } from '../schema.ts';
 import { ALERT_ID, instantOf, outage } from '../testdata/outage.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
 import { startRaft } from '../testdata/servers.ts';

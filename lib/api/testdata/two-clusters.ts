@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { z } from 'zod';
 
 import { NewUserSchema } from '#lib/accounts/api/schema.ts';
+import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 
-import { AlertsSchema } from '../schema-alerts.ts';
 import { NewSnippetSchema } from '../schema-embed.ts';
 import { IncidentsSchema } from '../schema-incidents.ts';
 import { eventually } from './quorate.ts';

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import { plainGroup } from '#lib/consensus/plain-group.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import type { NodeState } from '#lib/model/node.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 
-import { createIncidents, incidentOfAlert } from './incidents.ts';
+import { createIncidents } from './incidents.ts';
 
 const START = Date.UTC(2026, 0, 1);
 

@@ -1,44 +1,10 @@
 import { incidentChanges } from '#lib/diagnosis/incidents.ts';
-import { isPartOf } from '#lib/diagnosis/incident-events.ts';
-import type { EventDraft } from '#lib/model/event.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
-import { refusal } from '#lib/model/refusal.ts';
 import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import type { Clock } from '#lib/model/time.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
-
-import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
-
-/** An alert that became active earlier than this before an incident started has another cause. */
-const BEFORE_MS = 60_000;
-
-/** The incident of an alert: the one it was first assigned to, else the latest open one of its cluster or node. */
-export const incidentOfAlert = (
-  { alerts, clusters, incidents, nodes }: Projection,
-  { id, incident, labels, activeAt }: Pick<Alert, 'id' | 'incident' | 'labels' | 'activeAt'>,
-): string | undefined => {
-  // Prefer the log, since incidents may have been merged.
-  const known = alerts.get(id)?.incident ?? incident;
-  if (known !== undefined) return known;
-  // The alerts of a Prometheus name their node by `instance`.
-  const { node, instance } = labels;
-  const isInstance = (each: string): boolean =>
-    instance !== undefined && (each === instance || nodes.get(each)?.labels.instance === instance);
-  const subjectIn = (candidate: IncidentStatus) => ({
-    cluster: clusterOf(labels),
-    node: node ?? candidate.nodes.find(isInstance) ?? null,
-  });
-  return [...incidents.values()].findLast(
-    (candidate) =>
-      activeAt >= candidate.since - BEFORE_MS &&
-      isPartOf(
-        candidate,
-        subjectIn(candidate),
-        (cluster) => (clusters.get(cluster)?.quorum ?? null) !== null,
-      ),
-  )?.id;
-};
 
 /** Opens, updates and closes incidents as the projection changes. */
 export interface Incidents {

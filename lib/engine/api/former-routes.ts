@@ -1,4 +1,4 @@
-import { ReceiversSchema } from '#lib/api/schema-alerts.ts';
+import { ReceiversSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { set } from '#lib/http/former-fields.ts';
 import type { Route } from '#lib/http/route.ts';
 

@@ -1,4 +1,4 @@
-import type { RuleDraftDto } from '#lib/api/schema-rules.ts';
+import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 
 /** Common rules that need only a threshold, in the order of the form. */
 export const RULE_TEMPLATES = ['node-down', 'down', 'node-slow', 'slow', 'disk', 'certificate'] as const;

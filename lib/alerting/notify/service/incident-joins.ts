@@ -1,5 +1,5 @@
+import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
-import { incidentOfAlert } from '#lib/diagnosis/service/incidents.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 
 import { reportedIn } from '../notification-log.ts';

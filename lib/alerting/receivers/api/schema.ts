@@ -1,0 +1,114 @@
+import { z } from 'zod';
+
+import { instant, NameSchema } from '#lib/http/schema.ts';
+import { localTimestamp, timeZone } from '#lib/model/shift-schema.ts';
+
+import { formShape } from '../receiver-type.ts';
+import type { ReceiverType, SettingField } from '../receiver-type.ts';
+import { RECEIVER_TYPES } from '../registry.ts';
+
+/** Webhooks were the first type, so clients may leave it out. */
+const kindOf = (kind: string) =>
+  kind === 'webhook' ? z.literal(kind).optional().default(kind) : z.literal(kind);
+
+const draftOf = (type: ReceiverType) =>
+  z.object({
+    name: NameSchema,
+    kind: kindOf(type.kind),
+    ...formShape(type),
+    matchers: z.array(z.string().max(2000)).max(100).default([]),
+    groupBy: z.array(z.string().max(200)).max(100).default(['alertname']),
+    /** Whether to send one message per incident. `groupBy` then applies only to alerts without an incident. */
+    byIncident: z.boolean().default(false),
+    groupWaitMs: z.number().int().min(0).default(30_000),
+    groupIntervalMs: z.number().int().min(1000).default(300_000),
+    repeatIntervalMs: z.number().int().min(1000).default(14_400_000),
+    /** Only alerts that nobody acknowledged within this time are sent. */
+    escalateAfterMs: z.number().int().min(0).default(0),
+    sendResolved: z.boolean().default(true),
+  });
+const [firstType, ...otherTypes] = RECEIVER_TYPES;
+
+/**
+ * A notification receiver, with the settings of its type. Matchers use Alertmanager's syntax, as in
+ * `severity="critical"`; without any, it receives all alerts. Responses contain `<secret>` instead of secrets, and
+ * only the origin of a URL, as in `https://hooks.example/<secret>`. Sending this back keeps the stored value.
+ */
+export const ReceiverDraftSchema = z.discriminatedUnion('kind', [
+  draftOf(firstType),
+  ...otherTypes.map(draftOf),
+]);
+export type ReceiverDraftDto = z.infer<typeof ReceiverDraftSchema>;
+
+export const ReceiverSchema = ReceiverDraftSchema.and(
+  z.object({
+    id: z.string(),
+    source: z.enum(['ui', 'file']),
+    version: z.number(),
+    waiting: z.number(),
+    last: z.object({ at: instant, ok: z.boolean(), error: z.string().nullable() }).nullable(),
+  }),
+);
+export type ReceiverDto = z.infer<typeof ReceiverSchema> & { readonly [setting: string]: unknown };
+
+export const ReceiversSchema = z.object({
+  receivers: z.array(ReceiverSchema),
+  /** Routes whose receiver sends nothing: on purpose, or because the lists `leftOut` can't be used. Absent for a past time. */
+  silentRoutes: z
+    .array(z.object({ receiver: z.string(), matchers: z.array(z.string()), leftOut: z.array(z.string()) }))
+    .optional(),
+  /** Whether `alerting.alertmanagers` is configured. Absent for a past time. */
+  forwardsAlerts: z.boolean().optional(),
+});
+export type ReceiversDto = z.infer<typeof ReceiversSchema>;
+
+/** Receivers that take turns, by id. Each is notified only during its shifts. */
+export const RotationDraftSchema = z.object({
+  name: NameSchema,
+  receivers: z.array(z.string()).min(1).max(100),
+  /** When the first shift started, in local time. */
+  starts: localTimestamp,
+  every: z.enum(['day', 'week']),
+  timeZone,
+  /** Times in which another of the receivers is on call. */
+  overrides: z
+    .array(z.object({ receiver: z.string(), from: instant, to: instant }))
+    .max(1000)
+    .default([]),
+});
+export type RotationDraftDto = z.input<typeof RotationDraftSchema>;
+
+export const RotationSchema = RotationDraftSchema.extend({
+  id: z.string(),
+  source: z.enum(['ui', 'file']),
+  version: z.number(),
+  /** The names of the receiver that is on call and of the next one; null: all of them were deleted. */
+  shift: z.object({ receiver: z.string(), until: instant, next: z.string() }).nullable(),
+});
+export type RotationDto = z.output<typeof RotationSchema>;
+export const RotationsSchema = z.object({ rotations: z.array(RotationSchema) });
+
+/** A receiver type in the form. */
+export interface ReceiverFormDto {
+  readonly kind: string;
+  readonly name: string;
+  readonly fields: readonly (SettingField & { readonly isRequired: boolean })[];
+}
+
+/** `POST /api/receivers/<id>/test`. Tests the draft if there is one, or else the saved receiver. */
+export const ReceiverTestRequestSchema = z.object({ draft: ReceiverDraftSchema.optional() });
+
+/** What a receiver would get, and where it would be sent. */
+export const ReceiverPreviewSchema = z.object({ to: z.string(), content: z.string() });
+export type ReceiverPreviewDto = z.infer<typeof ReceiverPreviewSchema>;
+
+export const PushKeySchema = z.object({ publicKey: z.string() });
+
+/** The outcome of a test message. */
+export const ReceiverTestSchema = z.object({
+  ok: z.boolean(),
+  status: z.number().nullable(),
+  error: z.string().nullable(),
+  elapsedMs: z.number(),
+});
+export type ReceiverTestDto = z.infer<typeof ReceiverTestSchema>;

@@ -1,0 +1,29 @@
+import type { EmbedContent } from '#lib/embeds/embeds.ts';
+import { joinScopes, matchersScope } from '#lib/model/cluster-scope.ts';
+import type { ClusterScope } from '#lib/model/cluster-scope.ts';
+import type { Matcher } from '#lib/model/matcher.ts';
+import { parsePromql, PromqlError, restrictExpr, selectorsIn } from '#lib/query/promql/promql.ts';
+
+const ANY_CLUSTER: Matcher = { name: 'cluster', op: '!=', value: '' };
+
+const scopeOfQuery = (query: string): ClusterScope => {
+  try {
+    // `restrictExpr` rejects expressions that read more than they select.
+    const selectors = selectorsIn(restrictExpr(parsePromql(query), ANY_CLUSTER));
+    return joinScopes(selectors.map((matchers) => matchersScope(matchers, () => [])));
+  } catch (cause) {
+    if (cause instanceof PromqlError) return null;
+    throw cause;
+  }
+};
+
+type Shown = { readonly [Key in 'cluster' | 'query']?: EmbedContent[Key] | undefined } & Pick<
+  EmbedContent,
+  'panel'
+>;
+
+/** The clusters that a panel shows. The overview shows all, whatever its parameter `cluster` says. */
+export const scopeOfPanel = ({ panel, cluster, query }: Shown): ClusterScope => {
+  if (panel === 'chart') return scopeOfQuery(query ?? '');
+  return panel === 'overview' || !cluster ? null : [cluster];
+};

@@ -1,0 +1,50 @@
+import { AT, LANG } from '#lib/http/query.ts';
+import { route } from '#lib/http/route.ts';
+
+import {
+  closeIncident,
+  INCIDENTS_QUERY,
+  noteIncident,
+  ownIncident,
+  readIncident,
+  readIncidents,
+  scopeOfIncident,
+} from '../incidents.ts';
+import {
+  IncidentPageSchema,
+  IncidentsSchema,
+  NoteRequestSchema,
+  OwnerRequestSchema,
+} from '../schema-incidents.ts';
+
+export const incidentRoutes = [
+  route('get /api/incidents', {
+    summary: 'Trouble that belongs together: open incidents, then closed ones, newest first',
+    query: INCIDENTS_QUERY,
+    answer: IncidentsSchema,
+    handle: ({ query, lang }) => readIncidents({ ...query, lang }),
+  }),
+  route('get /api/incidents/{incident}', {
+    summary: 'One incident with its explanation, history, alerts and impacts',
+    query: { ...LANG, ...AT },
+    answer: IncidentPageSchema,
+    handle: ({ params, query, lang }) => readIncident(params.incident, { lang, at: query.at }),
+  }),
+  route('put /api/incidents/{incident}/owner', {
+    summary: 'Assign or release an open incident',
+    body: OwnerRequestSchema,
+    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    handle: ({ params, body }) => ownIncident(params.incident, body.owner),
+  }),
+  route('post /api/incidents/{incident}/close', {
+    summary: 'Close an incident that is over, without waiting for a quiet minute',
+    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    handle: ({ params }) => closeIncident(params.incident),
+  }),
+  route('post /api/incidents/{incident}/notes', {
+    summary: 'Add a note to an incident, also after its end',
+    body: NoteRequestSchema,
+    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    handle: ({ params, body }) => noteIncident(params.incident, body.note, body.author),
+  }),
+];

@@ -1,7 +1,7 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { ExplanationDto } from '#lib/api/schema-incidents.ts';
+import type { ExplanationDto } from '#lib/incidents/api/schema.ts';
 
 const BAR_PX = 44;
 

@@ -2,7 +2,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { LegendItem } from '#components/charts/legend.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { ExplanationDto, HypothesisDto } from '#lib/api/schema-incidents.ts';
+import type { ExplanationDto, HypothesisDto } from '#lib/incidents/api/schema.ts';
 
 const TICK_DB = 40;
 

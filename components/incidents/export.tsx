@@ -4,7 +4,7 @@ import { CopyButton } from '#components/shell/copy-button.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { useLang, useTranslations, useTranslatorFor } from '#components/translations.tsx';
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { incidentMarkdown } from '#lib/view/client/incident-markdown.ts';
 

@@ -1,6 +1,6 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 

@@ -7,7 +7,7 @@ import { SilenceButton } from '#components/alerts/silence-button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 
 /** The alerts of an incident, with equal ones folded. Links to the alerts page until the incident is closed. */
 export const IncidentAlerts = ({ incident: { id, state, alerts } }: { incident: IncidentPageDto }) => {

@@ -9,7 +9,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 
 import { ExportButton } from './export.tsx';
 import { NoteButton } from './note.tsx';

@@ -2,7 +2,7 @@ import { incidentHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { WholeNames } from '#components/shell/whole-names.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
-import type { IncidentDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 
 /**
  * What broke, as far as it is known. If the incident is over, the text says so first. One that was merged into another

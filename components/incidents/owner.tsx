@@ -6,7 +6,7 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { IncidentDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { NameField } from './name-field.tsx';

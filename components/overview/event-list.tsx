@@ -14,7 +14,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { IncidentDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 

@@ -13,12 +13,12 @@ import { problemOf } from '#lib/http/problem.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
 import { AT, parseQuery } from '#lib/http/query.ts';
 import { langIn } from '#lib/http/request.ts';
+import { readIncident } from '#lib/incidents/api/incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { readIncident } from './incidents.ts';
 import { readCluster, readClusters, readNode, readStatus } from './read.ts';
 import type { TraceDto } from './schema-traces.ts';
 import type { ClustersDto, StatusDto } from './schema.ts';

@@ -5,13 +5,13 @@ import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
+import { openIncidents } from '#lib/incidents/api/incidents.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { scrapeTargetsAt } from '#lib/metrics/api/scrape-targets.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { openIncidents } from './incidents.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 import { addedTargetsAt } from './targets.ts';

@@ -2,10 +2,10 @@ import { z } from 'zod';
 
 import { AlertSchema, AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
+import { IncidentSchema } from '#lib/incidents/api/schema.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 
-import { IncidentSchema } from './schema-incidents.ts';
 import {
   ClusterRowSchema,
   ClusterSchema,

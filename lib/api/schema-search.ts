@@ -2,8 +2,8 @@ import { z } from 'zod';
 
 import { AlertSchema } from '#lib/alerting/api/schema.ts';
 import { SavedViewDraftSchema } from '#lib/dashboards/saved-view.ts';
+import { IncidentSchema } from '#lib/incidents/api/schema.ts';
 
-import { IncidentSchema } from './schema-incidents.ts';
 import { ClusterRowSchema, NodeRowSchema } from './schema.ts';
 
 /** Schemas of `/api/search` and `/api/views…`. */

@@ -5,9 +5,9 @@ import { readRules } from '#lib/alerting/rules/api/rules.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
+import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 
-import { readIncidents } from './incidents.ts';
 import { live } from './live.ts';
 import { readClusters, readNodes } from './read.ts';
 import { SearchSchema } from './schema-search.ts';

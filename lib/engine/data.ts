@@ -18,7 +18,7 @@ import { createCanary } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { createCanaryMetrics } from '#lib/alerting/self/service/canary-metrics.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
-import { createIncidents } from '#lib/diagnosis/service/incidents.ts';
+import { createIncidents } from '#lib/incidents/service/incidents.ts';
 import { createInfrastructure } from '#lib/infrastructure/service/infrastructure.ts';
 import { machineReadings } from '#lib/query/machine-readings.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';

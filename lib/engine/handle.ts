@@ -9,6 +9,7 @@ import type { Embeds } from '#lib/embeds/embeds.ts';
 import type { EventServices } from '#lib/events/api/services.ts';
 import { publishServices, runningServices, servicesOrNull } from '#lib/http/services.ts';
 import type { ServerServices } from '#lib/http/services.ts';
+import type { IncidentServices } from '#lib/incidents/api/services.ts';
 import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
@@ -22,6 +23,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    IncidentServices,
     AlertingServices,
     InfrastructureServices,
     DetectionServices,

@@ -2,7 +2,7 @@ import type { Alerting } from '#lib/alerting/service/alerting.ts';
 import type { Config } from '#lib/config/config.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
-import type { IncidentsService } from '#lib/diagnosis/service/incidents.ts';
+import type { IncidentsService } from '#lib/incidents/service/incidents.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import type { InfrastructureService } from '#lib/infrastructure/service/infrastructure.ts';
 import type { StoredLogs } from '#lib/logs/service/stored-elsewhere.ts';

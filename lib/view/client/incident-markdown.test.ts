@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 
 import en from '#lib/messages/en.json' with { type: 'json' };
 import { createTranslator } from '#lib/messages/translator.ts';

@@ -1,4 +1,4 @@
-import type { IncidentPageDto } from '#lib/api/schema-incidents.ts';
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { localeOf } from '#lib/messages/lang.ts';

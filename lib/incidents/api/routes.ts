@@ -9,13 +9,8 @@ import {
   readIncident,
   readIncidents,
   scopeOfIncident,
-} from '../incidents.ts';
-import {
-  IncidentPageSchema,
-  IncidentsSchema,
-  NoteRequestSchema,
-  OwnerRequestSchema,
-} from '../schema-incidents.ts';
+} from './incidents.ts';
+import { IncidentPageSchema, IncidentsSchema, NoteRequestSchema, OwnerRequestSchema } from './schema.ts';
 
 export const incidentRoutes = [
   route('get /api/incidents', {

@@ -8,7 +8,6 @@ import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
@@ -27,21 +26,25 @@ import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { live } from './live.ts';
-import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema-incidents.ts';
+import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
+import { live } from './services.ts';
+import type { IncidentServices } from './services.ts';
 
 const INCIDENT_STATES = ['open', 'ending', 'closed'] as const;
 const MAX_HISTORY = 500;
 
 type Shown = IncidentStatus & Pick<Partial<ClosedIncident>, 'closedAt' | 'into'>;
 /** Incidents that aren't closed at a past time; null: now. */
-export const openIncidents = async (engine: Engine, at: Ms | null): Promise<readonly IncidentStatus[]> =>
+export const openIncidents = async (
+  engine: IncidentServices,
+  at: Ms | null,
+): Promise<readonly IncidentStatus[]> =>
   at === null
     ? (await engine.incidents.list()).open
     : [...(await readRecorded(engine, at)).projection.incidents.values()];
 
 /** Incidents closed by `at`, newest first. */
-const closedBy = async (engine: Engine, at: Ms): Promise<ClosedIncident[]> => {
+const closedBy = async (engine: IncidentServices, at: Ms): Promise<ClosedIncident[]> => {
   const { events } = await eventsIn(engine, { from: null, to: at, kinds: ['incident.closed'] });
   return events.flatMap((event) => closedIncidentOf(event) ?? []);
 };
@@ -118,7 +121,7 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
 };
 
 const historyOf = async (
-  engine: Engine,
+  engine: IncidentServices,
   incident: Shown,
   { at, clusters }: State,
 ): Promise<{ readonly events: readonly Event[]; readonly isCut: boolean }> => {
@@ -264,7 +267,7 @@ const leaderlessMs = (history: readonly Event[], cluster: ClusterId, until: Ms):
 };
 
 const impactsOf = async (
-  engine: Engine,
+  engine: IncidentServices,
   incident: Shown,
   history: readonly Event[],
   { at, clusters }: State,
@@ -320,7 +323,7 @@ const alertsOf = async (
 };
 
 /** Where each node is probed. */
-const urlsOf = async (engine: Engine): Promise<ReadonlyMap<NodeId, string>> => {
+const urlsOf = async (engine: IncidentServices): Promise<ReadonlyMap<NodeId, string>> => {
   const targets = await promptOr(engine.detection.heartbeatTargets(), []);
   return new Map(targets.flatMap(({ node, kind, url }) => (kind === 'push' ? [] : [[node, url] as const])));
 };

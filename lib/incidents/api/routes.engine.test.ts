@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
+import { ClusterSchema, TimelineSchema } from '#lib/api/schema.ts';
+import { ALERT_ID, instantOf, outage } from '#lib/api/testdata/outage.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { startRaft } from '#lib/api/testdata/servers.ts';
 
-import { IncidentPageSchema, IncidentsSchema } from '../schema-incidents.ts';
-import type { IncidentPageDto, IncidentsDto } from '../schema-incidents.ts';
-import { ClusterSchema, TimelineSchema } from '../schema.ts';
-import { ALERT_ID, instantOf, outage } from '../testdata/outage.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
-import { startRaft } from '../testdata/servers.ts';
+import { IncidentPageSchema, IncidentsSchema } from './schema.ts';
+import type { IncidentPageDto, IncidentsDto } from './schema.ts';
 
 const kv = await startRaft('kv', ['kv-1', 'kv-2', 'kv-3'], '7');
 const quorate = await startQuorate({ config: `clusters: [${kv.config}]\n`, history: outage });

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import type { HeartbeatTarget } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
+import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { readIncident } from './incidents.ts';
-import type { IncidentPageDto } from './schema-incidents.ts';
-import { engine as idle } from './testdata/engine.ts';
+import type { IncidentPageDto } from './schema.ts';
 
 after(() => setEngine(idle));
 

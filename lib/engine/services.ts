@@ -1,28 +1,26 @@
 import type { Alerting } from '#lib/alerting/service/alerting.ts';
 import type { Config } from '#lib/config/config.ts';
-import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
-import type { IncidentsService } from '#lib/incidents/service/incidents.ts';
+import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
+import type { IncidentsService } from '#lib/incidents/service/incidents.ts';
 import type { InfrastructureService } from '#lib/infrastructure/service/infrastructure.ts';
+import type { PushService } from '#lib/ingest/push-service.ts';
 import type { StoredLogs } from '#lib/logs/service/stored-elsewhere.ts';
 import type { AdminService } from '#lib/metrics/service/admin.ts';
 import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
-import type { QueryReads } from '#lib/query/service/queries.ts';
-import type { Remote } from '#lib/runtime/rpc.ts';
 import type { CanaryStatus } from '#lib/model/canary.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { ForwardStatus } from '#lib/ingest/network/forwarder.ts';
-import type { PushListeners } from '#lib/ingest/network/push-listeners.ts';
-import type { PushReceiver } from '#lib/ingest/push-receiver.ts';
+import type { QueryReads } from '#lib/query/service/queries.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
 import type { SendersService } from '#lib/traces/service/senders.ts';
-import type { TracingApis } from '#lib/traces/service/tracing-apis.ts';
-import type { TraceViews } from '#lib/traces/service/trace-views.ts';
 import type { StoredTraces } from '#lib/traces/service/stored-elsewhere.ts';
+import type { TraceViews } from '#lib/traces/service/trace-views.ts';
+import type { TracingApis } from '#lib/traces/service/tracing-apis.ts';
 
 export interface DataStatus {
   readonly ready: boolean;
@@ -76,11 +74,7 @@ export interface TelemetryServices {
   readonly traceViews: TraceViews;
   readonly logs: StoredLogs;
   readonly senders: SendersService;
-  readonly push: PushReceiver &
-    Pick<PushListeners, 'listeners'> & {
-      /** The servers that also get what was received. */
-      destinations(): readonly ForwardStatus[];
-    };
+  readonly push: PushService;
 }
 
 type Services = DataServices & WatchServices & HistoryServices & TelemetryServices;

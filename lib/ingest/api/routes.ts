@@ -6,7 +6,7 @@ import { readPush } from '#lib/runtime/push-bodies.ts';
 import { refusalOf } from '#lib/runtime/push-body.ts';
 import { PUSH_PATHS } from '#lib/runtime/push-route.ts';
 
-import { live } from './live.ts';
+import { live } from './services.ts';
 
 /** Receive spans and log lines. Thread `telemetry` does it, with the same routes as on its own ports. */
 export const pushRoutes = PUSH_PATHS.map((path) =>

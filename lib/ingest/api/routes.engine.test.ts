@@ -6,20 +6,20 @@ import { setTimeout } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 
+import { respondToApi } from '#lib/api/listener.ts';
+import { PushesSchema } from '#lib/api/schema-settings.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
+import { eventually } from '#lib/api/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-import { systemClock } from '#lib/runtime/clock.ts';
-import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
-import { link } from '#lib/runtime/rpc.ts';
-import { createSpanRoutes } from '#lib/traces/service/receive.ts';
-import type { Span } from '#lib/traces/span.ts';
 import { COST_PER_BYTE } from '#lib/runtime/body-budget.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
+import { link } from '#lib/runtime/rpc.ts';
 import { usageOf } from '#lib/runtime/shared-usage.ts';
 import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';
+import { createSpanRoutes } from '#lib/traces/service/receive.ts';
+import type { Span } from '#lib/traces/span.ts';
 
-import { respondToApi } from './listener.ts';
-import { PushesSchema } from './schema-settings.ts';
-import { engine } from './testdata/engine.ts';
-import { eventually } from './testdata/quorate.ts';
+import { createPushReceiver } from '../push-receiver.ts';
 
 const stored: Span[] = [];
 let failure: string | null = null;

@@ -1,5 +1,5 @@
-import { DEVIATIONS, ZIPKIN_SUITES } from '#lib/api/zipkin/testdata/cases.ts';
-import { runCheck } from '#lib/api/zipkin/testdata/server.ts';
+import { DEVIATIONS, ZIPKIN_SUITES } from '#lib/traces/api/zipkin/testdata/cases.ts';
+import { runCheck } from '#lib/traces/api/zipkin/testdata/server.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 /** Runs the cases of Zipkin's tests. @returns also a table by suite, and a line for each case that fails */

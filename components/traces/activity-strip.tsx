@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { TraceDto } from '#lib/api/schema-traces.ts';
+import type { TraceDto } from '#lib/traces/api/schema.ts';
 import type { TraceWindow } from '#lib/view/traces/duration-scale.ts';
 
 const HEIGHT = 32;

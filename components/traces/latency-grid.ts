@@ -1,6 +1,6 @@
 import { timeScale } from '#components/charts/time-scale.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
-import type { LatencyDto } from '#lib/api/schema-traces.ts';
+import type { LatencyDto } from '#lib/traces/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LatencyArea } from './latency-area.ts';

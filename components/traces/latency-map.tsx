@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { LatencyDto } from '#lib/api/schema-traces.ts';
+import type { LatencyDto } from '#lib/traces/api/schema.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

@@ -1,4 +1,4 @@
-import type { TraceDto } from '#lib/api/schema-traces.ts';
+import type { TraceDto } from '#lib/traces/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Spans arrive for some time after the end of a request. */

@@ -1,6 +1,6 @@
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { PartyDto } from '#lib/api/schema-traces.ts';
+import type { PartyDto } from '#lib/traces/api/schema.ts';
 
 /** Returns a function that names a service and its node: `payment on kv-3`. Null is who sent the request. */
 export const usePartyText = (): ((party: PartyDto | null) => string) => {

@@ -10,7 +10,7 @@ import { Link } from '#components/shell/link.tsx';
 
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { SpanDto } from '#lib/api/schema-traces.ts';
+import type { SpanDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 
 import { openSpan } from './use-span.ts';

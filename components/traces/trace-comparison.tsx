@@ -7,7 +7,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { TraceComparisonDto } from '#lib/api/schema-traces.ts';
+import type { TraceComparisonDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 
 const INDENT = 12;

@@ -4,7 +4,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { TraceDto } from '#lib/api/schema-traces.ts';
+import type { TraceDto } from '#lib/traces/api/schema.ts';
 import { percentText } from '#lib/view/format/number.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

@@ -7,7 +7,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { TraceSummaryDto } from '#lib/api/schema-traces.ts';
+import type { TraceSummaryDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 
 const MAX_NAMES = 3;

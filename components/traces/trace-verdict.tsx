@@ -5,7 +5,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useClock } from '#components/shell/use-now.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EvidenceDto, TraceDto } from '#lib/api/schema-traces.ts';
+import type { EvidenceDto, TraceDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 
 import { mayGrow } from './may-grow.ts';

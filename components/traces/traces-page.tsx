@@ -14,7 +14,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useBetween, useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { TracesDto } from '#lib/api/schema-traces.ts';
+import type { TracesDto } from '#lib/traces/api/schema.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

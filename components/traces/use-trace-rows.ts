@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 
 import { address } from '#lib/api/client.ts';
-import type { TraceDto, TraceRowDto } from '#lib/api/schema-traces.ts';
+import type { TraceDto, TraceRowDto } from '#lib/traces/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
 export type ClockChoice = 'corrected' | 'received';

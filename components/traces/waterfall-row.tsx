@@ -3,7 +3,7 @@ import { memo } from 'react';
 
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { TraceRowDto } from '#lib/api/schema-traces.ts';
+import type { TraceRowDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 import type { TraceWindow } from '#lib/view/traces/duration-scale.ts';
 

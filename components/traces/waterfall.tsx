@@ -4,7 +4,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { Failure } from '#components/shell/failure.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { TraceDto, TraceRowDto } from '#lib/api/schema-traces.ts';
+import type { TraceDto, TraceRowDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan, roundTimes, zoomed } from '#lib/view/traces/duration-scale.ts';
 import type { TraceWindow } from '#lib/view/traces/duration-scale.ts';
 

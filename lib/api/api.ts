@@ -44,8 +44,10 @@ import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { jaegerRoutes } from '#lib/traces/api/jaeger-routes.ts';
+import { traceRoutes } from '#lib/traces/api/routes.ts';
+import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
 
-import { jaegerRoutes } from './jaeger/routes.ts';
 import { live } from './live.ts';
 import { lokiRoutes } from './loki/routes.ts';
 import { tailRoute } from './loki/tail.ts';
@@ -60,8 +62,6 @@ import { ruleSourceRoutes } from './routes/rule-sources.ts';
 import { searchRoutes } from './routes/search.ts';
 import { stateRoutes } from './routes/state.ts';
 import { targetRoutes } from './routes/targets.ts';
-import { traceRoutes } from './routes/traces.ts';
-import { prefixedZipkinRoutes, zipkinRoutes } from './zipkin/routes.ts';
 
 /** The OpenAPI document, once it was requested. */
 let document: Record<string, unknown> | null = null;

@@ -8,6 +8,7 @@ import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
 import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
+import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
 import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
@@ -17,7 +18,6 @@ import type { processRoutes } from './routes/process.ts';
 import type { searchRoutes } from './routes/search.ts';
 import type { stateRoutes } from './routes/state.ts';
 import type { targetRoutes } from './routes/targets.ts';
-import type { traceRoutes } from './routes/traces.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
 type Known = (

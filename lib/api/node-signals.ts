@@ -5,13 +5,13 @@ import { choice, count } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { RANGE, rangeOf } from '#lib/http/time-range.ts';
 import type { NodeId } from '#lib/model/node.ts';
+import { summaryDto } from '#lib/traces/api/traces.ts';
 import { joined } from '#lib/traces/trace-search.ts';
 import type { FoundTraces, TraceQuery, TraceSummary } from '#lib/traces/trace-search.ts';
 
 import { live } from './live.ts';
 import { linesDto } from './logs.ts';
 import type { LogLineDto, NodeSignalsDto } from './schema-logs.ts';
-import { summaryDto } from './traces.ts';
 
 const MAX_TRACES = 500;
 const MAX_FAILED = 100;

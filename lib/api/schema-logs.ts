@@ -1,8 +1,7 @@
 import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
-
-import { TraceSummarySchema, UnreadSchema } from './schema-traces.ts';
+import { TraceSummarySchema, UnreadSchema } from '#lib/traces/api/schema.ts';
 
 /** Schemas of `/api/logs…`. */
 

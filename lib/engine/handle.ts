@@ -17,6 +17,7 @@ import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { TargetCommands } from '#lib/targets/commands.ts';
 import type { ConfigCheck } from '#lib/targets/config-check.ts';
+import type { TraceServices } from '#lib/traces/api/services.ts';
 
 import type { Backups } from './backups.ts';
 import type { RemoteServices } from './services.ts';
@@ -24,6 +25,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    TraceServices,
     IngestServices,
     IncidentServices,
     AlertingServices,

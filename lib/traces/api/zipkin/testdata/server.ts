@@ -7,16 +7,15 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
+import { respondToApi } from '#lib/api/listener.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-import { systemClock } from '#lib/runtime/clock.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 import { createSpanRoutes, readSpans } from '#lib/traces/service/receive.ts';
 import { createSpanStore } from '#lib/traces/service/span-store.ts';
 import { createTracesService } from '#lib/traces/service/traces-service.ts';
 import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
-
-import { respondToApi } from '../../listener.ts';
-import { engine } from '../../testdata/engine.ts';
 
 /** An hour ago, because spans that are older than a week are rejected. */
 export const START_MS = Date.now() - 3_600_000;

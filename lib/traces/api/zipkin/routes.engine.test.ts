@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { handle } from '#lib/api/api.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { decodeSpans } from '#lib/traces/decode.ts';
 import type { TracesService } from '#lib/traces/service/traces-service.ts';
@@ -8,9 +10,6 @@ import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
 import { outlineOf } from '#lib/traces/span-outline.ts';
 import type { Span } from '#lib/traces/span.ts';
 import { matches, summaryOf } from '#lib/traces/trace-search.ts';
-
-import { handle } from '../api.ts';
-import { engine } from '../testdata/engine.ts';
 
 const NOW = Date.now();
 const us = (agoMs: number): number => (NOW - agoMs) * 1000;

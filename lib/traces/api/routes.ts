@@ -3,7 +3,6 @@ import 'server-only';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
 import {
   DifferencesSchema,
   FoundSpansSchema,
@@ -15,7 +14,8 @@ import {
   TraceRowsSchema,
   TraceSchema,
   TracesSchema,
-} from '../schema-traces.ts';
+} from './schema.ts';
+import { live } from './services.ts';
 import {
   DIFFERENCES_QUERY,
   findSpans,
@@ -31,7 +31,7 @@ import {
   ROWS_QUERY,
   SPAN_QUERY,
   TRACES_QUERY,
-} from '../traces.ts';
+} from './traces.ts';
 
 const MAX_COLUMNS = 25;
 

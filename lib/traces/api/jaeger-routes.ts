@@ -7,10 +7,10 @@ import { choice, count, instant, parameter, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
-import { SPAN_KINDS } from '#lib/traces/span.ts';
-import type { TraceQuery } from '#lib/traces/trace-search.ts';
 
-import { live } from '../live.ts';
+import { SPAN_KINDS } from '../span.ts';
+import type { TraceQuery } from '../trace-search.ts';
+import { live } from './services.ts';
 
 const JSON_TYPE = 'application/json';
 

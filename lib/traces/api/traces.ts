@@ -10,11 +10,10 @@ import { milliseconds, RANGE, rangeOf } from '#lib/http/time-range.ts';
 import { attributeText } from '#lib/model/attributes.ts';
 import type { Attributes } from '#lib/model/attributes.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { nsBetween } from '#lib/traces/span.ts';
-import type { TraceSummary } from '#lib/traces/trace-search.ts';
-import type { TraceRow } from '#lib/traces/trace-view.ts';
 
-import { live } from './live.ts';
+import { nsBetween } from '../span.ts';
+import type { TraceSummary } from '../trace-search.ts';
+import type { TraceRow } from '../trace-view.ts';
 import type {
   DifferencesDto,
   LatencyDto,
@@ -24,7 +23,8 @@ import type {
   TraceRowDto,
   TracesDto,
   TraceSummaryDto,
-} from './schema-traces.ts';
+} from './schema.ts';
+import { live } from './services.ts';
 
 /** Failed traces that are analysed for the sentence above a list. */
 const ANALYSED_TRACES = 20;

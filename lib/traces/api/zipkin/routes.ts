@@ -8,7 +8,7 @@ import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import { parseAnnotationQuery } from '#lib/traces/zipkin/trace-conditions.ts';
 
-import { live } from '../live.ts';
+import { live } from '../services.ts';
 
 const DAY_MS = 86_400_000;
 const JSON_TYPE = 'application/json';

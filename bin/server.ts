@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
 import { respondToApi, respondToTail } from '#lib/api/listener.ts';
-import { isTail } from '#lib/api/loki/web-socket.ts';
+import { isTail } from '#lib/logs/api/loki/web-socket.ts';
 import { boot, fail, LISTEN } from '#lib/engine/boot.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { createWebServer, openSamplePort } from '#lib/engine/web-server.ts';

@@ -1,4 +1,4 @@
-import type { LogLinesDto } from '#lib/api/schema-logs.ts';
+import type { LogLinesDto } from '#lib/logs/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually } from './product.ts';

@@ -4,7 +4,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { LogVolumeDto } from '#lib/api/schema-logs.ts';
+import type { LogVolumeDto } from '#lib/logs/api/schema.ts';
 import { compactText } from '#lib/view/format/number.ts';
 
 import { LevelMark } from './level-mark.tsx';

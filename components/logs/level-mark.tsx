@@ -1,7 +1,7 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { LogLevel } from '#lib/api/schema-logs.ts';
+import type { LogLevel } from '#lib/logs/api/schema.ts';
 
 const GLYPHS: Readonly<Partial<Record<LogLevel, GlyphName>>> = {
   critical: 'critical',

@@ -4,7 +4,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { LogLineDto } from '#lib/api/schema-logs.ts';
+import type { LogLineDto } from '#lib/logs/api/schema.ts';
 
 import { LevelMark } from './level-mark.tsx';
 

@@ -7,7 +7,7 @@ import { traceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { LogLineDto } from '#lib/api/schema-logs.ts';
+import type { LogLineDto } from '#lib/logs/api/schema.ts';
 
 import { LevelMark } from './level-mark.tsx';
 import { NodeThen } from './node-then.tsx';

@@ -18,7 +18,7 @@ import { useRange } from '#components/shell/time-range.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { LogPatternDto, LogVolumeDto } from '#lib/api/schema-logs.ts';
+import type { LogPatternDto, LogVolumeDto } from '#lib/logs/api/schema.ts';
 
 import { Facets } from './facets.tsx';
 import { LineList } from './line-list.tsx';

@@ -6,7 +6,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { NodeSignalsDto } from '#lib/api/schema-logs.ts';
+import type { NodeSignalsDto } from '#lib/logs/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 
 import { ShortLines } from './short-lines.tsx';

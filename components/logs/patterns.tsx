@@ -1,7 +1,7 @@
 import { Table } from '#components/marks/table.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { LogPatternDto } from '#lib/api/schema-logs.ts';
+import type { LogPatternDto } from '#lib/logs/api/schema.ts';
 
 import { LevelMark } from './level-mark.tsx';
 import type { LogSearch } from './use-search.ts';

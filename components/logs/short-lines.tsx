@@ -2,7 +2,7 @@ import { logsHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import type { LogLineDto } from '#lib/api/schema-logs.ts';
+import type { LogLineDto } from '#lib/logs/api/schema.ts';
 
 import { LevelMark } from './level-mark.tsx';
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 
 import { address } from '#lib/api/client.ts';
-import type { LogLineDto } from '#lib/api/schema-logs.ts';
+import type { LogLineDto } from '#lib/logs/api/schema.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { getJson } from '#lib/view/client/http.ts';
 

@@ -7,7 +7,7 @@ import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { LogLevel, LogVolumeDto } from '#lib/api/schema-logs.ts';
+import type { LogLevel, LogVolumeDto } from '#lib/logs/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { compactText } from '#lib/view/format/number.ts';
 

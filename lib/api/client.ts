@@ -8,12 +8,12 @@ import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
 import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
+import type { logRoutes } from '#lib/logs/api/routes.ts';
 import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
 import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
-import type { logRoutes } from './routes/logs.ts';
 import type { processRoutes } from './routes/process.ts';
 import type { searchRoutes } from './routes/search.ts';
 import type { stateRoutes } from './routes/state.ts';

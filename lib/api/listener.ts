@@ -18,11 +18,11 @@ import { retryHeaders } from '#lib/http/problem.ts';
 import { withoutPrefix } from '#lib/http/prometheus/prefix.ts';
 import { unready } from '#lib/http/prometheus/unready.ts';
 import { holdingBody, SMALL_BODY_BYTES } from '#lib/http/request.ts';
+import { acceptTail } from '#lib/logs/api/loki/web-socket.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
 import { handle, isApiPath } from './api.ts';
-import { acceptTail } from './loki/web-socket.ts';
 import { respondDirectly } from './prometheus/direct.ts';
 
 /** Its routes check the sender by `push-access` instead, before they read the body. */

@@ -12,6 +12,7 @@ import type { ServerServices } from '#lib/http/services.ts';
 import type { IncidentServices } from '#lib/incidents/api/services.ts';
 import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts';
 import type { IngestServices } from '#lib/ingest/api/services.ts';
+import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
@@ -25,6 +26,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    LogServices,
     TraceServices,
     IngestServices,
     IncidentServices,

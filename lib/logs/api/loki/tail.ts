@@ -5,7 +5,7 @@ import { problemOf } from '#lib/http/problem.ts';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
+import { live } from '../services.ts';
 import { streamsData } from './result.ts';
 
 const encoder = new TextEncoder();

@@ -9,9 +9,9 @@ import { summaryDto } from '#lib/traces/api/traces.ts';
 import { joined } from '#lib/traces/trace-search.ts';
 import type { FoundTraces, TraceQuery, TraceSummary } from '#lib/traces/trace-search.ts';
 
-import { live } from './live.ts';
 import { linesDto } from './logs.ts';
-import type { LogLineDto, NodeSignalsDto } from './schema-logs.ts';
+import type { LogLineDto, NodeSignalsDto } from './schema.ts';
+import { live } from './services.ts';
 
 const MAX_TRACES = 500;
 const MAX_FAILED = 100;

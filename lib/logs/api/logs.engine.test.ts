@@ -6,13 +6,13 @@ import { test } from 'node:test';
 
 import { z } from 'zod';
 
+import { handle } from '#lib/api/api.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
-import { createReads } from '#lib/logs/service/reads.ts';
-import { LogStore } from '#lib/logs/service/store.ts';
 
-import { handle } from './api.ts';
+import { createReads } from '../service/reads.ts';
+import { LogStore } from '../service/store.ts';
 import { readLogFacets } from './logs.ts';
-import { engine } from './testdata/engine.ts';
 
 const NOW = Date.UTC(2026, 0, 31);
 const HOUR_MS = 3_600_000;

@@ -1,21 +1,20 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { createServer, request as httpRequest } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
+import { acceptWebSockets } from '#lib/http/server.ts';
 import { createLogs } from '#lib/logs/service/logs.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { acceptWebSockets } from '#lib/http/server.ts';
-
-import { engine } from '../testdata/engine.ts';
 
 import { lokiRoutes } from './routes.ts';
 import { tailRoute } from './tail.ts';

@@ -10,7 +10,7 @@ import type { Parameters, Parsed } from '#lib/http/query.ts';
 import type { ParamsOf, Route } from '#lib/http/route.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import { live } from '../live.ts';
+import { live } from '../services.ts';
 import { LINES, RANGE, rangeOf, SELECTOR, span, time, usualStep } from './params.ts';
 import { matrixData, streamsData, vectorData } from './result.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { engine } from '#lib/api/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { TraceSummary } from '#lib/traces/trace-search.ts';
 
 import { readNodeSignals } from './node-signals.ts';
-import { engine } from './testdata/engine.ts';
 
 const TO = Date.UTC(2026, 0, 31);
 const HOUR_MS = 3_600_000;

@@ -2,7 +2,6 @@ import 'server-only';
 
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
 import {
   LINES_QUERY,
   LOGS_QUERY,
@@ -12,8 +11,8 @@ import {
   readLogTail,
   readLogVolume,
   TAIL_QUERY,
-} from '../logs.ts';
-import { NODE_SIGNALS_QUERY, readNodeSignals } from '../node-signals.ts';
+} from './logs.ts';
+import { NODE_SIGNALS_QUERY, readNodeSignals } from './node-signals.ts';
 import {
   AliasRequestSchema,
   LogFacetsSchema,
@@ -23,7 +22,8 @@ import {
   LogVolumeSchema,
   NodeSignalsSchema,
   SendersSchema,
-} from '../schema-logs.ts';
+} from './schema.ts';
+import { live } from './services.ts';
 
 export const logRoutes = [
   route('get /api/logs', {

@@ -4,15 +4,15 @@ import { iso } from '#lib/http/dto.ts';
 import { count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { RANGE, rangeOf } from '#lib/http/time-range.ts';
-import { LEVELS } from '#lib/logs/level.ts';
-import type { Level } from '#lib/logs/level.ts';
-import { searchQuery } from '#lib/logs/search-text.ts';
-import type { FoundLine, LogNovelty, LogPattern, LogRange } from '#lib/logs/service/logs.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 
-import { live } from './live.ts';
-import type { LogFacetsDto, LogLineDto, LogLinesDto, LogPatternDto, LogVolumeDto } from './schema-logs.ts';
+import { LEVELS } from '../level.ts';
+import type { Level } from '../level.ts';
+import { searchQuery } from '../search-text.ts';
+import type { FoundLine, LogNovelty, LogPattern, LogRange } from '../service/logs.ts';
+import type { LogFacetsDto, LogLineDto, LogLinesDto, LogPatternDto, LogVolumeDto } from './schema.ts';
+import { live } from './services.ts';
 
 const BUCKETS = 120;
 const PATTERN_BUCKETS = 30;

@@ -1,0 +1,12 @@
+import { runningServices } from '#lib/http/services.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
+import type { TraceServices } from '#lib/traces/api/services.ts';
+
+import type { StoredLogs } from '../service/stored-elsewhere.ts';
+
+/** What the routes of logs need of the running engine. */
+export interface LogServices extends TraceServices {
+  readonly logs: Remote<StoredLogs>;
+}
+
+export const live = runningServices<LogServices>;

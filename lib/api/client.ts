@@ -6,12 +6,12 @@ import type { alertRoutes } from '#lib/alerting/api/routes.ts';
 import type { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
 import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
 import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
+import type { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 import type { logRoutes } from '#lib/logs/api/routes.ts';
 import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
-import type { dashboardRoutes } from './routes/dashboards.ts';
 import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
 import type { processRoutes } from './routes/process.ts';

@@ -1,8 +1,7 @@
 import type { DemoControl } from '#demo/host.ts';
 import type { AccountServices } from '#lib/accounts/api/services.ts';
 import type { AlertingServices } from '#lib/alerting/api/services.ts';
-import type { Dashboards } from '#lib/dashboards/service/dashboards.ts';
-import type { SavedViews } from '#lib/dashboards/service/saved-views.ts';
+import type { DashboardServices } from '#lib/dashboards/api/services.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
 import type { DetectionServices } from '#lib/detection/api/services.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
@@ -26,6 +25,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    DashboardServices,
     LogServices,
     TraceServices,
     IngestServices,
@@ -48,8 +48,6 @@ export interface Engine
   readonly targets: TargetCommands;
   readonly embeds: Embeds;
   readonly backups: Backups;
-  readonly dashboards: Dashboards;
-  readonly savedViews: SavedViews;
   readonly metrics: () => Promise<string>;
   /** Blocks a thread's event loop. Only present if `QUORATE_TEST_COMMANDS=1`. */
   readonly stall?: (thread: string, ms: number) => Promise<void>;

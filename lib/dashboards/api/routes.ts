@@ -2,15 +2,15 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { DashboardDraftSchema } from '#lib/dashboards/dashboard.ts';
-import { importGrafana } from '#lib/dashboards/grafana.ts';
-import type { Dashboard } from '#lib/dashboards/service/dashboards.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { parsed } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
+import { DashboardDraftSchema } from '../dashboard.ts';
+import { importGrafana } from '../grafana.ts';
+import type { Dashboard } from '../service/dashboards.ts';
+import { live } from './services.ts';
 
 const DashboardSchema = z.object({
   id: z.string(),

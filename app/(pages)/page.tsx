@@ -1,7 +1,7 @@
 import { Overview } from '#components/overview/overview.tsx';
 import { FirstStart } from '#components/start/first-start.tsx';
 import { readFirst, readFirstServices, readPreferences } from '#lib/api/page.ts';
-import { systemNames } from '#lib/api/targets.ts';
+import { systemNames } from '#lib/targets/api/targets.ts';
 
 export const metadata = { title: 'Overview' };
 

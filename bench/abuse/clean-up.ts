@@ -1,6 +1,6 @@
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
-import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
+import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import type { Product } from '../../e2e/product.ts';
 

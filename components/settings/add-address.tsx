@@ -13,7 +13,7 @@ import { isTyping } from '#components/shell/typing.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { AddressReportDto } from '#lib/api/schema-settings.ts';
+import type { AddressReportDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { CheckFields } from './check-fields.tsx';

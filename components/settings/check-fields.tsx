@@ -2,7 +2,7 @@ import { useState } from 'react';
 
 import { Field } from '#components/marks/field.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { WatchRequestDto } from '#lib/api/schema-settings.ts';
+import type { WatchRequestDto } from '#lib/targets/api/schema.ts';
 
 import { PairsField } from './pairs-field.tsx';
 

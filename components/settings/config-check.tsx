@@ -5,7 +5,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ConfigCheckDto } from '#lib/api/schema-settings.ts';
+import type { ConfigCheckDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { labelChanges, LabelChanges } from './label-changes.tsx';

@@ -4,7 +4,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { AddedTargetsDto } from '#lib/api/schema-settings.ts';
+import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { CheckFields } from './check-fields.tsx';

@@ -48,6 +48,8 @@ import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { targetRoutes } from '#lib/targets/api/routes.ts';
+import { ruleSourceRoutes } from '#lib/targets/api/rule-source-routes.ts';
 import { jaegerRoutes } from '#lib/traces/api/jaeger-routes.ts';
 import { traceRoutes } from '#lib/traces/api/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
@@ -58,10 +60,9 @@ import { backupRoutes } from './routes/backups.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
 import { processRoutes } from './routes/process.ts';
-import { ruleSourceRoutes } from './routes/rule-sources.ts';
+import { pushStatusRoutes } from './routes/pushes.ts';
 import { searchRoutes } from './routes/search.ts';
 import { stateRoutes } from './routes/state.ts';
-import { targetRoutes } from './routes/targets.ts';
 
 /** The OpenAPI document, once it was requested. */
 let document: Record<string, unknown> | null = null;
@@ -73,6 +74,7 @@ export const routes: readonly Route[] = withFormerRoutes([
   ...infrastructureRoutes,
   ...eventRoutes,
   ...targetRoutes,
+  ...pushStatusRoutes,
   ...heartbeatRoutes,
   ...metricRoutes,
   ...traceRoutes,

@@ -10,6 +10,7 @@ import type { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 import type { logRoutes } from '#lib/logs/api/routes.ts';
+import type { targetRoutes } from '#lib/targets/api/routes.ts';
 import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
 import type { demoRoutes } from './routes/demo.ts';
@@ -17,7 +18,6 @@ import type { embedRoutes } from './routes/embeds.ts';
 import type { processRoutes } from './routes/process.ts';
 import type { searchRoutes } from './routes/search.ts';
 import type { stateRoutes } from './routes/state.ts';
-import type { targetRoutes } from './routes/targets.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
 type Known = (

@@ -11,10 +11,10 @@ import { scrapeTargetsAt } from '#lib/metrics/api/scrape-targets.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { addedTargetsAt } from '#lib/targets/api/targets.ts';
 
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
-import { addedTargetsAt } from './targets.ts';
 import { engine as idle } from './testdata/engine.ts';
 
 const AT = Date.parse('2026-01-31T12:00:00Z');

@@ -3,8 +3,7 @@ import { test } from 'node:test';
 
 import { ReceiverDraftSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
-
-import { WatchRequestSchema } from './schema-settings.ts';
+import { WatchRequestSchema } from '#lib/targets/api/schema.ts';
 
 const LONG = 'x'.repeat(10_000);
 

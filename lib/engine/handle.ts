@@ -15,8 +15,7 @@ import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
-import type { TargetCommands } from '#lib/targets/commands.ts';
-import type { ConfigCheck } from '#lib/targets/config-check.ts';
+import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
 
 import type { Backups } from './backups.ts';
@@ -25,6 +24,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    TargetServices,
     DashboardServices,
     LogServices,
     TraceServices,
@@ -42,10 +42,7 @@ export interface Engine
   readonly threads: () => ThreadStatus[];
   /** What is wrong with Quorate itself. */
   readonly troubles: DataFolder['troubles'];
-  /** What another configuration would change. */
-  readonly checkConfig: (text: string) => Promise<ConfigCheck>;
   readonly demo: DemoControl;
-  readonly targets: TargetCommands;
   readonly embeds: Embeds;
   readonly backups: Backups;
   readonly metrics: () => Promise<string>;

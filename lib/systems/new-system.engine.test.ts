@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import type { AddedTargetsDto, AddressReportDto } from '#lib/api/schema-settings.ts';
+import type { AddedTargetsDto, AddressReportDto } from '#lib/targets/api/schema.ts';
 import type { ClustersDto } from '#lib/api/schema.ts';
 
 import type { System } from './system.ts';

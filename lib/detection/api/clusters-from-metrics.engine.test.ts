@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { AddressReportSchema } from '#lib/api/schema-settings.ts';
+import { AddressReportSchema } from '#lib/targets/api/schema.ts';
 import { ClusterSchema, ClustersSchema } from '#lib/api/schema.ts';
 import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serve } from '#lib/api/testdata/servers.ts';

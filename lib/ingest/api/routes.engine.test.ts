@@ -7,7 +7,6 @@ import { MessageChannel } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 
 import { respondToApi } from '#lib/api/listener.ts';
-import { PushesSchema } from '#lib/api/schema-settings.ts';
 import { engine } from '#lib/api/testdata/engine.ts';
 import { eventually } from '#lib/api/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
@@ -20,6 +19,7 @@ import { createSpanRoutes } from '#lib/traces/service/receive.ts';
 import type { Span } from '#lib/traces/span.ts';
 
 import { createPushReceiver } from '../push-receiver.ts';
+import { PushesSchema } from './schema.ts';
 
 const stored: Span[] = [];
 let failure: string | null = null;

@@ -2,7 +2,6 @@ import 'server-only';
 
 import { NO_FILE } from '#lib/config/reading.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
@@ -10,17 +9,13 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { maskQuery } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
-import type { AddedTarget, TargetEdit } from '#lib/targets/added-targets.ts';
-import type { Credentials } from '#lib/targets/credentials.ts';
-import { removedTargetAt } from '#lib/targets/past-added-targets.ts';
 
-import { live } from './live.ts';
-import type {
-  AddedTargetsDto,
-  AddressReportDto,
-  ConfigCheckDto,
-  WatchRequestDto,
-} from './schema-settings.ts';
+import type { AddedTarget, TargetEdit } from '../added-targets.ts';
+import type { Credentials } from '../credentials.ts';
+import { removedTargetAt } from '../past-added-targets.ts';
+import type { AddedTargetsDto, AddressReportDto, ConfigCheckDto, WatchRequestDto } from './schema.ts';
+import { live } from './services.ts';
+import type { TargetServices } from './services.ts';
 
 /** The names of all systems that Quorate knows. */
 export const systemNames = (): readonly string[] => SYSTEMS.map(({ name }) => name);
@@ -157,7 +152,10 @@ export const checkConfig = async (text: string): Promise<ConfigCheckDto> => {
 export type ShownAddedTarget = AddedTarget & { readonly error?: string | null };
 
 /** Targets that were added in the UI, at a past time; null: now. */
-export const addedTargetsAt = async (engine: Engine, at: Ms | null): Promise<readonly ShownAddedTarget[]> => {
+export const addedTargetsAt = async (
+  engine: TargetServices,
+  at: Ms | null,
+): Promise<readonly ShownAddedTarget[]> => {
   if (at === null) return engine.targets.list();
   const { events } = await eventsIn(engine, {
     from: at + 1,

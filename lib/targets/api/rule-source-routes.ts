@@ -2,7 +2,7 @@ import { GrafanaSourceSchema, RuleSourceSchema, RuleYamlSchema } from '#lib/aler
 import { Problem } from '#lib/http/problem.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 export const ruleSourceRoutes = [
   route('post /api/rules/grafana', {

@@ -3,18 +3,18 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { NodeSchema, NodesSchema } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/api/schema.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import type { Sent } from '#lib/api/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
 import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
-import { AddedTargetsSchema, AddressReportSchema, ConfigCheckSchema } from '../schema-settings.ts';
-import type { AddedTargetsDto } from '../schema-settings.ts';
-import { NodeSchema, NodesSchema } from '../schema.ts';
-import type { NodeDto } from '../schema.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
-import type { Sent } from '../testdata/quorate.ts';
-import { serve, serveMetrics } from '../testdata/servers.ts';
+import { AddedTargetsSchema, AddressReportSchema, ConfigCheckSchema } from './schema.ts';
+import type { AddedTargetsDto } from './schema.ts';
 
 const exporter = await serveMetrics(() => 'load 3\n');
 const leaking = await serveMetrics(() => 'ok 1\naws_secret_access_key=hush\n');

@@ -3,17 +3,15 @@ import 'server-only';
 import { AT } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
 import {
   AddedTargetsSchema,
   AddressReportSchema,
   ConfigCheckSchema,
   ConfigTextSchema,
   ProbeAddressSchema,
-  PushesSchema,
   TargetEditSchema,
   WatchRequestSchema,
-} from '../schema-settings.ts';
+} from './schema.ts';
 import {
   addTarget,
   checkConfig,
@@ -22,7 +20,7 @@ import {
   readAddedTargets,
   removeTarget,
   restoreTarget,
-} from '../targets.ts';
+} from './targets.ts';
 
 export const targetRoutes = [
   route('get /api/targets', {
@@ -66,31 +64,5 @@ export const targetRoutes = [
     body: ConfigTextSchema,
     answer: ConfigCheckSchema,
     handle: ({ body }) => checkConfig(body.text),
-  }),
-  route('get /api/pushes', {
-    summary:
-      'How many spans and log lines applications have sent, what wasn’t stored, and who else gets them',
-    answer: PushesSchema,
-    handle: async () => {
-      const { push, traces, logs } = live();
-      const [counts, listeners, destinations, storedTraces, storedLogs] = await Promise.all([
-        push.counts(),
-        push.listeners(),
-        push.destinations(),
-        traces.storage(),
-        logs.storage(),
-      ]);
-      return {
-        listeners,
-        destinations: [...destinations],
-        sampledOut: storedTraces.sampledOut,
-        damages: [...storedTraces.damages, ...storedLogs.damages],
-        formats: counts.map(({ format, accepted, lost }) => ({
-          format,
-          accepted,
-          lost: lost.map(([reason, count]) => ({ reason, count })),
-        })),
-      };
-    },
   }),
 ];

@@ -21,6 +21,7 @@ import { rulerRoutes } from '#lib/alerting/rules/api/ruler-routes.ts';
 import { silenceRoutes } from '#lib/alerting/silences/api/routes.ts';
 import { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
+import { backupRoutes } from '#lib/data-folder/api/routes.ts';
 import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
 import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
 import { eventRoutes } from '#lib/events/api/routes.ts';
@@ -56,7 +57,6 @@ import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/route
 
 import { live } from './live.ts';
 import { statusRoutes } from './prometheus/status.ts';
-import { backupRoutes } from './routes/backups.ts';
 import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
 import { processRoutes } from './routes/process.ts';

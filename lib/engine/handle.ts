@@ -2,7 +2,7 @@ import type { DemoControl } from '#demo/host.ts';
 import type { AccountServices } from '#lib/accounts/api/services.ts';
 import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import type { DashboardServices } from '#lib/dashboards/api/services.ts';
-import type { DataFolder } from '#lib/data-folder/data-folder.ts';
+import type { DataFolderServices } from '#lib/data-folder/api/services.ts';
 import type { DetectionServices } from '#lib/detection/api/services.ts';
 import type { Embeds } from '#lib/embeds/embeds.ts';
 import type { EventServices } from '#lib/events/api/services.ts';
@@ -18,12 +18,12 @@ import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
 
-import type { Backups } from './backups.ts';
 import type { RemoteServices } from './services.ts';
 
 /** The services of all features. */
 export interface Engine
   extends
+    DataFolderServices,
     TargetServices,
     DashboardServices,
     LogServices,
@@ -40,11 +40,8 @@ export interface Engine
     ServerServices,
     RemoteServices {
   readonly threads: () => ThreadStatus[];
-  /** What is wrong with Quorate itself. */
-  readonly troubles: DataFolder['troubles'];
   readonly demo: DemoControl;
   readonly embeds: Embeds;
-  readonly backups: Backups;
   readonly metrics: () => Promise<string>;
   /** Blocks a thread's event loop. Only present if `QUORATE_TEST_COMMANDS=1`. */
   readonly stall?: (thread: string, ms: number) => Promise<void>;

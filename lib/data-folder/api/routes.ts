@@ -12,7 +12,7 @@ import { bytesOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
 import { currentResponse } from '#lib/http/server.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 /** A whole backup may take longer to arrive than a request may. */
 const PART_BYTES = 4 * 1024 * 1024;

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { openAuditLog } from '#lib/accounts/audit-log.ts';
 import type { Change } from '#lib/accounts/audit-log.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import { SCRATCH } from '#lib/data-folder/backup/replace.ts';
+
+import { SCRATCH } from './replace.ts';
 
 /** Backup and restore of the data folder while it is in use. */
 export interface Backups {
@@ -53,12 +54,12 @@ export const createBackups = (
   };
   return {
     create: async (signal) => {
-      const { backupOf } = await import('#lib/data-folder/backup/send.ts');
+      const { backupOf } = await import('./send.ts');
       return backupOf(folder, await snapshot(), signal);
     },
     upload: (offset, part) =>
       step('idle', async () => {
-        const { assertRoom } = await import('#lib/data-folder/backup/stage.ts');
+        const { assertRoom } = await import('./stage.ts');
         if (offset === 0) await rm(file, { force: true });
         await assertUploaded(offset);
         await assertRoom(folder, part.length);
@@ -67,7 +68,7 @@ export const createBackups = (
       }),
     stage: (bytes, who) =>
       step('staged', async () => {
-        const { stageRestore } = await import('#lib/data-folder/backup/stage.ts');
+        const { stageRestore } = await import('./stage.ts');
         await assertUploaded(bytes);
         await stageRestore(folder, file, (unpacked) => {
           const audit = openAuditLog(unpacked);

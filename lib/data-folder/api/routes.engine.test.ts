@@ -8,15 +8,15 @@ import { promisify } from 'node:util';
 
 import { z } from 'zod';
 
+import { respondToApi } from '#lib/api/listener.ts';
+import { answer, eventually, read, send } from '#lib/api/testdata/quorate.ts';
+import { serve } from '#lib/api/testdata/servers.ts';
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 import { isReplaced } from '#lib/storage/contents.ts';
-import { finishRestore, SCRATCH } from '#lib/data-folder/backup/replace.ts';
 
-import { respondToApi } from '../listener.ts';
-import { answer, eventually, read, send } from '../testdata/quorate.ts';
-import { serve } from '../testdata/servers.ts';
+import { finishRestore, SCRATCH } from '../backup/replace.ts';
 
 const root = await mkdtemp(path.join(tmpdir(), 'quorate-backups-'));
 const folder = await mkdtemp(path.join(root, 'data-'));

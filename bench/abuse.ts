@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 
-import type { HeartbeatTargetsDto } from '#lib/api/schema.ts';
+import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';

@@ -1,6 +1,6 @@
 import { chromium } from '@playwright/test';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { startEtcd } from '../e2e/etcd-cluster.ts';

@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';

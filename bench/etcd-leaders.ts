@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os';
 
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { noEtcd, startEtcd } from '../e2e/etcd-cluster.ts';
 import type { EtcdCluster, OwnStatement } from '../e2e/etcd-cluster.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { startEtcd } from '../e2e/etcd-cluster.ts';
 import { mountSmallDisk } from '../e2e/small-disk.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { availableParallelism } from 'node:os';
 
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 import type { KafkaState } from '#lib/systems/kafka/testdata/kafka-node.ts';
 

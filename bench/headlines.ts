@@ -4,7 +4,8 @@ import path from 'node:path';
 import { chromium } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClusterDto, ClustersDto, FaultRequest, StatusDto } from '#lib/api/schema.ts';
+import type { FaultRequest } from '#lib/status/demo-schema.ts';
+import type { ClusterDto, ClustersDto, StatusDto } from '#lib/status/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';
 

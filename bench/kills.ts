@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import type { ClusterDto, ClustersDto } from '#lib/api/schema.ts';
+import type { ClusterDto, ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';

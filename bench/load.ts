@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 
 import { chromium } from '@playwright/test';
 
-import type { NodesDto, StatusDto } from '#lib/api/schema.ts';
+import type { NodesDto, StatusDto } from '#lib/status/schema.ts';
 
 import { eventually, startProduct } from '../e2e/product.ts';
 

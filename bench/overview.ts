@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 
 import { chromium } from '@playwright/test';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { eventually } from '../e2e/product.ts';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 
 import { chromium } from '@playwright/test';
 
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { createSnippet } from '../e2e/frames.ts';
 import { eventually, startProduct } from '../e2e/product.ts';

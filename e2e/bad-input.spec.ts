@@ -8,7 +8,7 @@ import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
-import type { StatusDto } from '#lib/api/schema.ts';
+import type { StatusDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 

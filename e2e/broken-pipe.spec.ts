@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from '@playwright/test';
 
-import type { StatusDto } from '#lib/api/schema.ts';
+import type { StatusDto } from '#lib/status/schema.ts';
 
 import { eventually, startProduct } from './product.ts';
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClusterRowDto, ClustersDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto, ClustersDto } from '#lib/status/schema.ts';
 import { serveMetrics, startRaft } from '#lib/api/testdata/servers.ts';
 import type { EventDto, EventsDto } from '#lib/events/api/schema.ts';
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import type { Frame, Page } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 
-import type { NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 
 import { faultsOf, seriousFaultsOf } from './accessibility.ts';
 import { createSnippet, createSnippets, dataOf, hostPage, PANEL_NAMES, PANELS } from './frames.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClusterDto, NodesDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodesDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
-import type { ClustersDto, NodesDto } from '#lib/api/schema.ts';
+import type { ClustersDto, NodesDto } from '#lib/status/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';

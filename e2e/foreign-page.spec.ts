@@ -4,7 +4,7 @@ import type { Browser, Page } from 'puppeteer-core';
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
-import type { NodesDto, StatusDto } from '#lib/api/schema.ts';
+import type { NodesDto, StatusDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { BROWSERS } from './browsers.ts';

@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NewSnippetDto } from '#lib/api/schema-embed.ts';
-import type { NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { eventually, startProduct } from './product.ts';

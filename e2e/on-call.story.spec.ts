@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
-import type { NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
 import zh from '#lib/messages/zh.json' with { type: 'json' };
 

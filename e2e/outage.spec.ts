@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { IncidentPageDto, IncidentsDto } from '#lib/incidents/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
-import type { ClusterDto, NodeDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { noEtcd, startEtcd } from './etcd-cluster.ts';

@@ -6,7 +6,7 @@ import path from 'node:path';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
-import type { TimelineDto } from '#lib/api/schema.ts';
+import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';

@@ -1,6 +1,6 @@
 import { expect, test as base } from '@playwright/test';
 
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { outage } from '#lib/api/testdata/outage.ts';
 
 import { eventually, startProduct } from './product.ts';

@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
 import type { Served } from '#lib/api/testdata/servers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

@@ -1,4 +1,4 @@
-import type { NodeDto } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 
-import type { NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 import { serve, startRaft } from '#lib/api/testdata/servers.ts';
 import type { Served } from '#lib/api/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { NodesDto, StatusDto } from '#lib/api/schema.ts';
+import type { NodesDto, StatusDto } from '#lib/status/schema.ts';
 
 import { eventually, startProduct } from './product.ts';
 import { startReceiver } from './receiver.ts';

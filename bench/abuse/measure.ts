@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-import type { HeartbeatTargetsDto, StatusDto } from '#lib/api/schema.ts';
+import type { HeartbeatTargetsDto, StatusDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually } from '../../e2e/product.ts';

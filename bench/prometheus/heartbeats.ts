@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { NodesDto } from '#lib/api/schema.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 
 import { eventually, freePort } from '../../e2e/product.ts';
 import { counterOf, median, serve, shareOfCore, shown, startQuorate } from './peers.ts';

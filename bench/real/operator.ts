@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { eventually, startProduct } from '../../e2e/product.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClusterDto, ClustersDto } from '#lib/api/schema.ts';
+import type { ClusterDto, ClustersDto } from '#lib/status/schema.ts';
 
 import type { Ms } from '#lib/model/time.ts';
 

@@ -56,7 +56,7 @@ const routeNames = async (client: Client): Promise<Name[]> => {
 };
 
 const streamNames = async (root: string): Promise<Name[]> => {
-  const schemas = await load<typeof import('#lib/api/schema.ts')>(root, 'lib/api/schema.ts');
+  const schemas = await load<typeof import('#lib/status/schema.ts')>(root, 'lib/status/schema.ts');
   const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(root, 'lib/http/openapi.ts');
   return [
     ...under('snapshot', fieldsOf(jsonSchema(schemas.StreamSnapshotSchema))),

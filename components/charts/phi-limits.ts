@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeDto } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/status/schema.ts';
 
 /** The limits of a node's suspicion, as lines in a chart. */
 export const usePhiLimits = ({

@@ -5,7 +5,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useLang } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { Query } from '#lib/api/client.ts';
-import type { TimelineDto } from '#lib/api/schema.ts';
+import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { getJson } from '#lib/view/client/http.ts';

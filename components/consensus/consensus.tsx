@@ -19,7 +19,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { ConsumerGroups } from './consumer-groups.tsx';

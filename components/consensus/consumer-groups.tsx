@@ -3,7 +3,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 

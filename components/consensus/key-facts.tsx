@@ -5,7 +5,7 @@ import { QuorumPips } from '#components/marks/pips.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import type { Ms } from '#lib/model/time.ts';
 

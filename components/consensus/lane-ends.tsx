@@ -1,7 +1,7 @@
 import { GlyphAt } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { segmentAt } from '#lib/consensus/role-history.ts';
 import type { Agreement, MemberHistory, RoleSegment } from '#lib/consensus/role-history.ts';
 import { clockTime, wholeSeconds } from '#lib/view/format/time.ts';

@@ -1,4 +1,4 @@
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import type { Agreement, MemberHistory } from '#lib/consensus/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -4,7 +4,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import type { Succession } from '#lib/consensus/successions.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';

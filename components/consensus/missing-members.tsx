@@ -3,7 +3,7 @@ import { Button } from '#components/marks/button.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 /** Names the members that a cluster lacks, and offers to go on without them. */

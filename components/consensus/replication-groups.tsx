@@ -13,7 +13,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { ClusterDto, ReplicationGroupDto } from '#lib/api/schema.ts';
+import type { ClusterDto, ReplicationGroupDto } from '#lib/status/schema.ts';
 import { GROUP_STATES } from '#lib/model/replication-group.ts';
 
 const PAGE = 20;

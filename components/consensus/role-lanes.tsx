@@ -8,7 +8,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/role-history.ts';
 import type { Agreement } from '#lib/consensus/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -2,7 +2,7 @@ import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/role-history.ts';
 import { refusalIn } from '#lib/model/write-refusal.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';

@@ -8,7 +8,7 @@ import { Tolerance } from '#components/marks/tolerance.tsx';
 import { useVerdictTexts } from '#components/overview/verdict-text.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 

@@ -2,7 +2,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 
 import { consensusPage, pastOf } from './addresses.ts';

@@ -3,7 +3,7 @@ import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { useHeadline } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/api/schema-embed.ts';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 
 import { overviewPage, pastOf, topologyPage } from './addresses.ts';

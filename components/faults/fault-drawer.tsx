@@ -1,17 +1,17 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 
-import { Choice } from '#components/marks/choice.tsx';
 import { Button } from '#components/marks/button.tsx';
+import { Choice } from '#components/marks/choice.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
-import { Glyph } from '#components/marks/glyphs.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useClock } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { DemoDto, FaultRequest } from '#lib/api/schema.ts';
+import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 

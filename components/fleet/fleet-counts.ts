@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 
 const COUNTED = ['up', 'recovering', 'suspect', 'down', 'maintenance', 'unknown'] as const;

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { useCanvas } from '#components/charts/use-canvas.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { honeycombOf } from '#lib/view/topology/honeycomb.ts';
 import type { Hexagon } from '#lib/view/topology/honeycomb.ts';

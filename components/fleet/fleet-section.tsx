@@ -7,7 +7,7 @@ import { Link, useHref } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { ColourChoice, colouringIn } from './colour-choice.tsx';
 import { FleetLegend } from './fleet-legend.tsx';

@@ -7,7 +7,7 @@ import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Colouring } from '#lib/view/topology/appearance.ts';
 
 import { ColourChoice } from './colour-choice.tsx';

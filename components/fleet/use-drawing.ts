@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 
 import type { Paint } from '#components/charts/use-canvas.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { hexagonAppearances } from '#lib/view/topology/hexagon-appearance.ts';
 import type { Caption, Honeycomb } from '#lib/view/topology/honeycomb.ts';

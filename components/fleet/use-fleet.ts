@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Colouring } from '#lib/view/topology/appearance.ts';
 import { fleetOf } from '#lib/view/topology/fleet.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';

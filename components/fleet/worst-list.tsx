@@ -6,7 +6,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';

@@ -14,7 +14,7 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
 import { Evidence } from './evidence.tsx';

@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { Marked } from './glyphs.tsx';
 

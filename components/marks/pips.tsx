@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import type { NodeState } from '#lib/model/node.ts';
 
 import { Glyph } from './glyphs.tsx';

@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { TermDto } from '#lib/api/schema.ts';
+import type { TermDto } from '#lib/status/schema.ts';
 
 /** For example `term 417` or `ballot 208.px-1`, in the user's language. */
 export const TermText = ({ term }: { term: TermDto }) =>

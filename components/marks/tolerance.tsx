@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { rangeText } from '#lib/view/format/number.ts';
 
 /** How many more failures a cluster tolerates, or how many voters it is missing; as a sentence or in short form. */

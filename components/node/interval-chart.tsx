@@ -12,7 +12,7 @@ import {
 
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeDto } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/status/schema.ts';
 
 const AXIS = { fontSize: 11, fill: 'var(--ink-3)' } as const;
 

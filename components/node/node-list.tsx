@@ -15,7 +15,7 @@ import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';

@@ -3,7 +3,7 @@ import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAx
 import { usePhiLimits } from '#components/charts/phi-limits.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeDto } from '#lib/api/schema.ts';
+import type { NodeDto } from '#lib/status/schema.ts';
 import { phiText, valueText } from '#lib/view/format/number.ts';
 
 const SPAN_S = 300;

@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeDto, NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeDto, NodeRowDto } from '#lib/status/schema.ts';
 
 /** Summarizes a node's state and the reason for it in one sentence. */
 export const useNodeSentence = (

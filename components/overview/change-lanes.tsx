@@ -8,7 +8,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { TimelineDto } from '#lib/api/schema.ts';
+import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';

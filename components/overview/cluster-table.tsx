@@ -16,7 +16,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 /** The page with the cluster's leader, or with its nodes if it needs no leader. */

@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { Level } from '#lib/model/node.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 

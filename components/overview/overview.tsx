@@ -23,7 +23,7 @@ import { useRange } from '#components/shell/time-range.ts';
 import { Headings } from '#components/topology/headings.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { ClusterRowDto, StatusDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 
 import { useBetween, useText } from '#components/translations.tsx';
-import type { ClusterRowDto } from '#lib/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { TextDto } from '#lib/http/schema.ts';
 
 type Verdict = ClusterRowDto['verdict'];

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
 
-import type { NodeRowDto } from '#lib/api/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import { hostOf, parseHostPort } from '#lib/model/host-port.ts';
 
 import { useInfrastructure } from './use-infrastructure.ts';

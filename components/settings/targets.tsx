@@ -17,7 +17,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { HeartbeatTargetsDto } from '#lib/api/schema.ts';
+import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { bytesText } from '#lib/view/format/number.ts';

@@ -3,7 +3,7 @@ import useSWRImmutable from 'swr/immutable';
 
 import { useLang } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { ClustersDto, StatusDto } from '#lib/api/schema.ts';
+import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { getJson } from '#lib/view/client/http.ts';

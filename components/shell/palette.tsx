@@ -8,7 +8,7 @@ import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/api/client.ts';
-import type { SearchDto } from '#lib/api/schema-search.ts';
+import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 import { request } from '#lib/view/client/http.ts';

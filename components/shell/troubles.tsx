@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useRights } from '#components/accounts/rights.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { StatusDto } from '#lib/api/schema.ts';
+import type { StatusDto } from '#lib/status/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { showFailure } from './failure.tsx';

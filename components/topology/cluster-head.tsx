@@ -7,7 +7,7 @@ import { Lead } from '#components/shell/headline.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { grouped } from '#lib/view/format/number.ts';
 
 /** A cluster's verdict, with its quorum, its leader and its commit index. */

@@ -1,6 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 
 const UNITS: Readonly<Record<string, MessageCode>> = {
   'members disagree': 'ui.unit.members-disagree',

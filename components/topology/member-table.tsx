@@ -4,7 +4,7 @@ import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto, NodeRowDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { grouped, phiText } from '#lib/view/format/number.ts';
 
 const LOG_COLUMNS = [

@@ -7,7 +7,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto, NodeRowDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 

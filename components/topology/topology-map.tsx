@@ -6,7 +6,7 @@ import { useCanvas } from '#components/charts/use-canvas.ts';
 import type { Paint } from '#components/charts/use-canvas.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto, NodeRowDto } from '#lib/api/schema.ts';
+import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import type { NodeState } from '#lib/model/node.ts';
 import { layoutMap } from '#lib/view/topology/layout.ts';

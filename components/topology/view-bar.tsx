@@ -3,7 +3,7 @@ import { Segments } from '#components/marks/segments.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/api/schema.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
 export const VIEWS = ['map', 'matrix', 'table', 'services'] as const;

@@ -49,6 +49,12 @@ import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { demoRoutes } from '#lib/status/demo-routes.ts';
+import { processRoutes } from '#lib/status/process-routes.ts';
+import { statusRoutes } from '#lib/status/prometheus-routes.ts';
+import { pushStatusRoutes } from '#lib/status/push-routes.ts';
+import { stateRoutes } from '#lib/status/routes.ts';
+import { searchRoutes } from '#lib/status/search-routes.ts';
 import { targetRoutes } from '#lib/targets/api/routes.ts';
 import { ruleSourceRoutes } from '#lib/targets/api/rule-source-routes.ts';
 import { jaegerRoutes } from '#lib/traces/api/jaeger-routes.ts';
@@ -56,13 +62,7 @@ import { traceRoutes } from '#lib/traces/api/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
 
 import { live } from './live.ts';
-import { statusRoutes } from './prometheus/status.ts';
-import { demoRoutes } from './routes/demo.ts';
 import { embedRoutes } from './routes/embeds.ts';
-import { processRoutes } from './routes/process.ts';
-import { pushStatusRoutes } from './routes/pushes.ts';
-import { searchRoutes } from './routes/search.ts';
-import { stateRoutes } from './routes/state.ts';
 
 /** The OpenAPI document, once it was requested. */
 let document: Record<string, unknown> | null = null;

@@ -10,14 +10,14 @@ import type { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 import type { logRoutes } from '#lib/logs/api/routes.ts';
+import type { demoRoutes } from '#lib/status/demo-routes.ts';
+import type { processRoutes } from '#lib/status/process-routes.ts';
+import type { stateRoutes } from '#lib/status/routes.ts';
+import type { searchRoutes } from '#lib/status/search-routes.ts';
 import type { targetRoutes } from '#lib/targets/api/routes.ts';
 import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
-import type { demoRoutes } from './routes/demo.ts';
 import type { embedRoutes } from './routes/embeds.ts';
-import type { processRoutes } from './routes/process.ts';
-import type { searchRoutes } from './routes/search.ts';
-import type { stateRoutes } from './routes/state.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
 type Known = (

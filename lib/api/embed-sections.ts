@@ -3,11 +3,11 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { Level } from '#lib/model/node.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 
 import { embedProblem } from './embed-options.ts';
 import { observedLevel } from './embed.ts';
 import type { EmbedDto, EmbedOf } from './schema-embed.ts';
-import type { ClusterRowDto, NodeRowDto } from './schema.ts';
 
 /** What the image of a panel shows, without its layout. */
 

@@ -10,6 +10,15 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import type { ClusterId, Level } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
+import {
+  readCluster,
+  readClusters,
+  readNode,
+  readNodes,
+  readStatus,
+  readTimeline,
+} from '#lib/status/read.ts';
+import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
 
 import { dataRefusal, pageRefusal } from './embed-access.ts';
 import type { EmbedRefusal } from './embed-access.ts';
@@ -18,10 +27,8 @@ import { embedOptions, embedProblem, frameOf } from './embed-options.ts';
 import type { EmbedOptions } from './embed-options.ts';
 import { hasValidToken } from './embed-token.ts';
 import { live } from './live.ts';
-import { readCluster, readClusters, readNode, readNodes, readStatus, readTimeline } from './read.ts';
 import { EMBED_PANELS } from './schema-embed.ts';
 import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema-embed.ts';
-import type { ClusterRowDto, NodeDto, TimelineDto } from './schema.ts';
 
 const MAX_NODES = 12;
 const MAX_ALERTS = 20;

@@ -18,11 +18,10 @@ import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/ap
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
+import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
 import { readTrace } from '#lib/traces/api/traces.ts';
-
-import { readCluster, readClusters, readNode, readStatus } from './read.ts';
-import type { ClustersDto, StatusDto } from './schema.ts';
 
 /** The language and theme from the cookies, or else the browser's preferences. */
 export const readPreferences = async (): Promise<{ lang: Lang; theme: 'light' | 'dark' | 'auto' }> => {

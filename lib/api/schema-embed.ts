@@ -5,7 +5,6 @@ import { instant, TextSchema } from '#lib/http/schema.ts';
 import { IncidentSchema } from '#lib/incidents/api/schema.ts';
 import { LEVELS } from '#lib/model/node.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
-
 import {
   ClusterRowSchema,
   ClusterSchema,
@@ -13,7 +12,7 @@ import {
   NodeSchema,
   NodesSchema,
   TimelineSchema,
-} from './schema.ts';
+} from '#lib/status/schema.ts';
 
 /** Schemas of embedded panels: `/embed/<panel>/data` and `/api/embeds…`. */
 

@@ -12,9 +12,9 @@ import { RuleSchema } from '#lib/alerting/rules/api/schema.ts';
 import { SilenceSchema } from '#lib/alerting/silences/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
+import { HeartbeatTargetsSchema } from '#lib/status/schema.ts';
 
 import { NewSnippetSchema } from './schema-embed.ts';
-import { HeartbeatTargetsSchema } from './schema.ts';
 import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
 import { serve } from './testdata/servers.ts';
 

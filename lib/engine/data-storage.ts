@@ -10,14 +10,13 @@ import type { Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
+import type { DataStatus } from '#lib/status/data-status.ts';
 import { createDiskHealth } from '#lib/storage/disk-health.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 import type { StateLogOptions } from '#lib/storage/state-log.ts';
 import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StoreReaderPeer } from '#lib/storage/store-peer.ts';
-
-import type { DataStatus } from './services.ts';
 
 /** A write is tried again every second. */
 const FAILING_MS: Ms = 10_000;

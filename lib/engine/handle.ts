@@ -1,4 +1,3 @@
-import type { DemoControl } from '#demo/host.ts';
 import type { AccountServices } from '#lib/accounts/api/services.ts';
 import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import type { DashboardServices } from '#lib/dashboards/api/services.ts';
@@ -14,7 +13,7 @@ import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
-import type { ThreadStatus } from '#lib/runtime/host.ts';
+import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
 
@@ -23,6 +22,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    StatusServices,
     DataFolderServices,
     TargetServices,
     DashboardServices,
@@ -37,14 +37,11 @@ export interface Engine
     MetricServices,
     EventServices,
     AccountServices,
-    ServerServices,
-    RemoteServices {
-  readonly threads: () => ThreadStatus[];
-  readonly demo: DemoControl;
+    ServerServices {
+  readonly data: RemoteServices['data'];
+  readonly telemetry: RemoteServices['telemetry'];
+  readonly watch: RemoteServices['watch'];
   readonly embeds: Embeds;
-  readonly metrics: () => Promise<string>;
-  /** Blocks a thread's event loop. Only present if `QUORATE_TEST_COMMANDS=1`. */
-  readonly stall?: (thread: string, ms: number) => Promise<void>;
 }
 
 export const engineOrNull = servicesOrNull<Engine>;

@@ -12,29 +12,14 @@ import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
-import type { CanaryStatus } from '#lib/model/canary.ts';
-import type { Ms } from '#lib/model/time.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
+import type { DataStatus } from '#lib/status/data-status.ts';
 import type { SendersService } from '#lib/traces/service/senders.ts';
 import type { StoredTraces } from '#lib/traces/service/stored-elsewhere.ts';
 import type { TraceViews } from '#lib/traces/service/trace-views.ts';
 import type { TracingApis } from '#lib/traces/service/tracing-apis.ts';
-
-export interface DataStatus {
-  readonly ready: boolean;
-  readonly waitingFor: { readonly what: string; readonly done: number; readonly total: number } | null;
-  readonly scrapers: { readonly total: number; readonly late: number };
-  /** Null: unknown. */
-  readonly canary: CanaryStatus | null;
-  readonly disk: { readonly freeBytes: number; readonly behindMs: number; readonly error: string | null };
-  readonly lastEventId: string;
-  /** Journal records that were left out at the start because they were damaged. */
-  readonly damagedRecords: number;
-  /** The time of the oldest event at the start; null until storage is loaded. */
-  readonly recordedSince: Ms | null;
-}
 
 /** How the main thread controls thread `data`. */
 export interface DataControl {

@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { ReceiverSchema } from '#lib/alerting/receivers/api/schema.ts';
-import { ClusterSchema, StreamDeltaSchema } from '#lib/api/schema.ts';
+import { ClusterSchema, StreamDeltaSchema } from '#lib/status/schema.ts';
 import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';

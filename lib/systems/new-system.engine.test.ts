@@ -10,7 +10,7 @@ import path from 'node:path';
 import { after, test } from 'node:test';
 
 import type { AddedTargetsDto, AddressReportDto } from '#lib/targets/api/schema.ts';
-import type { ClustersDto } from '#lib/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 
 import type { System } from './system.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { ClustersSchema } from '#lib/api/schema.ts';
+import { ClustersSchema } from '#lib/status/schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serveMetrics, serveWebhook } from '#lib/api/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { ClusterSchema } from '#lib/status/schema.ts';
+
 import { EMBED_PANELS, EmbedSchema, NewSnippetSchema, SnippetsSchema } from '../schema-embed.ts';
 import type { EmbedDto } from '../schema-embed.ts';
-import { ClusterSchema } from '../schema.ts';
 import { answer, assertRejected, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
 import type { Rejection } from '../testdata/quorate.ts';
 import { startRaft } from '../testdata/servers.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { AddressReportSchema } from '#lib/targets/api/schema.ts';
-import { ClusterSchema, ClustersSchema } from '#lib/api/schema.ts';
+import { ClusterSchema, ClustersSchema } from '#lib/status/schema.ts';
 import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { ClusterSchema } from '#lib/api/schema.ts';
+import { ClusterSchema } from '#lib/status/schema.ts';
 import { eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
 import type { Served } from '#lib/api/testdata/servers.ts';

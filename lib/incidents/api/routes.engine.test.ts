@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
-import { ClusterSchema, TimelineSchema } from '#lib/api/schema.ts';
+import { ClusterSchema, TimelineSchema } from '#lib/status/schema.ts';
 import { ALERT_ID, instantOf, outage } from '#lib/api/testdata/outage.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { startRaft } from '#lib/api/testdata/servers.ts';

@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { NodeSchema, NodesSchema } from '#lib/api/schema.ts';
-import type { NodeDto } from '#lib/api/schema.ts';
+import { NodeSchema, NodesSchema } from '#lib/status/schema.ts';
+import type { NodeDto } from '#lib/status/schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import type { Sent } from '#lib/api/testdata/quorate.ts';
 import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';

@@ -1,5 +1,11 @@
-import { StreamDeltaSchema, StreamSnapshotSchema } from '#lib/api/schema.ts';
-import type { ClusterRowDto, NodeRowDto, StatusDto, StreamDelta, StreamSnapshot } from '#lib/api/schema.ts';
+import { StreamDeltaSchema, StreamSnapshotSchema } from '#lib/status/schema.ts';
+import type {
+  ClusterRowDto,
+  NodeRowDto,
+  StatusDto,
+  StreamDelta,
+  StreamSnapshot,
+} from '#lib/status/schema.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';

@@ -6,8 +6,8 @@ import { after, test } from 'node:test';
 
 import { EventSource, setGlobalOrigin } from 'undici';
 
-import type { StreamDelta, StreamSnapshot } from '#lib/api/schema.ts';
-import { createFrames, parseScope } from '#lib/api/stream.ts';
+import type { StreamDelta, StreamSnapshot } from '#lib/status/schema.ts';
+import { createFrames, parseScope } from '#lib/status/stream.ts';
 import { engine } from '#lib/api/testdata/engine.ts';
 
 import { latest, subscriptions } from './live-store.ts';

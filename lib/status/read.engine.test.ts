@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import type { LiveChanges, LiveNode } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
@@ -8,7 +9,6 @@ import type { NodeStatus } from '#lib/events/projection.ts';
 import { LEVELS } from '#lib/model/node.ts';
 
 import { readClusters, readNodes, readReplicationGroups, readStatus } from './read.ts';
-import { engine as idle } from './testdata/engine.ts';
 
 after(() => setEngine(idle));
 

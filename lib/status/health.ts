@@ -3,9 +3,9 @@ import 'server-only';
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { live } from './live.ts';
 import { readStatus } from './read.ts';
 import type { StatusDto } from './schema.ts';
+import { live } from './services.ts';
 
 /** A supervisor must not kill a start that reads a large data folder. */
 const START_MS: Ms = 120_000;

@@ -1,6 +1,5 @@
 import type { ShownHeartbeatTarget } from '#lib/detection/api/snapshot.ts';
 import type { ShownMonitor } from '#lib/detection/api/state.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
@@ -11,6 +10,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 
 import type { HeartbeatTargetsDto, StatusDto } from './schema.ts';
+import type { StatusServices } from './services.ts';
 import type { Health } from './snapshot.ts';
 
 /** Converts the monitor's own status and its targets to the API's types, in the user's language. */
@@ -59,7 +59,7 @@ const canaryDto = ({ at, deliveredAt, stuck }: CanaryStatus, now: Ms): StatusDto
 
 export const statusDto = (
   { at, isReady, monitor, data, troubles = [] }: Health,
-  engine: Pick<Engine, 'config' | 'threads' | 'demo' | 'monitorName' | 'version'>,
+  engine: Pick<StatusServices, 'config' | 'threads' | 'demo' | 'monitorName' | 'version'>,
   lang: Lang,
 ): StatusDto => {
   const config = engine.config();

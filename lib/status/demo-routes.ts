@@ -2,18 +2,18 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import type { Engine } from '#lib/engine/handle.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
-import { DemoSchema, FaultRequestSchema } from '../schema.ts';
-import type { DemoDto } from '../schema.ts';
+import { DemoSchema, FaultRequestSchema } from './demo-schema.ts';
+import type { DemoDto } from './demo-schema.ts';
+import { live } from './services.ts';
+import type { StatusServices } from './services.ts';
 
 const NOT_RUNNING = 'the sample cluster is not running';
 
-const running = (): Engine['demo'] => {
+const running = (): StatusServices['demo'] => {
   const { demo } = live();
   if (demo.describe() === null) throw new Problem('not-found', NOT_RUNNING);
   return demo;

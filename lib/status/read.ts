@@ -2,7 +2,6 @@ import 'server-only';
 
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
@@ -18,7 +17,6 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';
 import type { ClustersState, StripSegment } from './dto.ts';
-import { live } from './live.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
 import type {
   ClusterDto,
@@ -30,6 +28,8 @@ import type {
   StatusDto,
   TimelineDto,
 } from './schema.ts';
+import { live } from './services.ts';
+import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
 
 const SIX_HOURS_MS = 6 * 3_600_000;
@@ -38,7 +38,7 @@ const RANK: Readonly<Record<Level, number>> = { lost: 0, 'at-risk': 1, degraded:
 const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
 
 /** The level of each cluster over the six hours before `at`. */
-const strips = async (engine: Engine, at: Ms): Promise<Map<ClusterId, StripSegment[]>> => {
+const strips = async (engine: StatusServices, at: Ms): Promise<Map<ClusterId, StripSegment[]>> => {
   const { lanes } = await engine.history.timeline({
     from: at - SIX_HOURS_MS,
     to: at,
@@ -55,7 +55,7 @@ const strips = async (engine: Engine, at: Ms): Promise<Map<ClusterId, StripSegme
 };
 
 /** The strips, or none while the store is loading or busy. */
-export const stripsOrNone = (engine: Engine, at: Ms): Promise<Map<ClusterId, StripSegment[]>> =>
+export const stripsOrNone = (engine: StatusServices, at: Ms): Promise<Map<ClusterId, StripSegment[]>> =>
   promptOr(strips(engine, at), new Map());
 
 export interface ReadOptions {

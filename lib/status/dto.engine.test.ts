@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { engine } from '#lib/api/testdata/engine.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
@@ -9,7 +10,6 @@ import { LEVELS } from '#lib/model/node.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
-import { engine } from './testdata/engine.ts';
 
 const live = await engine.detection.changesSince(0);
 const [node, cluster, detail] = [live.nodes[0], live.clusters[0], await engine.detection.node('x')];

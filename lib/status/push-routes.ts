@@ -1,7 +1,7 @@
 import { route } from '#lib/http/route.ts';
 import { PushesSchema } from '#lib/ingest/api/schema.ts';
 
-import { live } from '../live.ts';
+import { live } from './services.ts';
 
 export const pushStatusRoutes = [
   route('get /api/pushes', {

@@ -8,10 +8,10 @@ import type { QueryOf } from '#lib/http/query.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';
 
-import { live } from './live.ts';
 import { readClusters, readNodes } from './read.ts';
-import { SearchSchema } from './schema-search.ts';
-import type { SearchDto } from './schema-search.ts';
+import { SearchSchema } from './search-schema.ts';
+import type { SearchDto } from './search-schema.ts';
+import { live } from './services.ts';
 
 export const SEARCH_QUERY = {
   ...LANG,

@@ -3,9 +3,9 @@ import 'server-only';
 import { SavedViewDraftSchema } from '#lib/dashboards/saved-view.ts';
 import { route } from '#lib/http/route.ts';
 
-import { live } from '../live.ts';
-import { SavedViewSchema, SavedViewsSchema, SearchSchema } from '../schema-search.ts';
-import { search, SEARCH_QUERY } from '../search.ts';
+import { SavedViewSchema, SavedViewsSchema, SearchSchema } from './search-schema.ts';
+import { search, SEARCH_QUERY } from './search.ts';
+import { live } from './services.ts';
 
 export const searchRoutes = [
   route('get /api/search', {

@@ -18,8 +18,8 @@ import { functionNames, isEnabled } from '#lib/query/promql/signature.ts';
 import { AGGREGATORS, isExperimentalAggregator } from '#lib/query/promql/tree.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
-import { live } from '../live.ts';
 import { metricFamilies } from './self-metrics.ts';
+import { live } from './services.ts';
 
 /** The digits of a ULID. */
 const CROCKFORD = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { Event } from '#lib/model/event.ts';
 
 import type { StreamDelta } from './schema.ts';
 import { createFrames, liveStream, parseScope } from './stream.ts';
-import { engine as idle } from './testdata/engine.ts';
 
 const initial = await idle.detection.changesSince(0);
 

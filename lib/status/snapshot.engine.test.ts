@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { readAlerts } from '#lib/alerting/api/alerts.ts';
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import { configOf, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { EPOCH, playMonitor } from '#lib/diagnosis/testdata/monitor.ts';
@@ -15,7 +16,6 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { readCluster, readClusters, readNodes, readStatus } from './read.ts';
 import { snapshot } from './snapshot.ts';
-import { engine as idle } from './testdata/engine.ts';
 
 /** Measurements that aren't stored, or less often than they are shown. All other fields must agree. */
 const MEASURED = new Set([

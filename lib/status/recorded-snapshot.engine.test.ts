@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
@@ -15,7 +16,6 @@ import { addedTargetsAt } from '#lib/targets/api/targets.ts';
 
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
-import { engine as idle } from './testdata/engine.ts';
 
 const AT = Date.parse('2026-01-31T12:00:00Z');
 const MINUTE = 60_000;

@@ -3,12 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 
-import { ClustersSchema, StatusSchema } from '../schema.ts';
-import type { StatusDto } from '../schema.ts';
-import { answer, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
+import { ClustersSchema, StatusSchema } from './schema.ts';
+import type { StatusDto } from './schema.ts';
 
 const configOf = (...clusters: readonly string[]): string =>
   `clusters: [${clusters.map((name) => `{ name: ${name}, system: raft, members: [{ address: "127.0.0.1:1" }] }`).join(', ')}]\n`;

@@ -1,15 +1,16 @@
 import 'server-only';
 
 import { recordChange } from '#lib/accounts/api/audit.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { Problem, retryHeaders } from '#lib/http/problem.ts';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
+import { servicesOrNull } from '#lib/http/services.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
-import { whyUnhealthy, whyUnready } from '../health.ts';
-import { live } from '../live.ts';
-import { readStatus } from '../read.ts';
+import { whyUnhealthy, whyUnready } from './health.ts';
+import { readStatus } from './read.ts';
+import { live } from './services.ts';
+import type { StatusServices } from './services.ts';
 
 const METRICS = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
 const MAX_STALL_MS = 60_000;
@@ -42,7 +43,9 @@ export const processRoutes = [
     handle: async () =>
       verdict(
         'healthy',
-        engineOrNull() === null ? null : whyUnhealthy(await readStatus({ lang: 'en' }), performance.now()),
+        servicesOrNull<StatusServices>() === null
+          ? null
+          : whyUnhealthy(await readStatus({ lang: 'en' }), performance.now()),
       ),
   }),
   route('get /-/ready', {

@@ -3,13 +3,14 @@ import 'server-only';
 import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import type { AlertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import type { ShownMonitor } from '#lib/detection/api/state.ts';
-import type { Engine } from '#lib/engine/handle.ts';
-import type { DataStatus } from '#lib/engine/services.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 import { perProcess } from '#lib/runtime/per-process.ts';
+
+import type { DataStatus } from './data-status.ts';
+import type { StatusServices } from './services.ts';
 
 /** The status of the monitor itself. */
 export interface Health {
@@ -50,7 +51,7 @@ const AWAY: ShownMonitor = {
 const last = perProcess('data-status', { data: UNREAD });
 
 /** While `data` is busy, this is its last known status; if it crashed, it isn't ready. */
-const dataStatus = async (engine: Engine): Promise<DataStatus> => {
+const dataStatus = async (engine: StatusServices): Promise<DataStatus> => {
   last.data = await promptOr(
     engine.data.status().catch(() => UNREAD),
     last.data,
@@ -58,7 +59,7 @@ const dataStatus = async (engine: Engine): Promise<DataStatus> => {
   return last.data;
 };
 
-const liveHealth = async (engine: Engine, { state }: AlertSnapshot): Promise<Health> => {
+const liveHealth = async (engine: StatusServices, { state }: AlertSnapshot): Promise<Health> => {
   const [data, now] = await Promise.all([dataStatus(engine), state().catch(() => null)]);
   return {
     at: now?.at ?? Date.now(),
@@ -70,7 +71,7 @@ const liveHealth = async (engine: Engine, { state }: AlertSnapshot): Promise<Hea
 };
 
 /** The monitor's threads, configuration and disk aren't recorded, so they are current. */
-const recordedHealth = async (engine: Engine, shown: AlertSnapshot, at: Ms): Promise<Health> => {
+const recordedHealth = async (engine: StatusServices, shown: AlertSnapshot, at: Ms): Promise<Health> => {
   const [state, data] = await Promise.all([shown.state(), dataStatus(engine)]);
   return {
     at,
@@ -81,7 +82,7 @@ const recordedHealth = async (engine: Engine, shown: AlertSnapshot, at: Ms): Pro
 };
 
 /** The snapshot at a past time; null: now. */
-export const snapshot = (engine: Engine, at: Ms | null): Snapshot => {
+export const snapshot = (engine: StatusServices, at: Ms | null): Snapshot => {
   const shown = alertSnapshot(engine, at);
   return {
     ...shown,

@@ -1,6 +1,5 @@
 import 'server-only';
 
-import { GROUPS_QUERY } from '#lib/api/read.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
@@ -8,8 +7,8 @@ import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.
 import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/node.ts';
 
-import { live } from '../live.ts';
 import {
+  GROUPS_QUERY,
   readCluster,
   readClusters,
   readHeartbeatTargets,
@@ -19,7 +18,7 @@ import {
   readStatus,
   readTimeline,
   SORT_NAMES,
-} from '../read.ts';
+} from './read.ts';
 import {
   ClusterSchema,
   ClustersSchema,
@@ -30,8 +29,9 @@ import {
   StatusSchema,
   TIMELINE_KINDS,
   TimelineSchema,
-} from '../schema.ts';
-import { liveStream } from '../stream.ts';
+} from './schema.ts';
+import { live } from './services.ts';
+import { liveStream } from './stream.ts';
 
 export const stateRoutes = [
   route('get /api/status', {

@@ -3,9 +3,10 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { startRaft } from '#lib/api/testdata/servers.ts';
 import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
 
-import { SavedViewSchema, SavedViewsSchema, SearchSchema } from '../schema-search.ts';
 import {
   ClusterSchema,
   ClustersSchema,
@@ -14,10 +15,9 @@ import {
   NodesSchema,
   StatusSchema,
   TimelineSchema,
-} from '../schema.ts';
-import type { ClusterDto, NodesDto } from '../schema.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '../testdata/quorate.ts';
-import { startRaft } from '../testdata/servers.ts';
+} from './schema.ts';
+import type { ClusterDto, NodesDto } from './schema.ts';
+import { SavedViewSchema, SavedViewsSchema, SearchSchema } from './search-schema.ts';
 
 /** Above 2^53, which JavaScript can't represent. */
 const COMMIT_INDEX = '9007199254740993';

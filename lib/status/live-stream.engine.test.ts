@@ -3,12 +3,12 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
+import { answer, eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 
 import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StreamDelta, StreamSnapshot } from './schema.ts';
-import { answer, eventually, send, startQuorate } from './testdata/quorate.ts';
 
 const quorate = await startQuorate({ config: 'heartbeats: [{ name: edge, push: {} }]\n' });
 after(quorate.stop);

@@ -2,7 +2,6 @@ import 'server-only';
 
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveNode } from '#lib/detection/live.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import { iso } from '#lib/http/dto.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
@@ -20,6 +19,7 @@ import { statusDto } from './monitor-dto.ts';
 import { sortClusters, stripsOrNone } from './read.ts';
 import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
+import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -102,7 +102,7 @@ interface Frames {
 
 /** Returns a function that computes what changed within a scope since its previous call. */
 export const createFrames = (
-  engine: Engine,
+  engine: StatusServices,
   scope: Scope,
   lang: Lang,
 ): ((withSnapshot: boolean) => Promise<Frames>) => {
@@ -245,7 +245,7 @@ interface Subscriber {
 const encoder = new TextEncoder();
 
 /** The frames of one scope in one language, created once for all subscribers. */
-const createFeed = (engine: Engine, scope: string, lang: Lang, onEnd: () => void) => {
+const createFeed = (engine: StatusServices, scope: string, lang: Lang, onEnd: () => void) => {
   const subscribers = new Set<Subscriber>();
   const nextFrames = createFrames(engine, parseScope(scope), lang);
   const send = (to: Iterable<Subscriber>, text: string): void => {
@@ -311,7 +311,12 @@ type Feed = ReturnType<typeof createFeed>;
 const feeds = new Map<string, Feed>();
 
 /** @returns a function that unsubscribes the client */
-const subscribe = (engine: Engine, scope: string, lang: Lang, subscriber: Subscriber): (() => void) => {
+const subscribe = (
+  engine: StatusServices,
+  scope: string,
+  lang: Lang,
+  subscriber: Subscriber,
+): (() => void) => {
   const key = `${lang} ${scope}`;
   const running = feeds.get(key);
   const feed = running ?? createFeed(engine, scope, lang, () => feeds.delete(key));
@@ -328,7 +333,7 @@ const MAX_STREAMS = 200;
 let openStreams = 0;
 
 /** The newest event; null while the store is loading. */
-const newestEventId = async (engine: Engine): Promise<string | null> => {
+const newestEventId = async (engine: StatusServices): Promise<string | null> => {
   try {
     const { ready, lastEventId } = await engine.data.status();
     return ready ? lastEventId : null;
@@ -345,7 +350,7 @@ const newestEventId = async (engine: Engine): Promise<string | null> => {
  * @throws Problem `too-many-streams`
  */
 export const liveStream = async (
-  engine: Engine,
+  engine: StatusServices,
   scope: string,
   lang: Lang,
   lastEventId: string | null,

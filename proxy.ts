@@ -2,7 +2,7 @@ import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
 import { currentPageUrl } from '#lib/http/deprecated.ts';
-import { embedPageStatus } from '#lib/api/embed-access.ts';
+import { embedPageStatus } from '#lib/embeds/api/access.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
 import { loginUrl, mayOpenPage } from '#lib/accounts/api/login-page.ts';

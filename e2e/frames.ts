@@ -1,4 +1,4 @@
-import type { NewSnippetDto } from '#lib/api/schema-embed.ts';
+import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 
 /** The options of each panel, and a selector for an element that only exists once the panel shows its data. */
 export const PANELS: Readonly<Record<string, { readonly query: string; readonly shows: string }>> = {

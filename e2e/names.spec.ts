@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { NewSnippetDto } from '#lib/api/schema-embed.ts';
+import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { openPage } from './open-page.ts';

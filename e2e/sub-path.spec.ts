@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test';
 import Provider from 'oidc-provider';
 import { WebSocket } from 'ws';
 
-import { EMBED_PANELS } from '#lib/api/schema-embed.ts';
+import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { outage } from '#lib/api/testdata/outage.ts';
 import { serve } from '#lib/api/testdata/servers.ts';
 import { builtBasePath, ROOT } from '#lib/runtime/installation.ts';

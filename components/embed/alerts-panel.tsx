@@ -1,6 +1,6 @@
 import { AlertCount, AlertMark } from '#components/alerts/marks.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { alertsPage, pastOf } from './addresses.ts';

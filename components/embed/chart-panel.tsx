@@ -5,7 +5,7 @@ import { HeatMap } from '#components/charts/heat-map.tsx';
 import { LineKey } from '#components/charts/line-key.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { measureText, metricUnitOf, unitOf } from '#lib/view/format/measure.ts';
 
 import { overviewPage, pastOf } from './addresses.ts';

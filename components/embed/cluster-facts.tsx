@@ -7,7 +7,7 @@ import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { useVerdictTexts } from '#components/overview/verdict-text.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';

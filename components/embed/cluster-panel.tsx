@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 
 import { ClusterFrame, levelBands, MostSuspect } from './cluster-facts.tsx';
 import { Value } from './frame.tsx';

@@ -1,6 +1,6 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';

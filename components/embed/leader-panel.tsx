@@ -1,7 +1,7 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/natural.ts';
 

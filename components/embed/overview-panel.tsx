@@ -2,7 +2,7 @@ import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { useHeadline } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 

@@ -1,4 +1,4 @@
-import type { EmbedPanelName } from '#lib/api/schema-embed.ts';
+import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 
 /** The dialog's initial selection: the panel next to its button, and what that panel shows. */
 export interface EmbedSubject {

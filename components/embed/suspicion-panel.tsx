@@ -6,7 +6,7 @@ import { PhiBar } from '#components/marks/phi-bar.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { useNodeSentence } from '#components/node/sentence.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { phiText } from '#lib/view/format/number.ts';

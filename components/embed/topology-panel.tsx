@@ -4,7 +4,7 @@ import { LargeMap } from '#components/fleet/large-map.tsx';
 import { Glyph, Marked } from '#components/marks/glyphs.tsx';
 import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { EmbedOf } from '#lib/api/schema-embed.ts';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 import { phiText } from '#lib/view/format/number.ts';

@@ -23,6 +23,7 @@ import { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
 import { backupRoutes } from '#lib/data-folder/api/routes.ts';
 import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
+import { embedRoutes } from '#lib/embeds/api/routes.ts';
 import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
 import { eventRoutes } from '#lib/events/api/routes.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
@@ -62,7 +63,6 @@ import { traceRoutes } from '#lib/traces/api/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
 
 import { live } from './live.ts';
-import { embedRoutes } from './routes/embeds.ts';
 
 /** The OpenAPI document, once it was requested. */
 let document: Record<string, unknown> | null = null;

@@ -7,6 +7,7 @@ import type { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
 import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
 import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
 import type { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
+import type { embedRoutes } from '#lib/embeds/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
 import type { logRoutes } from '#lib/logs/api/routes.ts';
@@ -16,8 +17,6 @@ import type { stateRoutes } from '#lib/status/routes.ts';
 import type { searchRoutes } from '#lib/status/search-routes.ts';
 import type { targetRoutes } from '#lib/targets/api/routes.ts';
 import type { traceRoutes } from '#lib/traces/api/routes.ts';
-
-import type { embedRoutes } from './routes/embeds.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
 type Known = (

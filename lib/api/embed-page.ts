@@ -3,6 +3,11 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
+import { frameKey, isUnsigned } from '#lib/embeds/api/access.ts';
+import { readFramedEmbed } from '#lib/embeds/api/embed.ts';
+import { embedOptions, embedTheme } from '#lib/embeds/api/options.ts';
+import type { EmbedTheme } from '#lib/embeds/api/options.ts';
+import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { problemOf } from '#lib/http/problem.ts';
 import { langIn } from '#lib/http/request.ts';
@@ -11,12 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { address } from './client.ts';
 import type { Address } from './client.ts';
-import { frameKey, isUnsigned } from './embed-access.ts';
-import { embedOptions, embedTheme } from './embed-options.ts';
-import type { EmbedTheme } from './embed-options.ts';
-import { readFramedEmbed } from './embed.ts';
 import { readAcceptedLang } from './page.ts';
-import type { EmbedDto } from './schema-embed.ts';
 
 interface EmbedPage {
   readonly theme: EmbedTheme;

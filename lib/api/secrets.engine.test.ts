@@ -10,11 +10,11 @@ import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { ReceiverSchema, ReceiversSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { RuleSchema } from '#lib/alerting/rules/api/schema.ts';
 import { SilenceSchema } from '#lib/alerting/silences/api/schema.ts';
+import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 import { HeartbeatTargetsSchema } from '#lib/status/schema.ts';
 
-import { NewSnippetSchema } from './schema-embed.ts';
 import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
 import { serve } from './testdata/servers.ts';
 

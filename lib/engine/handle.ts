@@ -3,7 +3,7 @@ import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import type { DashboardServices } from '#lib/dashboards/api/services.ts';
 import type { DataFolderServices } from '#lib/data-folder/api/services.ts';
 import type { DetectionServices } from '#lib/detection/api/services.ts';
-import type { Embeds } from '#lib/embeds/embeds.ts';
+import type { EmbedServices } from '#lib/embeds/api/services.ts';
 import type { EventServices } from '#lib/events/api/services.ts';
 import { publishServices, runningServices, servicesOrNull } from '#lib/http/services.ts';
 import type { ServerServices } from '#lib/http/services.ts';
@@ -22,6 +22,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    EmbedServices,
     StatusServices,
     DataFolderServices,
     TargetServices,
@@ -41,7 +42,6 @@ export interface Engine
   readonly data: RemoteServices['data'];
   readonly telemetry: RemoteServices['telemetry'];
   readonly watch: RemoteServices['watch'];
-  readonly embeds: Embeds;
 }
 
 export const engineOrNull = servicesOrNull<Engine>;

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { z } from 'zod';
 
 import { routes } from '#lib/api/api.ts';
-import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '#lib/api/schema-embed.ts';
+import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { checkPanelTokens } from '#lib/api/testdata/panel-tokens.ts';
 import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
 import {

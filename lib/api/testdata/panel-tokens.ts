@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 
 import fc from 'fast-check';
 
+import { EMBED_PANELS, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
+import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 import { accessOf } from '#lib/http/route.ts';
 
 import { routes } from '../api.ts';
-import { EMBED_PANELS, NewSnippetSchema } from '../schema-embed.ts';
-import type { EmbedPanelName } from '../schema-embed.ts';
 import { eventually } from './quorate.ts';
 import { MARKER, succeed } from './two-clusters.ts';
 import type { Cluster, Send } from './two-clusters.ts';

@@ -4,9 +4,9 @@ import { z } from 'zod';
 
 import { NewUserSchema } from '#lib/accounts/api/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
+import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { IncidentsSchema } from '#lib/incidents/api/schema.ts';
 
-import { NewSnippetSchema } from '../schema-embed.ts';
 import { eventually } from './quorate.ts';
 import type { Sent } from './quorate.ts';
 import { startRaft } from './servers.ts';

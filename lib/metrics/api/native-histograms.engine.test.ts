@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 
-import { EmbedSchema, NewSnippetSchema } from '#lib/api/schema-embed.ts';
+import { EmbedSchema, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { answer, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
 import { serveMetrics } from '#lib/api/testdata/servers.ts';
 

@@ -1,4 +1,4 @@
-import type { EmbedPanelName } from '#lib/api/schema-embed.ts';
+import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { toMarkup } from '#lib/model/markup.ts';
 

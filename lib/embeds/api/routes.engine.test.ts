@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { answer, assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import type { Rejection } from '#lib/api/testdata/quorate.ts';
+import { startRaft } from '#lib/api/testdata/servers.ts';
 import { ClusterSchema } from '#lib/status/schema.ts';
 
-import { EMBED_PANELS, EmbedSchema, NewSnippetSchema, SnippetsSchema } from '../schema-embed.ts';
-import type { EmbedDto } from '../schema-embed.ts';
-import { answer, assertRejected, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
-import type { Rejection } from '../testdata/quorate.ts';
-import { startRaft } from '../testdata/servers.ts';
+import { EMBED_PANELS, EmbedSchema, NewSnippetSchema, SnippetsSchema } from './schema.ts';
+import type { EmbedDto } from './schema.ts';
 
 const SITE = 'https://wiki.example';
 const kv = await startRaft('kv', ['kv-1', 'kv-2', 'kv-3'], '7');

@@ -3,9 +3,10 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { embedPageStatus, frameKey } from './embed-access.ts';
-import { live } from './live.ts';
-import { send, startQuorate } from './testdata/quorate.ts';
+import { live } from '#lib/api/live.ts';
+import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
+
+import { embedPageStatus, frameKey } from './access.ts';
 
 const WIKI = 'https://wiki.example';
 const SELF = 'self: { canary: [] }\n';

@@ -1,4 +1,4 @@
-import type { EmbedContent, Embeds } from '#lib/embeds/embeds.ts';
+import type { EmbedContent, Embeds } from '../embeds.ts';
 
 /**
  * The signed part of an embed URL. Theme, language and refresh interval only change the look, so the author of the

@@ -8,10 +8,10 @@ import { timeGrid, valuesOn } from '#lib/model/time-grid.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import type { ChartAnswer } from '#lib/query/service/queries.ts';
 
-import { embedProblem, frameOf } from './embed-options.ts';
-import type { EmbedOptions } from './embed-options.ts';
-import { live } from './live.ts';
-import type { EmbedOf } from './schema-embed.ts';
+import { embedProblem, frameOf } from './options.ts';
+import type { EmbedOptions } from './options.ts';
+import type { EmbedOf } from './schema.ts';
+import { live } from './services.ts';
 
 const MAX_SERIES = 12;
 /** Classic histograms have one series for each bucket. */

@@ -1,8 +1,9 @@
-import type { EmbedContent } from '#lib/embeds/embeds.ts';
 import { joinScopes, matchersScope } from '#lib/model/cluster-scope.ts';
 import type { ClusterScope } from '#lib/model/cluster-scope.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import { parsePromql, PromqlError, restrictExpr, selectorsIn } from '#lib/query/promql/promql.ts';
+
+import type { EmbedContent } from '../embeds.ts';
 
 const ANY_CLUSTER: Matcher = { name: 'cluster', op: '!=', value: '' };
 

@@ -1,10 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
-import type { Engine } from '#lib/engine/handle.ts';
 import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from '#lib/http/framing.ts';
 import { isLoopbackHost } from '#lib/http/guard.ts';
 
-import { embedContent, hasValidToken } from './embed-token.ts';
+import type { EmbedServices } from './services.ts';
+import { embedContent, hasValidToken } from './token.ts';
 
 type RequestHeaders = Pick<Headers, 'get'>;
 
@@ -18,12 +18,12 @@ export const isUnsigned = (query: URLSearchParams): boolean => (query.get('token
  * Lets the page of an unsigned embed refresh its own content, until Quorate restarts. In a sandboxed frame it has no
  * origin, like the sandboxed frames of any other site; but no other site can read this key from its HTML.
  */
-export const frameKey = ({ accounts }: Engine, panel: string, query: URLSearchParams): string =>
+export const frameKey = ({ accounts }: EmbedServices, panel: string, query: URLSearchParams): string =>
   createHmac('sha256', accounts.ownToken)
     .update(JSON.stringify(embedContent(panel, query)))
     .digest('base64url');
 
-const hasFrameKey = (engine: Engine, panel: string, query: URLSearchParams): boolean => {
+const hasFrameKey = (engine: EmbedServices, panel: string, query: URLSearchParams): boolean => {
   const [sent, expected] = [
     Buffer.from(query.get('frame') ?? ''),
     Buffer.from(frameKey(engine, panel, query)),
@@ -38,7 +38,7 @@ const isFromThisMachine = (headers: RequestHeaders): boolean =>
 
 /** Why the page of a panel may not be opened; null: it may. `framingHeaders` controls who may frame it. */
 export const pageRefusal = (
-  engine: Engine,
+  engine: EmbedServices,
   panel: string,
   query: URLSearchParams,
   headers: RequestHeaders,
@@ -52,7 +52,7 @@ export const pageRefusal = (
 
 /** Why a request may not read the data of a panel; null: it may. */
 export const dataRefusal = (
-  engine: Engine,
+  engine: EmbedServices,
   panel: string,
   query: URLSearchParams,
   request: Request,
@@ -71,7 +71,7 @@ export const dataRefusal = (
 };
 
 /** The HTTP status of a page: 403 for an embed that is refused. Next pages can't set their own status. */
-export const embedPageStatus = (engine: Engine, url: URL, headers: RequestHeaders): 200 | 403 => {
+export const embedPageStatus = (engine: EmbedServices, url: URL, headers: RequestHeaders): 200 | 403 => {
   const panel = EMBED_PAGE.exec(url.pathname)?.[1];
   return panel === undefined || pageRefusal(engine, panel, url.searchParams, headers) === null ? 200 : 403;
 };

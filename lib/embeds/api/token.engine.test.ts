@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { openEmbeds } from '#lib/embeds/embeds.ts';
+import { engine } from '#lib/api/testdata/engine.ts';
 
-import { embedPageStatus } from './embed-access.ts';
-import { embedContent } from './embed-token.ts';
-import { engine } from './testdata/engine.ts';
+import { openEmbeds } from '../embeds.ts';
+import { embedPageStatus } from './access.ts';
+import { embedContent } from './token.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'embed-token-'));
 after(() => rmSync(folder, { recursive: true }));

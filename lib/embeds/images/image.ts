@@ -8,9 +8,9 @@ import { iso } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { embedProblem, embedTheme, imageWidth } from './embed-options.ts';
-import { embedContent } from './embed-token.ts';
-import { readSignedEmbed, requireToken } from './embed.ts';
+import { embedProblem, embedTheme, imageWidth } from '../api/options.ts';
+import { embedContent } from '../api/token.ts';
+import { readSignedEmbed, requireToken } from '../api/embed.ts';
 
 /** As often as a panel can refresh. */
 const KEEP_MS: Ms = 5000;
@@ -56,7 +56,7 @@ export const readImage = async (panel: string, query: URLSearchParams, wanted: L
       throw embedProblem('unavailable', 'image.busy', {}, wanted);
     waiting.push(content);
     try {
-      const { drawableLang, drawPng } = await import('./embed-png.ts');
+      const { drawableLang, drawPng } = await import('./png.ts');
       const lang = await drawableLang(wanted);
       const data = await readSignedEmbed(panel, query, lang);
       return await inTurn(() => drawPng(data, lang, look, iso(Date.now())));

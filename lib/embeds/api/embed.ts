@@ -20,15 +20,15 @@ import {
 } from '#lib/status/read.ts';
 import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
 
-import { dataRefusal, pageRefusal } from './embed-access.ts';
-import type { EmbedRefusal } from './embed-access.ts';
-import { readChart } from './embed-chart.ts';
-import { embedOptions, embedProblem, frameOf } from './embed-options.ts';
-import type { EmbedOptions } from './embed-options.ts';
-import { hasValidToken } from './embed-token.ts';
-import { live } from './live.ts';
-import { EMBED_PANELS } from './schema-embed.ts';
-import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema-embed.ts';
+import { dataRefusal, pageRefusal } from './access.ts';
+import type { EmbedRefusal } from './access.ts';
+import { readChart } from './chart.ts';
+import { embedOptions, embedProblem, frameOf } from './options.ts';
+import type { EmbedOptions } from './options.ts';
+import { EMBED_PANELS } from './schema.ts';
+import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema.ts';
+import { live } from './services.ts';
+import { hasValidToken } from './token.ts';
 
 const MAX_NODES = 12;
 const MAX_ALERTS = 20;

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { EmbedSchema, NewSnippetSchema } from './schema-embed.ts';
-import { eventually, read, startQuorate } from './testdata/quorate.ts';
-import { serveMetrics } from './testdata/servers.ts';
+import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { serveMetrics } from '#lib/api/testdata/servers.ts';
+
+import { EmbedSchema, NewSnippetSchema } from './schema.ts';
 
 const family = (name: string, unit: string): string =>
   `# TYPE ${name} gauge\n# UNIT ${name} ${unit}\n${name} 1\n`;

@@ -5,7 +5,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { toMarkup } from '#lib/model/markup.ts';
 import type { Level } from '#lib/model/node.ts';
 
-import { observedLevel, readSignedEmbed } from './embed.ts';
+import { observedLevel, readSignedEmbed } from '../api/embed.ts';
 
 /** The inks of the light theme: white text on them has a contrast of at least 4.5. */
 const FILLS: Readonly<Record<Level, string>> = {

@@ -4,18 +4,18 @@ import { LANG, text } from '#lib/http/query.ts';
 import { queryOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
 
-import { readBadge } from '../embed-badge.ts';
-import { readImage } from '../embed-image.ts';
-import { scopeOfPanel } from '../embed-scope.ts';
-import { createSnippet, findSnippet, readSnippets, revokeSnippet } from '../embed-snippets.ts';
-import { readEmbed, readEmbedFor } from '../embed.ts';
+import { readBadge } from '../images/badge.ts';
+import { readImage } from '../images/image.ts';
+import { scopeOfPanel } from './scope.ts';
+import { createSnippet, findSnippet, readSnippets, revokeSnippet } from './snippets.ts';
+import { readEmbed, readEmbedFor } from './embed.ts';
 import {
   EMBED_PANELS,
   EmbedSchema,
   NewSnippetSchema,
   SnippetRequestSchema,
   SnippetsSchema,
-} from '../schema-embed.ts';
+} from './schema.ts';
 
 /**
  * These are texts here, because a token is valid for them as they were written. `embedOptions` parses them: its errors

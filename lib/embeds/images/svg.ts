@@ -3,8 +3,8 @@ import { scaleLinear } from 'd3-scale';
 import { toMarkup } from '#lib/model/markup.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { zonedText } from './embed-sections.ts';
-import type { Band, Chart, Row, Section, Tone } from './embed-sections.ts';
+import { zonedText } from './sections.ts';
+import type { Band, Chart, Row, Section, Tone } from './sections.ts';
 
 /** Lays out the image of a panel as SVG. Lengths are CSS pixels. */
 

@@ -5,9 +5,9 @@ import { visible } from '#lib/messages/visible.ts';
 import type { Level } from '#lib/model/node.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 
-import { embedProblem } from './embed-options.ts';
-import { observedLevel } from './embed.ts';
-import type { EmbedDto, EmbedOf } from './schema-embed.ts';
+import { embedProblem } from '../api/options.ts';
+import { observedLevel } from '../api/embed.ts';
+import type { EmbedDto, EmbedOf } from '../api/schema.ts';
 
 /** What the image of a panel shows, without its layout. */
 

@@ -7,10 +7,10 @@ import { renderAsync } from '@resvg/resvg-js';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 
-import { imageSections, zonedText } from './embed-sections.ts';
-import { CJK, drawSvg } from './embed-svg.ts';
-import type { Canvas } from './embed-svg.ts';
-import type { EmbedDto } from './schema-embed.ts';
+import { imageSections, zonedText } from './sections.ts';
+import { CJK, drawSvg } from './svg.ts';
+import type { Canvas } from './svg.ts';
+import type { EmbedDto } from '../api/schema.ts';
 
 /** Image pixels per CSS pixel, for sharp text on dense screens. */
 const SCALE = 2;

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 
 import { Problem } from '#lib/http/problem.ts';
 
-import { embedOptions, embedTheme } from './embed-options.ts';
+import { embedOptions, embedTheme } from './options.ts';
 
 const read = (text: string) => embedOptions(new URLSearchParams(text), 'en');
 

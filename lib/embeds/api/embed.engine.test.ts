@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { engine as idle } from '#lib/api/testdata/engine.ts';
 import type { LiveNode } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
-import type { Ms } from '#lib/model/time.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { readEmbed } from './embed.ts';
-import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema-embed.ts';
-import { engine as idle } from './testdata/engine.ts';
+import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema.ts';
 
 after(() => setEngine(idle));
 

@@ -1,15 +1,15 @@
 import 'server-only';
 
-import type { Embed } from '#lib/embeds/embeds.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { inTime } from '#lib/http/prompt.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 
-import { embedContent } from './embed-token.ts';
+import type { Embed } from '../embeds.ts';
 import { isPanel, readEmbed } from './embed.ts';
-import { live } from './live.ts';
-import type { NewSnippetDto, SnippetRequestDto, SnippetsDto } from './schema-embed.ts';
+import type { NewSnippetDto, SnippetRequestDto, SnippetsDto } from './schema.ts';
+import { live } from './services.ts';
+import { embedContent } from './token.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -1,0 +1,12 @@
+import type { AccountServices } from '#lib/accounts/api/services.ts';
+import { runningServices } from '#lib/http/services.ts';
+import type { QueryServices } from '#lib/query/api/services.ts';
+
+import type { Embeds } from '../embeds.ts';
+
+/** What embedded panels need of the running engine. */
+export interface EmbedServices extends AccountServices, QueryServices {
+  readonly embeds: Embeds;
+}
+
+export const live = runningServices<EmbedServices>;

@@ -9,7 +9,7 @@ import { loginUrl, mayOpenPage } from '#lib/accounts/api/login-page.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 
-/** Who may open and frame our pages. `lib/api/listener.ts` checks requests of the API. */
+/** Who may open and frame our pages. `lib/engine/api/listener.ts` checks requests of the API. */
 export const proxy = (request: NextRequest): NextResponse => {
   const { origin, pathname } = request.nextUrl; // without the sub-path, unlike `request.url`
   const malformed = malformedPath(pathname);

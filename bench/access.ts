@@ -9,13 +9,13 @@ import path from 'node:path';
 import { z } from 'zod';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
-import { routes } from '#lib/api/api.ts';
+import { openEmbeds } from '#lib/embeds/embeds.ts';
+import { routes } from '#lib/engine/api/routes.ts';
+import { checkPanelTokens } from '#lib/engine/testdata/panel-tokens.ts';
+import { changeOf, pathFor, sendWith, startTwoClusters } from '#lib/engine/testdata/two-clusters.ts';
+import type { Send } from '#lib/engine/testdata/two-clusters.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
-import { checkPanelTokens } from '#lib/api/testdata/panel-tokens.ts';
-import { changeOf, pathFor, sendWith, startTwoClusters } from '#lib/api/testdata/two-clusters.ts';
-import type { Send } from '#lib/api/testdata/two-clusters.ts';
-import { openEmbeds } from '#lib/embeds/embeds.ts';
 import type { Role, Scope } from '#lib/model/role.ts';
 
 import { eventually, freePort, startProduct } from '../e2e/product.ts';

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 import { eventually, freePort, startProduct } from '../e2e/product.ts';
 import type { Product } from '../e2e/product.ts';

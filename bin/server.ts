@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-import { respondToApi, respondToTail } from '#lib/api/listener.ts';
+import { respondToApi, respondToTail } from '#lib/engine/api/listener.ts';
 import { isTail } from '#lib/logs/api/loki/web-socket.ts';
 import { boot, fail, LISTEN } from '#lib/engine/boot.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';

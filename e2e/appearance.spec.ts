@@ -1,4 +1,4 @@
-import { instantOf } from '#lib/api/testdata/outage.ts';
+import { instantOf } from '#lib/engine/testdata/outage.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';

@@ -6,7 +6,7 @@ import { expect, test } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ClusterRowDto, ClustersDto } from '#lib/status/schema.ts';
-import { serveMetrics, startRaft } from '#lib/api/testdata/servers.ts';
+import { serveMetrics, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { EventDto, EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually, freePort, startProduct } from './product.ts';

@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 import type { DemoDto } from '#lib/status/demo-schema.ts';
 import type { ClustersDto, NodesDto } from '#lib/status/schema.ts';

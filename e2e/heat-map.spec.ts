@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
 
 import { openPage } from './open-page.ts';

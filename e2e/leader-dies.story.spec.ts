@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
 import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
-import { outage } from '#lib/api/testdata/outage.ts';
+import { outage } from '#lib/engine/testdata/outage.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { z } from 'zod';
 
-import { serveMetrics, serveWebhook } from '#lib/api/testdata/servers.ts';
+import { serveMetrics, serveWebhook } from '#lib/engine/testdata/servers.ts';
 import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';
 import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 

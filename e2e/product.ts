@@ -6,8 +6,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { writeHistory } from '#lib/api/testdata/history.ts';
-import type { History } from '#lib/api/testdata/history.ts';
+import { writeHistory } from '#lib/engine/testdata/history.ts';
+import type { History } from '#lib/engine/testdata/history.ts';
 
 const root = path.join(import.meta.dirname, '..');
 

@@ -3,8 +3,8 @@ import { hostname } from 'node:os';
 import { expect, test } from '@playwright/test';
 
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
-import type { Served } from '#lib/api/testdata/servers.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 import { istioMetrics } from '#lib/infrastructure/testdata/istio.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';

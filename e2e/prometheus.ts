@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import type { Served } from '#lib/api/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { eventually, freePort } from './product.ts';

@@ -1,7 +1,7 @@
 import { expect, test as base } from '@playwright/test';
 
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { outage } from '#lib/api/testdata/outage.ts';
+import { outage } from '#lib/engine/testdata/outage.ts';
 
 import { eventually, startProduct } from './product.ts';
 import type { Product, ProductOptions } from './product.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
-import { serveWebhook } from '#lib/api/testdata/servers.ts';
+import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';

@@ -7,8 +7,8 @@ import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
 import type { ClustersDto } from '#lib/status/schema.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
-import type { Served } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { accessOf } from '#lib/targets/credentials.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 
 import type { NodesDto } from '#lib/status/schema.ts';
-import { serve, startRaft } from '#lib/api/testdata/servers.ts';
-import type { Served } from '#lib/api/testdata/servers.ts';
+import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';

@@ -9,8 +9,8 @@ import Provider from 'oidc-provider';
 import { WebSocket } from 'ws';
 
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
-import { outage } from '#lib/api/testdata/outage.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { outage } from '#lib/engine/testdata/outage.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { builtBasePath, ROOT } from '#lib/runtime/installation.ts';
 
 import { noNginx, startNginx } from './nginx.ts';

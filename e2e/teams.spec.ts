@@ -6,8 +6,8 @@ import { startProduct } from './product.ts';
 import type { Product } from './product.ts';
 import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
-import { startRaft } from '#lib/api/testdata/servers.ts';
-import type { Raft } from '#lib/api/testdata/servers.ts';
+import { startRaft } from '#lib/engine/testdata/servers.ts';
+import type { Raft } from '#lib/engine/testdata/servers.ts';
 
 let product: Product;
 let site: Site;

@@ -87,17 +87,17 @@ test('reports domain imports in components, engine imports in pages, import cycl
 
 test('browser code imports the types of routes, but not the routes', () => {
   const report = lint({
-    'lib/api/client.ts':
+    'lib/view/api.ts':
       "import type { alertRoutes } from './routes/alerts.ts';\nexport type A = typeof alertRoutes;\n",
-    'components/address.ts': "import '#lib/api/client.ts';\n",
+    'components/address.ts': "import '#lib/view/api.ts';\n",
     'components/route.ts': "import '#lib/alerting/api/routes.ts';\n",
     'lib/view/client/route.ts': "import '#lib/alerting/api/routes.ts';\n",
   });
-  assert.ok(!report.includes('lib/api/client.ts') && !report.includes('components/address.ts'), report);
+  assert.ok(!report.includes('lib/view/api.ts') && !report.includes('components/address.ts'), report);
   assert.ok(report.includes('components/route.ts') && report.includes('lib/view/client/route.ts'), report);
   const withValue = lint({
-    'lib/api/client.ts':
+    'lib/view/api.ts':
       "import { alertRoutes } from './routes/alerts.ts';\nexport const first = alertRoutes[0];\n",
   });
-  assert.ok(withValue.includes('lib/api/client.ts'), withValue);
+  assert.ok(withValue.includes('lib/view/api.ts'), withValue);
 });

@@ -161,7 +161,7 @@ const overrideOf = ({ folder, isPure }: Layer, place: number): Override => {
 export const layerOverrides = (): Override[] => [
   ...LAYERS.map(overrideOf),
   {
-    files: ['lib/api/client.ts'],
+    files: ['lib/view/api.ts'],
     excludeFiles: [],
     rules: {
       'no-restricted-imports': [
@@ -222,7 +222,7 @@ export const layerOverrides = (): Override[] => [
             { regex: '^\\.\\./' },
             {
               group: ['#lib/**', ...allow(['api', 'messages', 'model'])],
-              message: 'app is thin: it asks lib/api',
+              message: 'app is thin: it asks lib/engine/api',
             },
             { group: ['node:*', '#demo/**'] },
           ],

@@ -6,7 +6,7 @@ import type { Metadata, Viewport } from 'next';
 import { ReaderProvider } from '#components/accounts/reader.tsx';
 import { Shell } from '#components/shell/shell.tsx';
 import { localeOf } from '#lib/messages/lang.ts';
-import { readFirst, readPreferences, readReader } from '#lib/api/page.ts';
+import { readFirst, readPreferences, readReader } from '#lib/pages/page.ts';
 
 export const metadata: Metadata = {
   title: { default: 'Quorate', template: '%s · Quorate' },

@@ -1,7 +1,7 @@
 import Link from 'next/link';
 
 import { renderText } from '#lib/messages/render.ts';
-import { readPreferences } from '#lib/api/page.ts';
+import { readPreferences } from '#lib/pages/page.ts';
 
 export default async function NotFound() {
   const { lang } = await readPreferences();

@@ -1,6 +1,6 @@
 import { Overview } from '#components/overview/overview.tsx';
 import { FirstStart } from '#components/start/first-start.tsx';
-import { readFirst, readFirstServices, readPreferences } from '#lib/api/page.ts';
+import { readFirst, readFirstServices, readPreferences } from '#lib/pages/page.ts';
 import { systemNames } from '#lib/targets/api/targets.ts';
 
 export const metadata = { title: 'Overview' };

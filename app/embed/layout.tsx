@@ -1,7 +1,7 @@
 import '#app/globals.css';
 import type { Metadata, Viewport } from 'next';
 
-import { readAcceptedLang } from '#lib/api/page.ts';
+import { readAcceptedLang } from '#lib/pages/page.ts';
 
 export const metadata: Metadata = { title: 'Quorate', robots: { index: false } };
 export const viewport: Viewport = { width: 'device-width', initialScale: 1 };

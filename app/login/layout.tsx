@@ -3,7 +3,7 @@ import '#app/globals.css';
 import type { Metadata, Viewport } from 'next';
 
 import { LangProvider } from '#components/translations.tsx';
-import { readPreferences } from '#lib/api/page.ts';
+import { readPreferences } from '#lib/pages/page.ts';
 import { localeOf } from '#lib/messages/lang.ts';
 
 export const metadata: Metadata = { title: 'Quorate', robots: { index: false } };

@@ -1,5 +1,5 @@
 import { Login } from '#components/accounts/login.tsx';
-import { readProvider } from '#lib/api/page.ts';
+import { readProvider } from '#lib/pages/page.ts';
 
 interface Props {
   readonly searchParams: Promise<Readonly<Record<string, string | readonly string[] | undefined>>>;

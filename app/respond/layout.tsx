@@ -2,7 +2,7 @@ import '@fontsource-variable/inter/index.css';
 import '#app/globals.css';
 import type { Metadata, Viewport } from 'next';
 
-import { readPreferences } from '#lib/api/page.ts';
+import { readPreferences } from '#lib/pages/page.ts';
 import { localeOf } from '#lib/messages/lang.ts';
 
 export const metadata: Metadata = { title: 'Quorate', robots: { index: false } };

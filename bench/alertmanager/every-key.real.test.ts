@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { startDestinations } from '#lib/alerting/receivers/testdata/destinations.ts';
-import { eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { loadConfig } from '#lib/config/load.ts';
 import { textsIn } from '#lib/config/notify-templates.ts';
 import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';

@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers';
 
 import { z } from 'zod';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 import type { Stream } from './streams.ts';
 import { slotOf } from './timing.ts';

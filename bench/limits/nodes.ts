@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { eventually } from '../../e2e/product.ts';

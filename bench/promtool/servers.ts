@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
 

@@ -15,7 +15,7 @@ Object.assign(process.env, {
   QUORATE_CONFIG: values.config,
 });
 const { boot } = await import('#lib/engine/boot.ts');
-const { handle } = await import('#lib/api/api.ts');
+const { handle } = await import('#lib/engine/api/router.ts');
 const { hostname, port } = new URL(`http://${values.listen}`);
 
 createServer((request, response) => {

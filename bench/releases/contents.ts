@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 
-import { eventually } from '#lib/api/testdata/quorate.ts';
+import { eventually } from '#lib/engine/testdata/quorate.ts';
 
 import type { Client, Stored } from './scene.ts';
 

@@ -10,7 +10,7 @@ import { gunzipSync } from 'node:zlib';
 import { extract } from 'tar';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import { eventually, send } from '#lib/api/testdata/quorate.ts';
+import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 import { commandLine, interfaceNames, metricNames } from './interfaces.ts';
 import { formatNames, missingNames } from './names.ts';

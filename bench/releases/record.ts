@@ -9,8 +9,8 @@ import { gzipSync } from 'node:zlib';
 
 import { create } from 'tar';
 
-import { eventually } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { eventually } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 import { storeEverything } from './contents.ts';
 import { commandLine, configNames, interfaceNames, metricNames } from './interfaces.ts';

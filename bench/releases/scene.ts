@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 
-import { serveMetrics, serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
-import type { Delivery, Raft } from '#lib/api/testdata/servers.ts';
+import { serveMetrics, serveWebhook, startRaft } from '#lib/engine/testdata/servers.ts';
+import type { Delivery, Raft } from '#lib/engine/testdata/servers.ts';
 
 /** What a release monitors while it is recorded, and the current code when it is compared with the recording. */
 

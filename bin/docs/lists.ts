@@ -1,6 +1,6 @@
 import { SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
 import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
-import { routes } from '#lib/api/api.ts';
+import { routes } from '#lib/engine/api/routes.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Description } from '#lib/http/route.ts';
 import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';

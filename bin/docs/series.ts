@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 
 import { code, page, table } from './markdown.ts';

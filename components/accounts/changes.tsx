@@ -8,7 +8,7 @@ import { Loading } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { AuditDto } from '#lib/accounts/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 

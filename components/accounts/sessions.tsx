@@ -4,7 +4,7 @@ import { Loading, showFailure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 const REFRESH_MS = 30_000;

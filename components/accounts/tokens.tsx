@@ -9,7 +9,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { SCOPES } from '#lib/model/role.ts';
 import type { Scope } from '#lib/model/role.ts';
 import { request } from '#lib/view/client/http.ts';

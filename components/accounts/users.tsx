@@ -8,7 +8,7 @@ import { Failure, Loading, showFailure, useSubmit } from '#components/shell/fail
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { UserDto } from '#lib/accounts/api/schema.ts';
 import { ROLES } from '#lib/model/role.ts';
 import type { Role } from '#lib/model/role.ts';

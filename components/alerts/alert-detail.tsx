@@ -5,7 +5,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { isRunbookUrl } from '#lib/model/rule-annotations.ts';

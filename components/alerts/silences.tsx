@@ -12,7 +12,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { SilenceDraftDto, SilenceDto } from '#lib/alerting/silences/api/schema.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { SilenceButton } from './silence-button.tsx';

@@ -1,6 +1,6 @@
 import { useRead } from '#components/shell/read.ts';
 import { useOptions } from '#components/shell/use-options.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 /** Up to this many alerts are shown together, so that equal ones fold into one row. */

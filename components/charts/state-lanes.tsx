@@ -2,7 +2,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LaneBar } from './lane-bar.tsx';

@@ -3,8 +3,8 @@ import useSWR from 'swr';
 
 import { useInstant } from '#components/shell/instant.tsx';
 import { useLang } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
-import type { Query } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
+import type { Query } from '#lib/view/api.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -12,7 +12,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { ClusterDto, ReplicationGroupDto } from '#lib/status/schema.ts';
 import { GROUP_STATES } from '#lib/model/replication-group.ts';
 

@@ -8,7 +8,7 @@ import { TextField } from '#components/marks/text-field.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
 import { getJson, request } from '#lib/view/client/http.ts';
 

@@ -16,7 +16,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { DashboardDraft, Panel } from '#lib/dashboards/dashboard.ts';
 import { visible } from '#lib/messages/visible.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';

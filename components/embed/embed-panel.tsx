@@ -3,7 +3,7 @@
 import useSWR from 'swr';
 
 import { LangProvider, useTranslations } from '#components/translations.tsx';
-import type { Address } from '#lib/api/client.ts';
+import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import { ApiError, getJson } from '#lib/view/client/http.ts';
 import type { Lang } from '#lib/messages/lang.ts';

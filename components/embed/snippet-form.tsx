@@ -6,7 +6,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { LangProvider, useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';

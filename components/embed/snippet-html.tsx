@@ -6,7 +6,7 @@ import { Segments } from '#components/marks/segments.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { request } from '#lib/view/client/http.ts';

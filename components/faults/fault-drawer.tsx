@@ -10,7 +10,7 @@ import { showFailure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useClock } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';

@@ -17,7 +17,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { IncidentDto, IncidentsDto } from '#lib/incidents/api/schema.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';

@@ -12,7 +12,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';

@@ -2,7 +2,7 @@ import { useCallback, useMemo } from 'react';
 
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { isOfIncident } from '#lib/diagnosis/incident-events.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';

@@ -3,7 +3,7 @@ import { Check } from 'lucide-react';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { LogVolumeDto } from '#lib/logs/api/schema.ts';
 import { compactText } from '#lib/view/format/number.ts';
 

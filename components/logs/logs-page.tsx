@@ -17,7 +17,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { LogPatternDto, LogVolumeDto } from '#lib/logs/api/schema.ts';
 
 import { Facets } from './facets.tsx';

@@ -3,7 +3,7 @@ import { useJson } from '#components/shell/read.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 
 import { NodeThen } from './node-then.tsx';
 import { ShortLines } from './short-lines.tsx';

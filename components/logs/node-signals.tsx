@@ -5,7 +5,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { NodeSignalsDto } from '#lib/logs/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

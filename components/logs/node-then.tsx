@@ -4,7 +4,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 import { phiText } from '#lib/view/format/number.ts';
 

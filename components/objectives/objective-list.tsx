@@ -8,7 +8,7 @@ import { RulesNav } from '#components/rules/rules-nav.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { ObjectiveDto } from '#lib/alerting/objectives/api/schema.ts';
 
 import { ObjectiveDialog } from './objective-dialog.tsx';

@@ -13,7 +13,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';

@@ -22,7 +22,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { Headings } from '#components/topology/headings.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 

@@ -11,7 +11,7 @@ import { Failure } from '#components/shell/failure.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { LangProvider, useText, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { messageOf } from '#lib/model/message-of.ts';

@@ -1,6 +1,6 @@
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { RuleGroupDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 

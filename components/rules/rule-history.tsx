@@ -2,7 +2,7 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { mayLeave } from '#components/shell/unsaved.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { ruleScope } from '#lib/model/cluster-scope.ts';
 import { request } from '#lib/view/client/http.ts';

@@ -19,7 +19,7 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDto, RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';

@@ -7,7 +7,7 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 

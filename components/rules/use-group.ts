@@ -1,5 +1,5 @@
 import { useJson } from '#components/shell/read.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { GroupSettingsDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 /** Shown until the settings of the group are loaded. */

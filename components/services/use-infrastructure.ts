@@ -1,6 +1,6 @@
 import { useRead } from '#components/shell/read.ts';
-import { address } from '#lib/api/client.ts';
-import type { Query } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
+import type { Query } from '#lib/view/api.ts';
 
 /** Scrapes are usually further apart. */
 const REFRESH_MS = 5000;

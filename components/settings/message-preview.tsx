@@ -1,7 +1,7 @@
 import { Failure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import type { ReceiverPreviewDto } from '#lib/alerting/receivers/api/schema.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 
 /** A test message as it would be sent, below its address. */
 export const MessagePreview = ({ preview: { to, content } }: { preview: ReceiverPreviewDto }) => (

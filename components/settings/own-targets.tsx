@@ -9,7 +9,7 @@ import { showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { WatchAddress } from './add-address.tsx';

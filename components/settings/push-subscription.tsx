@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { getJson } from '#lib/view/client/http.ts';

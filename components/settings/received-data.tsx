@@ -5,7 +5,7 @@ import { Table } from '#components/marks/table.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { SenderLines } from '#components/traces/sender-lines.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { grouped } from '#lib/view/format/number.ts';
 
 const REFRESH_MS = 5000;

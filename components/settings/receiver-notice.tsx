@@ -1,7 +1,7 @@
 import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 
 /** Says that alerts reach nobody: there is no receiver, or a route has one that can't send. Nothing while that is unknown. */
 export const ReceiverNotice = ({ className }: { className: string }) => {

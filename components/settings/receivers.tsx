@@ -13,7 +13,7 @@ import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ReceiverDto, ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { StoredPreview } from './message-preview.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Failure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { RelabelStepsDto } from '#lib/metrics/api/schema.ts';
 
 import { LabelChanges, labelChanges } from './label-changes.tsx';

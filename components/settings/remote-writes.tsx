@@ -3,7 +3,7 @@ import { Table } from '#components/marks/table.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 

@@ -7,7 +7,7 @@ import { Headline } from '#components/shell/headline.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 const REFRESH_MS = 5000;

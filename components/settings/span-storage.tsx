@@ -4,7 +4,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { bytesText, percentText } from '#lib/view/format/number.ts';
 
 const REFRESH_MS = 30_000;

@@ -16,7 +16,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';

@@ -14,7 +14,7 @@ import { useJson } from '#components/shell/read.ts';
 import { Snippets } from '#components/shell/snippets.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { WatchdogState } from '#lib/model/watchdog.ts';

@@ -1,4 +1,4 @@
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 import { useSnapshot } from './live.ts';

@@ -2,7 +2,7 @@ import { createContext, use, useSyncExternalStore } from 'react';
 import useSWRImmutable from 'swr/immutable';
 
 import { useLang } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -7,7 +7,7 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
 import { matchesAll } from '#lib/model/word-filter.ts';

@@ -3,8 +3,8 @@ import useSWR from 'swr';
 import type { SWRConfiguration } from 'swr';
 
 import { useLang } from '#components/translations.tsx';
-import { extend } from '#lib/api/client.ts';
-import type { Address } from '#lib/api/client.ts';
+import { extend } from '#lib/view/api.ts';
+import type { Address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
 import { useInstant } from './instant.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { EventDensityDto } from '#lib/events/api/schema.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 

@@ -6,7 +6,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { glyphOf } from '#components/overview/event-list.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
 
 import { useInstant } from './instant.tsx';

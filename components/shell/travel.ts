@@ -1,4 +1,4 @@
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 

@@ -5,7 +5,7 @@ import { LoadingChart } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { percentText } from '#lib/view/format/number.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

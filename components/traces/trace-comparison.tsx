@@ -6,7 +6,7 @@ import { Failure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { TraceComparisonDto } from '#lib/traces/api/schema.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';
 

@@ -7,7 +7,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
 const REFRESH_MS = 30_000;

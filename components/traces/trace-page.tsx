@@ -16,7 +16,7 @@ import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 import type { TraceWindow } from '#lib/view/traces/duration-scale.ts';

@@ -13,7 +13,7 @@ import { Unread } from '#components/shell/unread.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useBetween, useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { TracesDto } from '#lib/traces/api/schema.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import { preciseSpan } from '#lib/view/traces/duration-scale.ts';

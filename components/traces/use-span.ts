@@ -1,7 +1,7 @@
 import { useSearchParams } from 'next/navigation';
 
 import { useJson } from '#components/shell/read.ts';
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 
 import type { ClockChoice } from './use-trace-rows.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 
-import { address } from '#lib/api/client.ts';
+import { address } from '#lib/view/api.ts';
 import type { TraceDto, TraceRowDto } from '#lib/traces/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 

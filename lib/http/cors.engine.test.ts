@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, before, test } from 'node:test';
 
-import { routes } from '#lib/api/api.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { routes } from '#lib/engine/api/routes.ts';
 import { setEngine } from '#lib/engine/handle.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 
 import { createCors } from './cors.ts';
 
@@ -16,7 +16,7 @@ const server = createServer();
 let url = '';
 before(async () => {
   process.env.QUORATE_CORS_ORIGIN = String.raw`https://(graphs|wiki)\.example`;
-  const { respondToApi } = await import('#lib/api/listener.ts');
+  const { respondToApi } = await import('#lib/engine/api/listener.ts');
   setEngine(engine);
   server.on('request', respondToApi);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

@@ -4,8 +4,8 @@ import { after, test } from 'node:test';
 import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { ReceiverSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { ClusterSchema, StreamDeltaSchema } from '#lib/status/schema.ts';
-import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveWebhook, startRaft } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveWebhook, startRaft } from '#lib/engine/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import { currentPageUrl } from './deprecated.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { routes } from '#lib/api/api.ts';
-import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
 import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
+import { routes } from '#lib/engine/api/routes.ts';
+import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
 
 import { guard } from './guard.ts';
 

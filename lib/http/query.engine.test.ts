@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { address, extend, fill } from '#lib/api/client.ts';
+import { address, extend, fill } from '#lib/view/api.ts';
 
 import { AT, choices, count, page, parseQuery, text } from './query.ts';
 

@@ -63,7 +63,7 @@ export const parameter = <T>(description: string, parse: (text: string, reject: 
 
 export const text = (description: string) => parameter(description, (value) => value);
 
-/** A parsed time. Its mark tells `api/client.ts` that requests write it as RFC 3339 and not as a number. */
+/** A parsed time. Its mark tells `view/api.ts` that requests write it as RFC 3339 and not as a number. */
 export type Time = Ms & { readonly isTime?: true };
 
 const parseExactTime = (value: string, reject: Reject): Time =>

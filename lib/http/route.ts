@@ -98,7 +98,7 @@ export interface Route extends Description {
   readonly run: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response>;
 }
 
-/** A route whose type tells what a request sends and gets. `api/client.ts` derives the browser's requests from it. */
+/** A route whose type tells what a request sends and gets. `view/api.ts` derives the browser's requests from it. */
 export interface TypedRoute<
   Verb extends Method,
   Path extends string,

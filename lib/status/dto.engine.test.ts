@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';

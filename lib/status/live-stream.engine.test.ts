@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { answer, eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 

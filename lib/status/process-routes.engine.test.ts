@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { answer, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 

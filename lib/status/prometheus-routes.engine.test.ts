@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 const METRICS = `# HELP temperature How warm it is.
 # TYPE temperature gauge

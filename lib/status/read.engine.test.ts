@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { engine as idle } from '#lib/api/testdata/engine.ts';
+import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveNode } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
-import { engine as idle } from '#lib/api/testdata/engine.ts';
+import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';

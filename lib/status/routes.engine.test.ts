@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { startRaft } from '#lib/api/testdata/servers.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { startRaft } from '#lib/engine/testdata/servers.ts';
 import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
 
 import {

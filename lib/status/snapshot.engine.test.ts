@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { readAlerts } from '#lib/alerting/api/alerts.ts';
-import { engine as idle } from '#lib/api/testdata/engine.ts';
+import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import { configOf, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { EPOCH, playMonitor } from '#lib/diagnosis/testdata/monitor.ts';

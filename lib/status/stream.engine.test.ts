@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
-import { engine as idle } from '#lib/api/testdata/engine.ts';
+import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { Event } from '#lib/model/event.ts';

@@ -73,8 +73,8 @@ registerHooks({
     };
   },
 });
-const { handle } = await import('#lib/api/api.ts');
-const { engine } = await import('#lib/api/testdata/engine.ts');
+const { handle } = await import('#lib/engine/api/router.ts');
+const { engine } = await import('#lib/engine/testdata/engine.ts');
 const { loadConfig } = await import('#lib/config/load.ts');
 const { replayWatch } = await import('#lib/detection/service/testdata/replay.ts');
 const { setEngine } = await import('#lib/engine/handle.ts');

@@ -1,7 +1,7 @@
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 
-import { readFirst, readPreferences } from '#lib/api/page.ts';
+import { readFirst, readPreferences } from '#lib/pages/page.ts';
 import { renderText } from '#lib/messages/render.ts';
 
 export const metadata = { title: 'Consensus' };

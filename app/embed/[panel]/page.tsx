@@ -1,7 +1,7 @@
 import { EmbedPanel } from '#components/embed/embed-panel.tsx';
 import { HeightReport } from '#components/embed/height-report.tsx';
 import { localeOf } from '#lib/messages/lang.ts';
-import { readEmbedPage } from '#lib/api/embed-page.ts';
+import { readEmbedPage } from '#lib/pages/embed-page.ts';
 
 interface Props {
   readonly params: Promise<{ readonly panel: string }>;

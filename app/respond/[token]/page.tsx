@@ -1,5 +1,5 @@
 import { Respond } from '#components/respond/respond.tsx';
-import { readPreferences } from '#lib/api/page.ts';
+import { readPreferences } from '#lib/pages/page.ts';
 
 export default async function RespondPage({ params }: { params: Promise<{ readonly token: string }> }) {
   const { lang } = await readPreferences();

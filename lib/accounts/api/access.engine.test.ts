@@ -6,11 +6,12 @@ import { after, test } from 'node:test';
 
 import { request as post } from 'undici';
 
-import { handle, routes } from '#lib/api/api.ts';
-import { respondToApi } from '#lib/api/listener.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { handle } from '#lib/engine/api/router.ts';
+import { routes } from '#lib/engine/api/routes.ts';
 import { setEngine } from '#lib/engine/handle.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Route } from '#lib/http/route.ts';
 import type { Scope } from '#lib/model/role.ts';

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { ReceiverSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { RuleSchema } from '#lib/alerting/rules/api/schema.ts';
 import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
-import { eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 import { AuditSchema } from './schema.ts';
 import type { AuditDto } from './schema.ts';

@@ -3,10 +3,10 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { routes } from '#lib/api/api.ts';
 import { EMBED_PANELS, EmbedSchema, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
-import { checkPanelTokens } from '#lib/api/testdata/panel-tokens.ts';
-import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { routes } from '#lib/engine/api/routes.ts';
+import { checkPanelTokens } from '#lib/engine/testdata/panel-tokens.ts';
+import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import {
   alertNamed,
   changeOf,
@@ -18,7 +18,7 @@ import {
   silenceDraft,
   startTwoClusters,
   succeed,
-} from '#lib/api/testdata/two-clusters.ts';
+} from '#lib/engine/testdata/two-clusters.ts';
 import { accessOf } from '#lib/http/route.ts';
 
 import { AuditSchema, NewTokenSchema, UsersSchema } from './schema.ts';

@@ -3,9 +3,9 @@ import { after, test } from 'node:test';
 
 import Provider from 'oidc-provider';
 
-import { live } from '#lib/api/live.ts';
-import { read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { live } from '#lib/engine/handle.ts';
+import { read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 import { AuditSchema, SessionSchema, UsersSchema } from './schema.ts';
 

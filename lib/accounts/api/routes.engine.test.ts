@@ -3,8 +3,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { startQuorate } from '#lib/api/testdata/quorate.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { engineOrNull, setEngine } from '#lib/engine/handle.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 

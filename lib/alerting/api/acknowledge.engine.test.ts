@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveWebhook } from '#lib/api/testdata/servers.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { engine as idle, listOf } from '#lib/api/testdata/engine.ts';
+import { engine as idle, listOf } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Event, JsonObject } from '#lib/model/event.ts';

@@ -7,9 +7,9 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 
-import { handle } from '#lib/api/api.ts';
-import { answer, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve, serveWebhook } from '#lib/api/testdata/servers.ts';
+import { handle } from '#lib/engine/api/router.ts';
+import { answer, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveWebhook } from '#lib/engine/testdata/servers.ts';
 
 import { AlertsSchema } from './schema.ts';
 

@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics, serveWebhook } from '#lib/api/testdata/servers.ts';
+import { eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics, serveWebhook } from '#lib/engine/testdata/servers.ts';
 
 import { RuleGroupSchema, RuleSchema } from '../rules/api/schema.ts';
 import { GettableAlertSchema } from './alertmanager/schema.ts';

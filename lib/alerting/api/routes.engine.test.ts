@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { ClustersSchema } from '#lib/status/schema.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics, serveWebhook } from '#lib/api/testdata/servers.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics, serveWebhook } from '#lib/engine/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import { ReceiverSchema } from '../receivers/api/schema.ts';

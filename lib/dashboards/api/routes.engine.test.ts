@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { answer, assertRejected, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, assertRejected, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 const quorate = await startQuorate();
 after(quorate.stop);

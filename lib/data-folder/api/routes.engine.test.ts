@@ -8,9 +8,9 @@ import { promisify } from 'node:util';
 
 import { z } from 'zod';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { answer, eventually, read, send } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { answer, eventually, read, send } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { readConfig } from '#lib/config/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';

@@ -5,8 +5,8 @@ import { test } from 'node:test';
 
 import { AddressReportSchema } from '#lib/targets/api/schema.ts';
 import { ClusterSchema, ClustersSchema } from '#lib/status/schema.ts';
-import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 const becomes = (id: string, level: string, members = 3): Promise<unknown> =>
   eventually(`${id} is ${level}`, async () => {

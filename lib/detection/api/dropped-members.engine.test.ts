@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { ClusterSchema } from '#lib/status/schema.ts';
-import { eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
-import type { Served } from '#lib/api/testdata/servers.ts';
+import { eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 
 void test('accepting the smaller Patroni drops a member that is no longer listed, but not one that is only down', async (t) => {
   let listed = [0, 1, 2];

@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { live } from '#lib/api/live.ts';
-import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { live } from '#lib/engine/handle.ts';
+import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 import { embedPageStatus, frameKey } from './access.ts';
 

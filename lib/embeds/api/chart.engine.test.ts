@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { EmbedSchema, NewSnippetSchema } from './schema.ts';
 

@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { answer, assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import type { Rejection } from '#lib/api/testdata/quorate.ts';
-import { startRaft } from '#lib/api/testdata/servers.ts';
+import {
+  answer,
+  assertRejected,
+  eventually,
+  read,
+  send,
+  startQuorate,
+} from '#lib/engine/testdata/quorate.ts';
+import type { Rejection } from '#lib/engine/testdata/quorate.ts';
+import { startRaft } from '#lib/engine/testdata/servers.ts';
 import { ClusterSchema } from '#lib/status/schema.ts';
 
 import { EMBED_PANELS, EmbedSchema, NewSnippetSchema, SnippetsSchema } from './schema.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 
 import { openEmbeds } from '../embeds.ts';
 import { embedPageStatus } from './access.ts';

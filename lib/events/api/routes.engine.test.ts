@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { ClusterSchema, NodeSchema, NodesSchema } from '#lib/status/schema.ts';
-import { instantOf, minute, outage } from '#lib/api/testdata/outage.ts';
-import { assertRejected, read, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { instantOf, minute, outage } from '#lib/engine/testdata/outage.ts';
+import { assertRejected, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { message } from '#lib/messages/message.ts';
 
 import { EventDensitySchema, EventsSchema } from './schema.ts';

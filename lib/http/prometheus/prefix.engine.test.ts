@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 
 setEngine(engine);

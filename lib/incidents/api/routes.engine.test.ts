@@ -3,9 +3,9 @@ import { after, test } from 'node:test';
 
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { ClusterSchema, TimelineSchema } from '#lib/status/schema.ts';
-import { ALERT_ID, instantOf, outage } from '#lib/api/testdata/outage.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { startRaft } from '#lib/api/testdata/servers.ts';
+import { ALERT_ID, instantOf, outage } from '#lib/engine/testdata/outage.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { startRaft } from '#lib/engine/testdata/servers.ts';
 
 import { IncidentPageSchema, IncidentsSchema } from './schema.ts';
 import type { IncidentPageDto, IncidentsDto } from './schema.ts';

@@ -6,9 +6,9 @@ import { setTimeout } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
-import { eventually } from '#lib/api/testdata/quorate.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
+import { eventually } from '#lib/engine/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { COST_PER_BYTE } from '#lib/runtime/body-budget.ts';
 import { systemClock } from '#lib/runtime/clock.ts';

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 
 import { z } from 'zod';
 
-import { handle } from '#lib/api/api.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { handle } from '#lib/engine/api/router.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 
 import { createReads } from '../service/reads.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { TraceSummary } from '#lib/traces/trace-search.ts';
 

@@ -8,8 +8,8 @@ import { after, test } from 'node:test';
 import { compress } from 'snappy';
 import { z } from 'zod';
 
-import { eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import type { Sample } from '#lib/model/sample.ts';

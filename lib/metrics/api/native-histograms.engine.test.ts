@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 
 import { EmbedSchema, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
-import { answer, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
 

@@ -7,7 +7,7 @@ import { OTLPMetricExporter as ProtobufExporter } from '@opentelemetry/exporter-
 import { resourceFromAttributes } from '@opentelemetry/resources';
 import { AggregationType, MeterProvider, PeriodicExportingMetricReader } from '@opentelemetry/sdk-metrics';
 
-import { answer, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 const quorate = await startQuorate({ config: 'otlp: { promote_resource_attributes: [deployment.zone] }\n' });
 const api = await serveApi();

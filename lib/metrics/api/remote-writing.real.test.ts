@@ -9,8 +9,8 @@ import { after, test } from 'node:test';
 import { uncompress } from 'snappy';
 
 import { hasPeer } from '#bench/promql/peer.ts';
-import { answer, eventually, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { decodeWriteRequest } from '../remote-write/write-request.ts';

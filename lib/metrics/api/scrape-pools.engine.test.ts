@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import { parse } from 'yaml';
 
-import { answer, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 const quorate = await startQuorate({
   config: `scrape_configs:

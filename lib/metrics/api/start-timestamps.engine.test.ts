@@ -5,8 +5,8 @@ import { after, test } from 'node:test';
 import { compress, uncompress } from 'snappy';
 import { z } from 'zod';
 
-import { eventually, read, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { eventually, read, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { NO_BUCKETS } from '#lib/model/histogram.ts';
 import type { Histogram } from '#lib/model/histogram.ts';
 import type { Sample } from '#lib/model/sample.ts';

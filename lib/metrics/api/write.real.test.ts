@@ -6,9 +6,9 @@ import { after, test } from 'node:test';
 
 import { compress } from 'snappy';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';

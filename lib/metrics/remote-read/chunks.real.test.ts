@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
 import type { Buckets, Histogram } from '#lib/model/histogram.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { answer, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { openSampleReader } from '#lib/metrics/storage/reader.ts';
 
 const MINUTE = 60_000;

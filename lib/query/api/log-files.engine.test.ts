@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 const quorate = await startQuorate({
   config: `global:

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { engine } from '#lib/api/testdata/engine.ts';
-import { answer } from '#lib/api/testdata/quorate.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
+import { answer } from '#lib/engine/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 
 after(() => setEngine(engine));

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { compress } from 'snappy';
 
 import { hasPeer } from '#bench/promql/peer.ts';
-import { answer, eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { startPrometheus } from '../promql/testdata/installed-prometheus.ts';
 

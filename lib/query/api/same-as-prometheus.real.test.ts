@@ -6,10 +6,10 @@ import { after, before, describe, test } from 'node:test';
 
 import { hasPeer, startPeer } from '#bench/promql/peer.ts';
 import type { Peer } from '#bench/promql/peer.ts';
-import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
-import type { Quorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
-import type { Served } from '#lib/api/testdata/servers.ts';
+import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import type { Quorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
+import type { Served } from '#lib/engine/testdata/servers.ts';
 
 /**
  * Quorate and an installed Prometheus monitor the same target with the same rules, and get the same requests. Clients

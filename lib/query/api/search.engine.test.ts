@@ -5,8 +5,8 @@ import { after, before, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import type { Quorate } from '#lib/api/testdata/quorate.ts';
+import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import type { Quorate } from '#lib/engine/testdata/quorate.ts';
 
 /** What Prometheus 3.16 responds to searches among these series. Each has one sample at `AT`. */
 const { series, responses } = z

@@ -2,7 +2,14 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
 import { NewTokenSchema } from '#lib/accounts/api/schema.ts';
-import { answer, assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import {
+  answer,
+  assertRejected,
+  eventually,
+  read,
+  send,
+  startQuorate,
+} from '#lib/engine/testdata/quorate.ts';
 
 const quorate = await startQuorate({ config: 'auth: { accounts: true }\n' });
 after(quorate.stop);

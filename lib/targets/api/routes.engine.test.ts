@@ -5,9 +5,9 @@ import { after, test } from 'node:test';
 
 import { NodeSchema, NodesSchema } from '#lib/status/schema.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import type { Sent } from '#lib/api/testdata/quorate.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import type { Sent } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { HeartbeatBatchAnswerSchema } from '#lib/detection/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer, type RequestListener } from 'node:http';
 import { test, type TestContext } from 'node:test';
 
-import { address } from '#lib/api/client.ts';
-
+import { address } from '../api.ts';
 import { ApiError, getJson, request } from './http.ts';
 
 /** Starts a server that paths are relative to, as in a browser, and returns its URL. */

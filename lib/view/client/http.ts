@@ -1,8 +1,9 @@
-import { fill } from '#lib/api/client.ts';
-import type { Address, Changes, Sent } from '#lib/api/client.ts';
 import { ProblemSchema } from '#lib/http/schema.ts';
 import type { ProblemDto } from '#lib/http/schema.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
+
+import { fill } from '../api.ts';
+import type { Address, Changes, Sent } from '../api.ts';
 
 /** An API error with the server's message and, if there is one, the position of the error. */
 export class ApiError extends Error {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { createFrames, parseScope } from '#lib/status/stream.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { LEVELS, NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';

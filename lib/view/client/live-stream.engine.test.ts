@@ -8,7 +8,7 @@ import { EventSource, setGlobalOrigin } from 'undici';
 
 import type { StreamDelta, StreamSnapshot } from '#lib/status/schema.ts';
 import { createFrames, parseScope } from '#lib/status/stream.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 
 import { latest, subscriptions } from './live-store.ts';
 

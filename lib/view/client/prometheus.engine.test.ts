@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, before, mock, test } from 'node:test';
 
-import { eventually, serveApi, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveMetrics } from '#lib/api/testdata/servers.ts';
+import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { labelValues, queryAt, QueryError, queryRange, readMetrics } from './prometheus.ts';
 

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
 import { Consensus } from '#components/consensus/consensus.tsx';
-import { isKnownCluster } from '#lib/api/page.ts';
+import { isKnownCluster } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 
 type Props = PageProps<'/clusters/[cluster]'>;

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
 import { IncidentPage } from '#components/incidents/incident-page.tsx';
-import { isKnownIncident } from '#lib/api/page.ts';
+import { isKnownIncident } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 
 type Props = PageProps<'/incidents/[incident]'>;

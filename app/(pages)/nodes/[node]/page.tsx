@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
 import { NodePage } from '#components/node/node-page.tsx';
-import { isKnownNode } from '#lib/api/page.ts';
+import { isKnownNode } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 
 type Props = PageProps<'/nodes/[node]'>;

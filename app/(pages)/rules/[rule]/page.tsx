@@ -1,7 +1,7 @@
 import { notFound } from 'next/navigation';
 
 import { RulePage } from '#components/rules/rule-page.tsx';
-import { isKnownRule } from '#lib/api/page.ts';
+import { isKnownRule } from '#lib/pages/page.ts';
 
 export const metadata = { title: 'Rule' };
 

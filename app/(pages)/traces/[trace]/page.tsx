@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 
 import { TracePage } from '#components/traces/trace-page.tsx';
-import { readFirstTrace } from '#lib/api/page.ts';
+import { readFirstTrace } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 
 type Props = PageProps<'/traces/[trace]'>;

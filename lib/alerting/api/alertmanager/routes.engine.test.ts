@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 
 import type { PostedAlert } from '#lib/alerting/service/external-alerts.ts';
 import type { RoutedAlerts } from '#lib/alerting/service/services.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
-import { answer } from '#lib/api/testdata/quorate.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
+import { answer } from '#lib/engine/testdata/quorate.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 
 /** The requests and responses of Alertmanager's API (`api/v2/openapi.yaml` in its repository), field by field. */

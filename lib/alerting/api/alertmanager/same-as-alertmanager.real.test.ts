@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 
-import { answer, eventually, startQuorate } from '#lib/api/testdata/quorate.ts';
-import type { Quorate } from '#lib/api/testdata/quorate.ts';
+import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import type { Quorate } from '#lib/engine/testdata/quorate.ts';
 import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';
 import type { Alertmanager } from '#lib/config/testdata/alertmanager.ts';
 

@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { answer, assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serveWebhook } from '#lib/api/testdata/servers.ts';
+import {
+  answer,
+  assertRejected,
+  eventually,
+  read,
+  send,
+  startQuorate,
+} from '#lib/engine/testdata/quorate.ts';
+import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 
 import { ReceiverPreviewSchema, ReceiverSchema, ReceiversSchema, ReceiverTestSchema } from './schema.ts';
 import type { ReceiverDto } from './schema.ts';

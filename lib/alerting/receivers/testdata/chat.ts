@@ -3,7 +3,7 @@ import type { TestContext } from 'node:test';
 
 import { z } from 'zod';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 const BodySchema = z.looseObject({ thread: z.object({ name: z.string() }).optional() });
 type Body = z.infer<typeof BodySchema>;

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 
 import { importJWK, jwtVerify } from 'jose';
 
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 const MAX_BODY_BYTES = 4096;
 const DAY_SECONDS = 86_400;

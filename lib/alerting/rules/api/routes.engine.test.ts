@@ -9,7 +9,7 @@ import {
   send,
   serveApi,
   startQuorate,
-} from '#lib/api/testdata/quorate.ts';
+} from '#lib/engine/testdata/quorate.ts';
 
 import {
   PreviewSchema,

@@ -15,9 +15,9 @@ import {
   ObjectiveSchema,
   ObjectivesSchema,
 } from '#lib/alerting/objectives/api/schema.ts';
-import { respondToApi } from '#lib/api/listener.ts';
-import { assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { assertRejected, eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { hasPromtool } from '../template/testdata/promtool.ts';
 import {

@@ -1,6 +1,6 @@
 import type { TestContext } from 'node:test';
 
-import { serveWebhook } from '#lib/api/testdata/servers.ts';
+import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createScrapeLoop } from '#lib/metrics/scrape/loop.ts';
 import { runSync } from '#lib/model/task.ts';

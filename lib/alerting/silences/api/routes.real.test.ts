@@ -16,9 +16,9 @@ import {
 } from '#lib/alerting/api/alertmanager/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { RuleGroupSchema, RuleSchema } from '#lib/alerting/rules/api/schema.ts';
-import { handle } from '#lib/api/api.ts';
-import { answer, assertRejected, eventually, read, startQuorate } from '#lib/api/testdata/quorate.ts';
-import { serve, serveMetrics } from '#lib/api/testdata/servers.ts';
+import { handle } from '#lib/engine/api/router.ts';
+import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 
 import { SilencePreviewSchema, SilenceSchema, SilencesSchema } from './schema.ts';

@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
-import { serve } from '#lib/api/testdata/servers.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 

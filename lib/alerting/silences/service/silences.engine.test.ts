@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { serveWebhook } from '#lib/api/testdata/servers.ts';
-import type { Delivery } from '#lib/api/testdata/servers.ts';
+import { serveWebhook } from '#lib/engine/testdata/servers.ts';
+import type { Delivery } from '#lib/engine/testdata/servers.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';

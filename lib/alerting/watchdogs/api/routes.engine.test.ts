@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { ReceiverPreviewSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { StatusSchema } from '#lib/status/schema.ts';
-import { assertRejected, eventually, read, send, startQuorate } from '#lib/api/testdata/quorate.ts';
+import { assertRejected, eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
 import { WatchdogSchema, WatchdogsSchema, WatchdogWithUrlSchema } from './schema.ts';
 

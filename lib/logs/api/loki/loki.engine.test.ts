@@ -10,7 +10,7 @@ import { after, test } from 'node:test';
 
 import { z } from 'zod';
 
-import { engine } from '#lib/api/testdata/engine.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { acceptWebSockets } from '#lib/http/server.ts';
 import { createLogs } from '#lib/logs/service/logs.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { handle } from '#lib/api/api.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { handle } from '#lib/engine/api/router.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { decodeSpans } from '#lib/traces/decode.ts';
 import type { TracesService } from '#lib/traces/service/traces-service.ts';

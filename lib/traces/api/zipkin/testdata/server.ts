@@ -7,8 +7,8 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
-import { respondToApi } from '#lib/api/listener.ts';
-import { engine } from '#lib/api/testdata/engine.ts';
+import { respondToApi } from '#lib/engine/api/listener.ts';
+import { engine } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { systemClock } from '#lib/runtime/clock.ts';

@@ -1,18 +1,19 @@
 import { listAlerts } from '#lib/alerting/listing.ts';
 import { ruleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
-import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { RuleSandbox } from '#lib/alerting/rules/service/rule-sandbox.ts';
 import type { ReceiverView, RuleGroupView, RulesView } from '#lib/alerting/service/services.ts';
+import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, IncidentStatus } from '#lib/events/projection.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { AddedTarget } from '#lib/targets/added-targets.ts';
-import type { TracesService } from '#lib/traces/service/traces-service.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
+import type { TracesService } from '#lib/traces/service/traces-service.ts';
 import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
 import { makeSpan } from '#lib/traces/testdata/spans.ts';
+
+import type { Engine } from '../handle.ts';
 
 /** The engine of the route tests: one node, cluster, rule, receiver, target, incident and embed, each with the ID `x`. */
 

@@ -13,9 +13,9 @@ import { problemOf } from '#lib/http/problem.ts';
 import { langIn } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { address } from '#lib/view/api.ts';
+import type { Address } from '#lib/view/api.ts';
 
-import { address } from './client.ts';
-import type { Address } from './client.ts';
 import { readAcceptedLang } from './page.ts';
 
 interface EmbedPage {

@@ -8,10 +8,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { z } from 'zod';
 
 import { readConfig } from '#lib/config/config-manager.ts';
-import { startEngine } from '#lib/engine/boot.ts';
 
-import { handle } from '../api.ts';
-
+import { handle } from '../api/router.ts';
+import { startEngine } from '../boot.ts';
 import { writeHistory } from './history.ts';
 import type { History } from './history.ts';
 import { serve } from './servers.ts';

@@ -7,13 +7,14 @@ import type { TestContext } from 'node:test';
 
 import type { z } from 'zod';
 
-import { setEngine } from '#lib/engine/handle.ts';
-import type { Engine } from '#lib/engine/handle.ts';
 import type { Route } from '#lib/http/route.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 
-import { handle, isApiPath, routes } from './api.ts';
-import { engine, objectiveDraft, receiverDraft, ruleDraft } from './testdata/engine.ts';
+import { setEngine } from '../handle.ts';
+import type { Engine } from '../handle.ts';
+import { engine, objectiveDraft, receiverDraft, ruleDraft } from '../testdata/engine.ts';
+import { handle, isApiPath } from './router.ts';
+import { routes } from './routes.ts';
 
 /** A plain HTTP server for the routes: some accept only connections from this machine. */
 const server = createServer((incoming, outgoing) => {

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { setEngine } from '#lib/engine/handle.ts';
-
-import { handle } from './api.ts';
-import { engine } from './testdata/engine.ts';
+import { setEngine } from '../handle.ts';
+import { engine } from '../testdata/engine.ts';
+import { handle } from './router.ts';
 
 test('a change that is sent while the engine starts is rejected, even if its body arrives later', async () => {
   const body = new ReadableStream(

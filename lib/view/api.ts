@@ -1,43 +1,12 @@
 import type { z } from 'zod';
 
-import type { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
-import type { accountRoutes } from '#lib/accounts/api/routes.ts';
-import type { alertRoutes } from '#lib/alerting/api/routes.ts';
-import type { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
-import type { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
-import type { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
-import type { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
-import type { embedRoutes } from '#lib/embeds/api/routes.ts';
+import type { PageRoute } from '#lib/engine/api/routes.ts';
 import type { Parameters } from '#lib/http/query.ts';
 import type { ParamsOf } from '#lib/http/route.ts';
-import type { logRoutes } from '#lib/logs/api/routes.ts';
-import type { demoRoutes } from '#lib/status/demo-routes.ts';
-import type { processRoutes } from '#lib/status/process-routes.ts';
-import type { stateRoutes } from '#lib/status/routes.ts';
-import type { searchRoutes } from '#lib/status/search-routes.ts';
-import type { targetRoutes } from '#lib/targets/api/routes.ts';
-import type { traceRoutes } from '#lib/traces/api/routes.ts';
 
 /** What browsers know of the routes: only types, so nothing of the server is loaded. */
-type Known = (
-  | typeof accountRoutes
-  | typeof alertRoutes
-  | typeof dashboardRoutes
-  | typeof demoRoutes
-  | typeof embedRoutes
-  | typeof passkeyRoutes
-  | typeof processRoutes
-  | typeof ruleRoutes
-  | typeof objectiveRoutes
-  | typeof searchRoutes
-  | typeof stateRoutes
-  | typeof targetRoutes
-  | typeof traceRoutes
-  | typeof watchdogRoutes
-  | typeof logRoutes
-)[number];
-type Read = Extract<Known, { readonly method: 'get' }>;
-type Change = Exclude<Known, Read>;
+type Read = Extract<PageRoute, { readonly method: 'get' }>;
+type Change = Exclude<PageRoute, Read>;
 
 /** How a request writes a parameter: times as RFC 3339, lists joined by commas. */
 type Written<Value> = 'isTime' extends keyof Value

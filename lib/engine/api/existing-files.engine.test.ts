@@ -6,9 +6,8 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 
-import { serve } from './testdata/servers.ts';
-
-import { eventually, send, startQuorate } from './testdata/quorate.ts';
+import { eventually, send, startQuorate } from '../testdata/quorate.ts';
+import { serve } from '../testdata/servers.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-files-'));
 /** Saves a file as Windows PowerShell does. */

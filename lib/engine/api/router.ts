@@ -1,137 +1,17 @@
 import 'server-only';
 
-import { stringify } from 'yaml';
-import { z } from 'zod';
-
 import { refusalOf, runAs } from '#lib/accounts/api/access.ts';
 import { audited, isAudited } from '#lib/accounts/api/audit.ts';
 import type { OwnApi } from '#lib/accounts/api/audit.ts';
 import { authenticate } from '#lib/accounts/api/authenticate.ts';
-import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
-import { passkeyRoutes } from '#lib/accounts/api/passkey-routes.ts';
-import { accountRoutes } from '#lib/accounts/api/routes.ts';
 import { anonymous } from '#lib/accounts/principal.ts';
-import { alertmanagerRoutes } from '#lib/alerting/api/alertmanager/routes.ts';
-import { alertRoutes } from '#lib/alerting/api/routes.ts';
-import { objectiveRoutes } from '#lib/alerting/objectives/api/routes.ts';
-import { receiverRoutes } from '#lib/alerting/receivers/api/routes.ts';
-import { prometheusRuleRoutes } from '#lib/alerting/rules/api/prometheus-routes.ts';
-import { ruleRoutes } from '#lib/alerting/rules/api/routes.ts';
-import { rulerRoutes } from '#lib/alerting/rules/api/ruler-routes.ts';
-import { silenceRoutes } from '#lib/alerting/silences/api/routes.ts';
-import { watchdogRoutes } from '#lib/alerting/watchdogs/api/routes.ts';
-import { dashboardRoutes } from '#lib/dashboards/api/routes.ts';
-import { backupRoutes } from '#lib/data-folder/api/routes.ts';
-import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
-import { embedRoutes } from '#lib/embeds/api/routes.ts';
-import { withFormerRoutes } from '#lib/engine/api/former-routes.ts';
-import { eventRoutes } from '#lib/events/api/routes.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
-import { openApi } from '#lib/http/openapi.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
-import { respond, route } from '#lib/http/route.ts';
+import { respond } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
-import { incidentRoutes } from '#lib/incidents/api/routes.ts';
-import { infrastructureRoutes } from '#lib/infrastructure/api/routes.ts';
-import { pushRoutes } from '#lib/ingest/api/routes.ts';
-import { lokiRoutes } from '#lib/logs/api/loki/routes.ts';
-import { tailRoute } from '#lib/logs/api/loki/tail.ts';
-import { logRoutes } from '#lib/logs/api/routes.ts';
-import { importRoutes } from '#lib/metrics/api/import-routes.ts';
-import { otlpRoutes } from '#lib/metrics/api/otlp.ts';
-import { metricRoutes } from '#lib/metrics/api/routes.ts';
-import { scrapePoolRoutes } from '#lib/metrics/api/scrape-pools.ts';
-import { writeRoute } from '#lib/metrics/api/write.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { adminRoutes } from '#lib/query/api/admin.ts';
-import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
-import { metadataRoutes } from '#lib/query/api/metadata.ts';
-import { queryRoutes } from '#lib/query/api/query.ts';
-import { readRoute } from '#lib/query/api/read.ts';
-import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
-import { seriesRoutes } from '#lib/query/api/series.ts';
-import { demoRoutes } from '#lib/status/demo-routes.ts';
-import { processRoutes } from '#lib/status/process-routes.ts';
-import { statusRoutes } from '#lib/status/prometheus-routes.ts';
-import { pushStatusRoutes } from '#lib/status/push-routes.ts';
-import { stateRoutes } from '#lib/status/routes.ts';
-import { searchRoutes } from '#lib/status/search-routes.ts';
-import { targetRoutes } from '#lib/targets/api/routes.ts';
-import { ruleSourceRoutes } from '#lib/targets/api/rule-source-routes.ts';
-import { jaegerRoutes } from '#lib/traces/api/jaeger-routes.ts';
-import { traceRoutes } from '#lib/traces/api/routes.ts';
-import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
 
-import { live } from './live.ts';
-
-/** The OpenAPI document, once it was requested. */
-let document: Record<string, unknown> | null = null;
-
-/** Every operation of the HTTP API. */
-export const routes: readonly Route[] = withFormerRoutes([
-  ...searchRoutes,
-  ...stateRoutes,
-  ...infrastructureRoutes,
-  ...eventRoutes,
-  ...targetRoutes,
-  ...pushStatusRoutes,
-  ...heartbeatRoutes,
-  ...metricRoutes,
-  ...traceRoutes,
-  ...logRoutes,
-  ...demoRoutes,
-  ...alertRoutes,
-  ...incidentRoutes,
-  ...silenceRoutes,
-  ...receiverRoutes,
-  ...watchdogRoutes,
-  ...ruleRoutes,
-  ...ruleSourceRoutes,
-  ...objectiveRoutes,
-  ...rulerRoutes,
-  ...queryRoutes,
-  ...seriesRoutes,
-  ...prometheusSearchRoutes,
-  ...metadataRoutes,
-  ...graphLinkRoutes,
-  ...statusRoutes,
-  ...scrapePoolRoutes,
-  ...adminRoutes,
-  writeRoute,
-  readRoute,
-  ...otlpRoutes,
-  ...pushRoutes,
-  ...zipkinRoutes,
-  ...prefixedZipkinRoutes,
-  ...jaegerRoutes,
-  ...prometheusRuleRoutes,
-  ...alertmanagerRoutes,
-  ...lokiRoutes,
-  tailRoute,
-  ...embedRoutes,
-  ...dashboardRoutes,
-  ...accountRoutes,
-  ...oidcRoutes,
-  ...passkeyRoutes,
-  ...backupRoutes,
-  ...importRoutes,
-  ...processRoutes,
-  route('get /api/v1/openapi.yaml', {
-    summary: 'This document, at the place where Prometheus has its own',
-    answer: 'application/yaml',
-    handle: async () => {
-      const text = stringify((document ??= openApi(live().version, routes)), {
-        aliasDuplicateObjects: false,
-      });
-      return new Response(text, { headers: { 'content-type': 'application/yaml; charset=utf-8' } });
-    },
-  }),
-  route('get /api/openapi.json', {
-    summary: 'This document',
-    answer: z.record(z.string(), z.unknown()),
-    handle: async () => (document ??= openApi(live().version, routes)),
-  }),
-]);
+import { routes } from './routes.ts';
 
 interface Resource {
   readonly segments: readonly string[];
@@ -255,7 +135,7 @@ export const isApiPath = (pathname: string): boolean =>
   pathname === '/api' ||
   (malformedPath(pathname) === null && find(pathname) !== null);
 
-/** Responds to a request for any path of the API. `listener.ts` has rejected malformed paths and foreign pages. */
+/** Responds to a request for any path of the API. `engine/api/listener.ts` has rejected malformed paths and foreign pages. */
 export const handle = async (
   request: Request,
   pathname = new URL(request.url).pathname,

@@ -6,7 +6,7 @@ import { EMBED_PANELS, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 import { accessOf } from '#lib/http/route.ts';
 
-import { routes } from '../api.ts';
+import { routes } from '../api/routes.ts';
 import { eventually } from './quorate.ts';
 import { MARKER, succeed } from './two-clusters.ts';
 import type { Cluster, Send } from './two-clusters.ts';

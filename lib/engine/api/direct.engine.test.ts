@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import { respondToApi } from '../listener.ts';
 import { startQuorate } from '../testdata/quorate.ts';
 import { serve } from '../testdata/servers.ts';
+import { respondToApi } from './listener.ts';
 
 const quorate = await startQuorate({ config: '{}\n' });
 after(quorate.stop);

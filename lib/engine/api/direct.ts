@@ -5,7 +5,6 @@ import type { Socket } from 'node:net';
 
 import { refusalOf } from '#lib/accounts/api/access.ts';
 import { authenticate } from '#lib/accounts/api/authenticate.ts';
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { guard } from '#lib/http/guard.ts';
 import { replyOf } from '#lib/http/prometheus/envelope.ts';
 import { isForm, withFormFirst } from '#lib/http/prometheus/params.ts';
@@ -15,6 +14,8 @@ import type { Description } from '#lib/http/route.ts';
 import { sendParts } from '#lib/http/send-parts.ts';
 import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from '#lib/metrics/api/write.ts';
 import { EVALUATIONS } from '#lib/query/api/query.ts';
+
+import { engineOrNull } from '../handle.ts';
 
 type Common = Readonly<Record<string, string>>;
 

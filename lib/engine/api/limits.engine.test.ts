@@ -9,9 +9,9 @@ import { usageOf } from '#lib/runtime/shared-usage.ts';
 import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';
 import { hearTroubles } from '#lib/runtime/troubles.ts';
 
-import { handle } from './api.ts';
-import { answer, assertRejected, eventually, send, startQuorate } from './testdata/quorate.ts';
-import type { Quorate } from './testdata/quorate.ts';
+import { answer, assertRejected, eventually, send, startQuorate } from '../testdata/quorate.ts';
+import type { Quorate } from '../testdata/quorate.ts';
+import { handle } from './router.ts';
 
 const LINES = '/api/ingest/logs';
 const PROTOBUF = { 'content-type': 'application/x-protobuf' };

@@ -8,7 +8,7 @@ import { loadConfig } from '#lib/config/load.ts';
 import { parseBasePath } from '#lib/model/base-path.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 
-import { routes } from './api.ts';
+import { routes } from './routes.ts';
 
 test('no page or route can be the sub-path', () => {
   const pages = globSync('**/page.tsx', { cwd: path.join(ROOT, 'app') }).map(

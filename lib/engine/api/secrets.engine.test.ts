@@ -15,8 +15,8 @@ import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
 import { HeartbeatTargetsSchema } from '#lib/status/schema.ts';
 
-import { answer, eventually, read, send, startQuorate } from './testdata/quorate.ts';
-import { serve } from './testdata/servers.ts';
+import { answer, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
+import { serve } from '../testdata/servers.ts';
 
 /** Every secret in this test contains this word, so that partial leaks are found too. */
 const MARK = 'hush';

@@ -8,7 +8,6 @@ import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
 import { Hono } from 'hono';
 import { compress } from 'hono/compress';
 
-import { engineOrNull } from '#lib/engine/handle.ts';
 import { BufferedResponse } from '#lib/http/buffered-response.ts';
 import { createCors } from '#lib/http/cors.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
@@ -22,8 +21,9 @@ import { acceptTail } from '#lib/logs/api/loki/web-socket.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 import { flags } from '#lib/runtime/flags.ts';
 
-import { handle, isApiPath } from './api.ts';
-import { respondDirectly } from './prometheus/direct.ts';
+import { engineOrNull } from '../handle.ts';
+import { respondDirectly } from './direct.ts';
+import { handle, isApiPath } from './router.ts';
 
 /** Its routes check the sender by `push-access` instead, before they read the body. */
 const HEARTBEATS = /^\/api\/heartbeats(?:\/|$)/;

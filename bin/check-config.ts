@@ -1,9 +1,9 @@
+import { isAlertmanagerConfig } from '#lib/alerting/config/notify-source.ts';
 import type { OnMissing } from '#lib/config/access.ts';
-import { problemText } from '#lib/config/config.ts';
 import { isShared } from '#lib/config/empty-values.ts';
-import { loadConfig } from '#lib/config/load.ts';
-import { isAlertmanagerConfig } from '#lib/config/notify-source.ts';
+import { problemText } from '#lib/config/problem.ts';
 import { parseConfig } from '#lib/config/reading.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { checkRuleFiles, checkTargets } from './check-named-files.ts';
 import { fail } from './fail.ts';

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { z } from 'zod';
 
 import { findRuleFiles } from '#lib/alerting/rules/service/rule-files.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import { readTargetFiles } from '#lib/discovery/file-sd.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import { z } from 'zod';
 
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { maskQuery } from '#lib/model/secret.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { ConfigManager } from '#lib/config/config-manager.ts';
-import { createConfigManager, readConfig } from '#lib/config/config-manager.ts';
-import type { Loaded } from '#lib/config/load.ts';
+import type { ConfigManager } from '#lib/settings/config-manager.ts';
+import { createConfigManager, readConfig } from '#lib/settings/config-manager.ts';
+import type { Loaded } from '#lib/settings/load.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';

@@ -5,9 +5,9 @@ import { unescape } from 'node:querystring';
 import { z } from 'zod';
 
 import { createAccessReader } from '#lib/config/access.ts';
-import { problemText } from '#lib/config/config.ts';
-import type { ConfigProblem } from '#lib/config/config.ts';
 import { httpKeys, httpOptionsOf } from '#lib/config/http-keys.ts';
+import { problemText } from '#lib/config/problem.ts';
+import type { ConfigProblem } from '#lib/config/problem.ts';
 import { createReading, parseConfig, parseKeys } from '#lib/config/reading.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';

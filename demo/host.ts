@@ -8,7 +8,7 @@ import { toHostPort } from '#lib/model/host-port.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 
 /** Controls the sample cluster from the main thread. */

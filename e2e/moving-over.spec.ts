@@ -8,7 +8,7 @@ import { expect, test } from '@playwright/test';
 import { z } from 'zod';
 
 import { serveMetrics, serveWebhook } from '#lib/engine/testdata/servers.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';
+import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
 import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { eventually, startProduct } from './product.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 
 const DEPLOY = path.join(ROOT, 'deploy');

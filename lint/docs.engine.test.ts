@@ -76,7 +76,7 @@ test('wrong examples of each kind are found', () => {
 
 test('the JSON Schema accepts files of Prometheus and Alertmanager, and rejects wrong keys and types', () => {
   const file = (name: string): unknown =>
-    parse(read(`lib/config/testdata/${name}.yml`) ?? assert.fail(name), { merge: true });
+    parse(read(`lib/settings/testdata/${name}.yml`) ?? assert.fail(name), { merge: true });
   for (const config of [
     file('first-steps'),
     file('kubernetes'),

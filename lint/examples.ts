@@ -8,8 +8,8 @@ import { parseAllDocuments, stringify } from 'yaml';
 import { checkExpr } from '#lib/alerting/rules/expr.ts';
 import { readRuleFile } from '#lib/alerting/rules/file.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
-import { loadConfig } from '#lib/config/load.ts';
-import { rootKeys } from '#lib/config/schema.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+import { rootKeys } from '#lib/settings/schema.ts';
 
 type Mapping = Readonly<Record<string, unknown>>;
 

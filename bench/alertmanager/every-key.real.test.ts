@@ -9,9 +9,9 @@ import { parse } from 'yaml';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { startDestinations } from '#lib/alerting/receivers/testdata/destinations.ts';
 import { eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
-import { loadConfig } from '#lib/config/load.ts';
-import { textsIn } from '#lib/config/notify-templates.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+import { textsIn } from '#lib/alerting/config/notify-templates.ts';
+import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
 
 type Destinations = Awaited<ReturnType<typeof startDestinations>>;
 

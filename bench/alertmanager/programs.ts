@@ -1,4 +1,4 @@
-import { ALERTMANAGER_URL } from '#lib/config/testdata/alertmanager.ts';
+import { ALERTMANAGER_URL } from '#lib/settings/testdata/alertmanager.ts';
 
 import { startProduct } from '../../e2e/product.ts';
 import type { Product } from '../../e2e/product.ts';

@@ -11,7 +11,7 @@ import { extract } from 'tar';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { eventually, send } from '#lib/engine/testdata/quorate.ts';
-import { readConfig } from '#lib/config/config-manager.ts';
+import { readConfig } from '#lib/settings/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 
 import { createClient, RECORDINGS, startScene } from './scene.ts';

@@ -56,8 +56,16 @@ const routeNames = async (client: Client): Promise<Name[]> => {
 };
 
 const streamNames = async (root: string): Promise<Name[]> => {
-  const schemas = await load<typeof import('#lib/status/schema.ts')>(root, 'lib/status/schema.ts');
-  const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(root, 'lib/http/openapi.ts');
+  const schemas = await load<typeof import('#lib/status/schema.ts')>(
+    root,
+    'lib/status/schema.ts',
+    'lib/api/schema.ts',
+  );
+  const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(
+    root,
+    'lib/http/openapi.ts',
+    'lib/api/openapi.ts',
+  );
   return [
     ...under('snapshot', fieldsOf(jsonSchema(schemas.StreamSnapshotSchema))),
     ...under('delta', fieldsOf(jsonSchema(schemas.StreamDeltaSchema))),
@@ -66,10 +74,16 @@ const streamNames = async (root: string): Promise<Name[]> => {
 
 /** The keys that a configuration file may have, with or without effect. */
 export const configNames = async (root: string): Promise<Name[]> => {
-  const { rootKeys, INERT } = await load<typeof import('#lib/config/schema.ts')>(
+  const former = ['lib/config/schema.ts', 'lib/engine/config/schema.ts'];
+  const { rootKeys } = await load<typeof import('#lib/settings/schema.ts')>(
     root,
-    'lib/config/schema.ts',
-    'lib/engine/config/schema.ts',
+    'lib/settings/schema.ts',
+    ...former,
+  );
+  const { INERT } = await load<typeof import('#lib/settings/inert.ts')>(
+    root,
+    'lib/settings/inert.ts',
+    ...former,
   );
   const inert = Object.entries(INERT).flatMap(([place, keys]) =>
     keys.map((key) => [...(place.match(/\w+/g) ?? []), key]),
@@ -92,7 +106,7 @@ export const commandLine = (root: string): { commands: string[]; flags: string[]
 /** Most series only exist while a certain system is monitored, so their names are taken from where they are defined. */
 const seriesNames = (root: string): string[] => {
   const files = globSync('lib/**/*.ts', { cwd: root }).filter(
-    (file) => !/\.test\.|testdata|^lib\/(?:api|view)\//.test(file),
+    (file) => !/\.test\.|testdata|\/api\/|^lib\/(?:status|view)\//.test(file),
   );
   const source = files.map((file) => readFileSync(path.join(root, file), 'utf8')).join('\n');
   return matches(source, /(?<=')quorate_\w+[a-z](?=')|\bquorate_\w+(?=: )/g);

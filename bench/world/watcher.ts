@@ -1,4 +1,4 @@
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import { requestTo } from '#lib/consensus/adapter.ts';
 import type { MemberIndexes } from '#lib/consensus/member-numbers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';

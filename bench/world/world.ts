@@ -1,6 +1,6 @@
 import type { Random } from '#bench/random.ts';
-import { loadConfig } from '#lib/config/load.ts';
-import type { Config } from '#lib/config/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { Agenda } from './agenda.ts';

@@ -1,6 +1,6 @@
-import { discoveryKeys } from '#lib/config/discovery-keys.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
-import { INERT } from '#lib/config/schema.ts';
+import { discoveryKeys } from '#lib/discovery/config/keys.ts';
+import { INERT } from '#lib/settings/inert.ts';
 
 import type { Key, Schema } from './json-schema.ts';
 import { code, codes, page, table } from './markdown.ts';

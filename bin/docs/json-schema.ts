@@ -1,9 +1,10 @@
 import { z } from 'zod';
 
-import { INERT, rootKeys } from '#lib/config/schema.ts';
 import { duration } from '#lib/model/duration-schema.ts';
 import { flag } from '#lib/model/scalar.ts';
 import { formatDuration } from '#lib/model/time.ts';
+import { INERT } from '#lib/settings/inert.ts';
+import { rootKeys } from '#lib/settings/schema.ts';
 
 import { MEANINGS } from './meanings.ts';
 

@@ -1,14 +1,12 @@
 import { once } from 'node:events';
 import { Readable } from 'node:stream';
 
-import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
+import { alertmanagersOf } from '#lib/alerting/config/alertmanagers.ts';
 import type { Integration } from '#lib/alerting/notify/route.ts';
+import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { testMessage } from '#lib/alerting/receivers/service/receiver-test.ts';
 import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
-import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
-import type { Discovered } from '#lib/config/config-manager.ts';
-import type { Config } from '#lib/config/config.ts';
-import { isLoopbackListen } from '#lib/config/open-pushes.ts';
+import { isLoopbackListen } from '#lib/config/listen.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
@@ -17,6 +15,8 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import type { Discovered } from '#lib/settings/config-manager.ts';
+import type { Config } from '#lib/settings/config.ts';
 
 import { error, ok, unknown, warning } from './finding.ts';
 import type { Finding } from './finding.ts';

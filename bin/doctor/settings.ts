@@ -3,14 +3,14 @@ import path from 'node:path';
 
 import { accountsProblem } from '#lib/accounts/settings.ts';
 import type { Start } from '#lib/accounts/settings.ts';
-import { startWarnings } from '#lib/accounts/start-warnings.ts';
-import { problemText } from '#lib/config/config.ts';
-import type { Config } from '#lib/config/config.ts';
-import type { Loaded } from '#lib/config/load.ts';
+import { problemText } from '#lib/config/problem.ts';
 import { readWebConfig } from '#lib/config/web-config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { expiryOf } from '#lib/runtime/network/server-tls.ts';
+import type { Config } from '#lib/settings/config.ts';
+import type { Loaded } from '#lib/settings/load.ts';
+import { startWarnings } from '#lib/settings/start-warnings.ts';
 
 import { readRules } from '../rules.ts';
 import { error, ok, warning } from './finding.ts';

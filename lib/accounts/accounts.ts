@@ -1,8 +1,8 @@
-import type { GivenToken } from '#lib/config/auth-keys.ts';
 import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/principal.ts';
 import type { LoginSettings, Principal } from '#lib/model/principal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { GivenToken } from './config/keys.ts';
 import { createPasskeys } from './passkeys.ts';
 import { anonymous, SCOPE_PERMISSIONS } from './principal.ts';
 import { createSessions } from './sessions.ts';

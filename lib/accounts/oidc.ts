@@ -23,11 +23,12 @@ import {
 import type { AuthorizationServer, ClientAuth } from 'oauth4webapi';
 import type { Dispatcher } from 'undici';
 
-import type { OidcSettings } from '#lib/config/auth-keys.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { ROLES } from '#lib/model/role.ts';
 import type { Role } from '#lib/model/role.ts';
 import type { Ms } from '#lib/model/time.ts';
+
+import type { OidcSettings } from './config/keys.ts';
 
 const REQUEST_MS: Ms = 10_000;
 /** How long a user may take at the provider. */

@@ -1,11 +1,16 @@
 import { networkInterfaces } from 'node:os';
 
-import { ownOrigin } from '#lib/runtime/flags.ts';
-import type { Config } from '#lib/config/config.ts';
-import { isLoopbackListen } from '#lib/config/open-pushes.ts';
+import type { CommonConfig } from '#lib/config/common.ts';
+import { isLoopbackListen } from '#lib/config/listen.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
+import { ownOrigin } from '#lib/runtime/flags.ts';
 
 import type { Accounts, AccountSettings } from './accounts.ts';
+import type { AuthConfig } from './config/keys.ts';
+
+interface WithAuth {
+  readonly auth: AuthConfig;
+}
 
 /** How Quorate was started. */
 export interface Start {
@@ -16,7 +21,7 @@ export interface Start {
 }
 
 /** Accounts are needed if other machines can reach Quorate. The configuration can require them on this machine, too. */
-export const accountSettings = ({ auth }: Pick<Config, 'auth'>, start: Start): AccountSettings => ({
+export const accountSettings = ({ auth }: WithAuth, start: Start): AccountSettings => ({
   isRequired: (!isLoopbackListen(start.listen) && !start.isInsecure) || auth.accounts === true,
   isAnonymousReader: auth.anonymousReading,
   tokens: auth.tokens,
@@ -24,13 +29,16 @@ export const accountSettings = ({ auth }: Pick<Config, 'auth'>, start: Start): A
 });
 
 /** A warning if the address turns accounts on, and so `embed.allow_unsigned` off. The file alone doesn't show that. */
-export const unsignedWarnings = (config: Pick<Config, 'auth' | 'embed'>, start: Start): string[] =>
+export const unsignedWarnings = (
+  config: WithAuth & { readonly embed: { readonly allowUnsigned: boolean } },
+  start: Start,
+): string[] =>
   config.embed.allowUnsigned && config.auth.accounts !== true && accountSettings(config, start).isRequired
     ? [`embed.allow_unsigned has no effect: people log in at ${start.listen}, so every embed needs a token`]
     : [];
 
 /** Why Quorate can't start with this configuration; null: it can. */
-export const accountsProblem = ({ auth }: Pick<Config, 'auth'>, start: Start): string | null =>
+export const accountsProblem = ({ auth }: WithAuth, start: Start): string | null =>
   auth.accounts === false && !isLoopbackListen(start.listen) && !start.isInsecure
     ? `other machines can reach ${start.listen}, but the configuration has auth.accounts: false. Remove this key, so that people log in; or listen on 127.0.0.1; or add --insecure, if everybody who reaches it may change everything`
     : null;
@@ -40,7 +48,7 @@ export const accountsProblem = ({ auth }: Pick<Config, 'auth'>, start: Start): s
  * none, or the configuration says who asks for the login.
  */
 export const proxyWarning = (
-  { auth, self }: Pick<Config, 'auth' | 'self'>,
+  { auth, self }: WithAuth & Pick<CommonConfig, 'self'>,
   { listen, isInsecure }: Start,
 ): string | null => {
   const { externalUrl } = self;

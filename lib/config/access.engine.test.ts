@@ -6,9 +6,9 @@ import { after, test } from 'node:test';
 
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { Access } from '#lib/model/access.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { createAccessReader } from './access.ts';
-import { loadConfig } from './load.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-access-'));
 after(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,7 +1,5 @@
-import { alertmanagersOf } from './alertmanagers.ts';
-import type { Config } from './config.ts';
-import type { ConfigManager } from './config-manager.ts';
-import { openPushWarnings } from './open-pushes.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** A heartbeat job that accepts pushes. */
 export interface PushJob {
@@ -11,7 +9,7 @@ export interface PushJob {
 }
 
 /** What the API can read of the configuration. */
-export interface ConfigStatus extends ReturnType<ConfigManager['status']> {
+export interface ConfigStatus extends LoadStatus {
   /** False while there is nothing to monitor, as on the first start. */
   readonly configured: boolean;
   readonly externalUrl: string | null;
@@ -24,34 +22,17 @@ export interface ConfigStatus extends ReturnType<ConfigManager['status']> {
   /** Sorted. */
   readonly scrapeJobs: readonly string[];
   /** What limits the stored samples. */
-  readonly retention: Pick<Config['storage'], 'samplesMs' | 'maxBytes' | 'maxPercentage'>;
+  readonly retention: Readonly<Record<'samplesMs' | 'maxBytes' | 'maxPercentage', number | null>>;
   readonly listen: string;
   readonly dataFolder: string;
 }
 
-/**
- * @param current the configuration in effect, with the targets added in the UI
- */
-export const configStatusOf = (
-  manager: ConfigManager,
-  { alerting, clusters, heartbeats, scrapes, self, embed, storage }: Config,
-  { listen, dataFolder }: Pick<ConfigStatus, 'listen' | 'dataFolder'>,
-): ConfigStatus => {
-  const status = manager.status();
-  return {
-    ...status,
-    warnings: [...status.warnings, ...openPushWarnings(manager.current(), listen)],
-    configured: clusters.length + heartbeats.length + scrapes.length > 0,
-    externalUrl: self.externalUrl,
-    pushJobs: heartbeats.flatMap(({ name, push }) =>
-      push === null ? [] : { name, tokenHash: push.tokenHash },
-    ),
-    allowedOrigins: embed.allowedOrigins,
-    allowUnsigned: embed.allowUnsigned,
-    alertmanagers: alertmanagersOf(alerting).map(({ url }) => url),
-    scrapeJobs: scrapes.map(({ name }) => name).sort(),
-    retention: storage,
-    listen,
-    dataFolder,
-  };
-};
+/** How the last reading of the file went. */
+export interface LoadStatus {
+  readonly loadedAt: Ms;
+  readonly error: Text | null;
+  /** When the newest file was rejected; null: it is in effect. */
+  readonly rejectedAt: Ms | null;
+  readonly file: string | null;
+  readonly warnings: readonly string[];
+}

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { problemText } from './config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+
 import { withoutEnvironment } from './environment.ts';
-import { loadConfig } from './load.ts';
 import { maskedText } from './masked-text.ts';
+import { problemText } from './problem.ts';
 
 const TOKEN = 'hidden-0123456789-0123456789-0123456789';
 Object.assign(process.env, { TEST_TOKEN: `${TOKEN}\n`, TEST_URL: 'https://chat.example/hidden' });

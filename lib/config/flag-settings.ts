@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { duration } from '#lib/model/duration-schema.ts';
 
-import { size } from './schema.ts';
+import { size } from './value-keys.ts';
 
 const httpUrl = z.url({
   protocol: /^https?$/,

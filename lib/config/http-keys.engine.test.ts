@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { problemText } from './config.ts';
-import { loadConfig } from './load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+
+import { problemText } from './problem.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-http-keys-'));
 after(() => rmSync(folder, { recursive: true, force: true }));

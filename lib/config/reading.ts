@@ -1,4 +1,4 @@
-import { Document, isMap, isPair, Scalar, isScalar, isSeq, LineCounter, visit } from 'yaml';
+import { Document, isMap, isPair, isScalar, isSeq, LineCounter, Scalar, visit } from 'yaml';
 import type { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
@@ -6,11 +6,9 @@ import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml-li
 import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml-place.ts';
 
 import type { AccessReader, Path } from './access.ts';
-import type { PlacedHost } from './addresses.ts';
-import type { ConfigProblem } from './config.ts';
 import { removeEmptyValues, valueAt } from './empty-values.ts';
 import { ENV_TAG, literalReferences, substituteSecrets } from './environment.ts';
-import { INERT } from './schema.ts';
+import type { ConfigProblem } from './problem.ts';
 
 /** The name of a text that isn't from a file, in messages. */
 export const NO_FILE = 'configuration';
@@ -24,8 +22,11 @@ export const createPlaces =
   };
 export type Places = ReturnType<typeof createPlaces>;
 
+/** Keys that are accepted but have no effect, by the path of their mapping. `*` stands for any index. */
+export type InertKeys = Readonly<Record<string, readonly string[]>>;
+
 /** Removes keys without effect from a parsed document, with one warning for each kind of key. */
-const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
+const setAsideInert = (document: Document, inertKeys: InertKeys, places: Places): ConfigProblem[] => {
   const warnings: ConfigProblem[] = [];
   const warned = new Set<string>();
   const sweep = (at: unknown, path: Path, name: string): void => {
@@ -34,7 +35,7 @@ const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
       return;
     }
     if (!isMap(at)) return;
-    for (const key of INERT[name] ?? []) {
+    for (const key of inertKeys[name] ?? []) {
       if (!at.has(key)) continue;
       const id = `${name}.${key}`;
       if (!warned.has(id))
@@ -49,7 +50,7 @@ const setAsideInert = (document: Document, places: Places): ConfigProblem[] => {
       if (key.source === '<<')
         for (const merged of isSeq(value) ? value.items : [value]) sweep(merged, path, name);
       const inner = name === '' ? String(key.value) : `${name}.${String(key.value)}`;
-      if (Object.keys(INERT).some((each) => each.startsWith(inner)))
+      if (Object.keys(inertKeys).some((each) => each.startsWith(inner)))
         sweep(value, [...path, String(key.value)], inner);
     }
   };
@@ -142,6 +143,7 @@ export interface Reading {
   readonly warnings: ConfigProblem[];
   readonly places: Places;
   readonly access: AccessReader;
+  readonly inertKeys: InertKeys;
   /** The hosts of receivers, which may be in another file. */
   readonly hosts: (PlacedHost & { readonly places: Places })[];
 }
@@ -151,10 +153,11 @@ export const createReading = (
   { document, lines, warnings }: ConfigDocument,
   file: string | null,
   accessFor: (report: AccessReader['report']) => AccessReader,
+  inertKeys: InertKeys = {},
 ): Reading => {
   const places = createPlaces(document, lines, file ?? NO_FILE);
   const problems: ConfigProblem[] = [];
-  const inert = setAsideInert(document, places);
+  const inert = setAsideInert(document, inertKeys, places);
   const settings: unknown = document.toJS(ALL_ALIASES) ?? {};
   return {
     problems,
@@ -162,6 +165,7 @@ export const createReading = (
     places,
     access: accessFor((at, message) => problems.push(places(at, message))),
     hosts: [],
+    inertKeys,
     writtenAt: (path) => valueAt(settings, path),
   };
 };
@@ -208,3 +212,8 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
     };
   }
 };
+
+export interface PlacedHost {
+  readonly at: Path;
+  readonly host: string;
+}

@@ -11,7 +11,7 @@ import { assertUsable, isKnownCipher } from '#lib/runtime/network/server-tls.ts'
 import type { ServerTls } from '#lib/runtime/network/server-tls.ts';
 
 import { createAccessReader, tlsVersion } from './access.ts';
-import { problemText } from './config.ts';
+import { problemText } from './problem.ts';
 import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
 import type { Reading } from './reading.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { planOf } from '#lib/detection/plan.ts';
 import { isMinor } from '#lib/diagnosis/incident-events.ts';
 import { renderText } from '#lib/messages/render.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { planOf } from '#lib/detection/plan.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { toHostPort } from '#lib/model/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import type { Ms } from '#lib/model/time.ts';

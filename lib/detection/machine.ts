@@ -9,7 +9,7 @@ import type { Symptom } from '#lib/model/symptom.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import type { MonitorConfig } from './config.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import type { SeriesReading } from './from-series/readings.ts';
 import type { Found } from './plan.ts';
 import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';

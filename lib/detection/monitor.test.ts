@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';

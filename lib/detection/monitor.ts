@@ -3,7 +3,7 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import type { MonitorConfig } from './config.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import { createDerivedMetrics } from './series/derived-metrics.ts';
 import { createFailures } from './self/failures.ts';
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';

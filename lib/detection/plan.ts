@@ -16,7 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import type { ClusterConfig, HeartbeatJob, MonitorConfig } from './config.ts';
+import type { ClusterConfig, HeartbeatJob, MonitorConfig } from './monitor-config.ts';
 
 /** A node to monitor. */
 export interface NodePlan {

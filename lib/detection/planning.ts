@@ -3,7 +3,7 @@ import type { ClusterId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
 
-import type { MonitorConfig } from './config.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import { createFallbacks } from './clusters/fallbacks.ts';
 import { planOf } from './plan.ts';
 import type { Found, Plan } from './plan.ts';

@@ -6,7 +6,7 @@ import type { ProbeSpec } from '#lib/model/probe.ts';
 import type { Symptom } from '#lib/model/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { MonitorConfig } from './config.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import type { DueNodes } from './nodes/due-nodes.ts';
 import type { ProbeRecord } from './live.ts';
 import type { Versions } from './versions.ts';

@@ -9,7 +9,7 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 
 import { pause } from '#lib/runtime/clock.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';

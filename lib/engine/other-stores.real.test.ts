@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { LogResult } from '#lib/logs/service/logs.ts';
 import { labelsKey } from '#lib/model/labels.ts';
 import { systemClock } from '#lib/runtime/clock.ts';

@@ -1,5 +1,5 @@
 import type { Alerting } from '#lib/alerting/service/alerting.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { SenderRefusal } from '#lib/accounts/principal.ts';
 import { accountSettings } from '#lib/accounts/settings.ts';
 import type { Start } from '#lib/accounts/settings.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import { createForwarder } from '#lib/ingest/network/forwarder.ts';
 import { createPushListeners } from '#lib/ingest/network/push-listeners.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 
-import type { Discovered } from '#lib/config/config-manager.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Discovered } from '#lib/settings/config-manager.ts';
+import type { Config } from '#lib/settings/config.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { Prober } from '#lib/systems/service/probers.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';

@@ -1,12 +1,11 @@
 import type { MessagePort } from 'node:worker_threads';
 
-import type { Config } from '#lib/config/config.ts';
+import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
-import { createProber } from '#lib/systems/service/probers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
@@ -25,12 +24,13 @@ import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 
 export interface WatchOptions {
   readonly monitor: string;
   /** Unique per start. */
   readonly boot: string;
-  readonly config: Config;
+  readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
   readonly loopCounters: SharedArrayBuffer;
 }
@@ -45,7 +45,7 @@ const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
 
 /** A monitor without a network needs its canaries, even without nodes. */
-const isEmpty = ({ clusters, heartbeats }: Config, state: MonitorState): boolean =>
+const isEmpty = ({ clusters, heartbeats }: NodesConfig, state: MonitorState): boolean =>
   clusters.length + heartbeats.length + state.groups.size === 0 &&
   state.projection().monitor.isolatedSince === null;
 

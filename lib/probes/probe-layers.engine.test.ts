@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { needsHandshake } from '#lib/model/certificate.ts';
 import type { ProbeAnswer } from '#lib/model/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

@@ -75,7 +75,7 @@ registerHooks({
 });
 const { handle } = await import('#lib/engine/api/router.ts');
 const { engine } = await import('#lib/engine/testdata/engine.ts');
-const { loadConfig } = await import('#lib/config/load.ts');
+const { loadConfig } = await import('#lib/settings/load.ts');
 const { replayWatch } = await import('#lib/detection/service/testdata/replay.ts');
 const { setEngine } = await import('#lib/engine/handle.ts');
 const { createConnector } = await import('#lib/runtime/network/connector.ts');

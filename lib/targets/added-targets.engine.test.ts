@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { openAddedTargets } from './added-targets.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watched-'));

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { pullKeys } from '#lib/config/pull-keys.ts';
+import { pullKeys } from '#lib/detection/config/pull-keys.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 
 const text = z.string().max(1000);

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 

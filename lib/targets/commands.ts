@@ -5,7 +5,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
-import type { Config } from '#lib/config/config.ts';
+import type { Config } from '#lib/settings/config.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { accessOf } from './credentials.ts';

@@ -1,10 +1,9 @@
 import { LineCounter } from 'yaml';
 
-import type { Config, ConfigProblem, ScrapeJob } from '#lib/config/config.ts';
-import type { ConfigManager } from '#lib/config/config-manager.ts';
 import { withoutEnvironment } from '#lib/config/environment.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import type { ConfigProblem } from '#lib/config/problem.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
+import type { ScrapeJob } from '#lib/metrics/config/scrape-jobs.ts';
 import type { SeriesChange } from '#lib/metrics/scrape/series-change.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
@@ -14,6 +13,9 @@ import { maskQuery } from '#lib/model/secret.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { limitedDocuments, LimitExceeded } from '#lib/model/yaml-limits.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
+import type { ConfigManager } from '#lib/settings/config-manager.ts';
+import type { Config } from '#lib/settings/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { targetChanges } from './target-changes.ts';
 import type { ConfiguredTarget, TargetChange } from './target-changes.ts';

@@ -1,5 +1,5 @@
-import type { Discovered } from '#lib/config/config-manager.ts';
-import type { Config } from '#lib/config/config.ts';
+import type { Discovered } from '#lib/settings/config-manager.ts';
+import type { Config } from '#lib/settings/config.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 
 /** Members are asked at several endpoints, each over its own connection. */

@@ -11,7 +11,7 @@ import fc from 'fast-check';
 
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
-import { loadConfig, loadSettings } from '#lib/config/load.ts';
+import { loadConfig, loadSettings } from '#lib/settings/load.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { eventually } from '#lib/detection/service/testdata/monitor.ts';
 import { followPrometheus } from './follow-prometheus.ts';

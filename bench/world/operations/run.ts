@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 
 import { Random } from '#bench/random.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';

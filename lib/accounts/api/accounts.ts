@@ -2,7 +2,7 @@ import 'server-only';
 
 import { stringify } from 'yaml';
 
-import { isLoopbackListen } from '#lib/config/open-pushes.ts';
+import { isLoopbackListen } from '#lib/config/listen.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';

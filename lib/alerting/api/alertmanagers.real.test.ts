@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/config/testdata/alertmanager.ts';
+import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
 
 interface Received {
   readonly labels: Readonly<Record<string, string>>;

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 
 import { parse } from 'yaml';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { alertmanagerView } from './alertmanager.ts';
 import type { RoutedAlert } from './routed-alert.ts';

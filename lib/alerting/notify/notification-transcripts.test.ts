@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 

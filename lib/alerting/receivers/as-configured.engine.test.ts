@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
 import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';

@@ -6,8 +6,6 @@ import { limitText } from '#lib/alerting/rules/expr.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { vectorOf } from '#lib/alerting/rules/series.ts';
 import { createTemplates } from '#lib/alerting/rules/template/alert-template.ts';
-import type { Config } from '#lib/config/config.ts';
-import { RESOLVE_TIMEOUT_MS } from '#lib/config/notify-keys.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
@@ -26,6 +24,8 @@ import { guarded } from '#lib/runtime/services.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateChange, StateReader } from '#lib/storage/state/state-store.ts';
 
+import type { AlertsConfig } from '../config/config.ts';
+import { RESOLVE_TIMEOUT_MS } from '../config/notify-keys.ts';
 import { incidentOfAlert } from '../incident-of-alert.ts';
 import { createAlertmanagers } from '../notify/service/alertmanagers.ts';
 import { createExplanations } from '../notify/service/explanations.ts';
@@ -81,7 +81,7 @@ export interface Alerting {
    * @param downMs how long no rules were evaluated
    */
   restore(reader: StateReader, downMs: Ms): Promise<void>;
-  configure(config: Config): Promise<void>;
+  configure(config: AlertsConfig): Promise<void>;
   /** @param ready resolves when the samples that the first evaluations need are available */
   run(ready: Promise<void>, signal: AbortSignal): Promise<void>;
 }
@@ -106,7 +106,7 @@ export interface AlertingOptions {
   readonly isListening: () => boolean;
   /** The URL of this monitor, unless the configuration sets another one. */
   readonly ownUrl: string;
-  readonly config: Config;
+  readonly config: AlertsConfig;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }
 
@@ -134,7 +134,7 @@ const createParsed = () => {
 /** Evaluates the expressions of rules, and the queries in their templates. */
 const createExpressions = (
   queryable: Queryable,
-  { config, externalUrl }: { readonly config: () => Config; readonly externalUrl: () => string },
+  { config, externalUrl }: { readonly config: () => AlertsConfig; readonly externalUrl: () => string },
 ) => {
   const parsed = createParsed();
   const memory = createQueryMemory(samplesInHeap(RULES_HEAP_SHARE));
@@ -155,7 +155,7 @@ const createExpressions = (
 };
 
 /** The parts of a configuration that affect routing. */
-const routed = ({ notify, externalLabels, self }: Config): unknown => [
+const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
   notify,
   externalLabels,
   self.externalUrl,
@@ -177,7 +177,7 @@ const createSources = (
     | 'queryLogFile'
     | 'templates'
     | 'enrich'
-  > & { readonly config: () => Config },
+  > & { readonly config: () => AlertsConfig },
 ): { readonly external: ExternalAlerts; readonly manager: RuleManager } => {
   const options = {
     ...parts,
@@ -221,7 +221,7 @@ const createRuleServices = (
     manager,
     files,
   }: {
-    readonly config: () => Config;
+    readonly config: () => AlertsConfig;
     readonly repositories: Repositories;
     readonly manager: RuleManager;
     readonly files: RuleFiles;

@@ -11,7 +11,7 @@ import { z } from 'zod';
 import { respondToApi } from '#lib/engine/api/listener.ts';
 import { answer, eventually, read, send } from '#lib/engine/testdata/quorate.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { readConfig } from '#lib/config/config-manager.ts';
+import { readConfig } from '#lib/settings/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 import { isReplaced } from '#lib/storage/contents.ts';

@@ -1,7 +1,7 @@
 import type { ClusterId, NodeId } from '#lib/model/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 
-import type { ClusterConfig } from '../config.ts';
+import type { ClusterConfig } from '../monitor-config.ts';
 
 const DENIED: readonly (number | null)[] = [400, 401, 403];
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { Random } from '#bench/random.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';

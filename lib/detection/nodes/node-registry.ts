@@ -9,7 +9,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { DerivedMetrics } from '../series/derived-metrics.ts';
-import type { DetectionConfig } from '../config.ts';
+import type { DetectionConfig } from '../monitor-config.ts';
 import { Deferral } from './deferral.ts';
 import { DueNodes } from './due-nodes.ts';
 import { NodeRuntime } from './node-runtime.ts';

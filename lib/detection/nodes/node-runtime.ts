@@ -5,7 +5,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { DetectionConfig } from '../config.ts';
+import type { DetectionConfig } from '../monitor-config.ts';
 import { createCrashEvidence } from './crash-evidence.ts';
 import type { Detector } from '../suspicion/detector.ts';
 import { withFailedCheck } from './failed-checks.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { toNodeId } from '#lib/model/node.ts';
 import type { NodeId } from '#lib/model/node.ts';

@@ -5,7 +5,7 @@ import { toNodeId } from '#lib/model/node.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { HeartbeatJob } from '../config.ts';
+import type { HeartbeatJob } from '../monitor-config.ts';
 import type { NodePlan } from '../plan.ts';
 import { follow } from './sequence.ts';
 import type { Sequence } from './sequence.ts';

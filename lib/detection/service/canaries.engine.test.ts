@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { hostname } from 'node:os';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { createMonitor } from '../monitor.ts';
 import { gatewaysIn, withCanaries } from './canaries.ts';

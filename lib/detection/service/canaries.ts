@@ -6,8 +6,8 @@ import { isLocal } from '#lib/consensus/addresses.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 
-import type { Config } from '#lib/config/config.ts';
-import type { MonitorConfig } from '#lib/detection/config.ts';
+import type { NodesConfig } from '../config/config.ts';
+import type { MonitorConfig } from '../monitor-config.ts';
 
 /** The port to probe on gateways and name servers. A refused connection counts as a response too. */
 const DNS_PORT = 53;
@@ -47,7 +47,7 @@ const ownHosts = (): string[] => {
 };
 
 /** Adds canaries found on this machine if none are configured: gateways, name servers, our own external address. */
-export const withCanaries = (config: Config): Config & MonitorConfig => {
+export const withCanaries = (config: NodesConfig): NodesConfig & MonitorConfig => {
   const { canary, externalUrl } = config.self;
   if (canary !== null || process.env.QUORATE_DEFAULT_CANARIES === 'off') return config;
   const outside = externalUrl === null ? null : new URL(externalUrl);

@@ -1,9 +1,10 @@
 import { clientAddress, isLocal, peerHost } from '#lib/consensus/addresses.ts';
-import type { ClusterConfig } from '#lib/detection/config.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import { hostOf, portOf } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
+
+import type { ClusterConfig } from '../monitor-config.ts';
 
 const MAX_UNUSABLE = 20;
 

@@ -10,7 +10,7 @@ import { z } from 'zod';
 import type { FaultCommand } from '#demo/description.ts';
 import { startSampleCluster } from '#demo/supervisor.ts';
 import type { SampleCluster } from '#demo/supervisor.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createLoopCounters } from '#lib/runtime/loop-heartbeat.ts';

@@ -1,9 +1,10 @@
-import type { Config } from '#lib/config/config.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { parseHostPort } from '#lib/model/host-port.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
+
+import type { NodesConfig } from '../config/config.ts';
 
 /** A slow connection still counts as a response. */
 const TIMEOUT_MS = 5000;
@@ -23,9 +24,9 @@ const groupOf = ({ url, labels }: ScrapeTarget): TargetGroup[] => {
  * @param found the discovered targets, by job
  */
 export const withScrapedNodes = (
-  config: Config,
+  config: NodesConfig,
   found: readonly (readonly [string, readonly DiscoveredGroup[]])[],
-): Config => {
+): NodesConfig => {
   if (!config.self.areTargetsNodes) return config;
   const byJob = Map.groupBy(targetsOf(config, new Map(found)).active, ({ job }) => job);
   const taken = new Set([...config.clusters, ...config.heartbeats].map(({ name }) => name));

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
 import type { Found } from '#lib/detection/plan.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createSeeds } from './seeds.ts';

@@ -2,12 +2,8 @@ import { z } from 'zod';
 
 import { knowsContacts, listsMembers } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
-import { MAX_LISTED } from '#lib/consensus/rules.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
-import { etcd } from '#lib/systems/etcd/etcd.ts';
-import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 import { groupMeant } from '#lib/consensus/eligible-statements.ts';
-import type { ClusterConfig } from '#lib/detection/config.ts';
+import { MAX_LISTED } from '#lib/consensus/rules.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import { hostPort } from '#lib/model/host-port.ts';
 import type { HostPort } from '#lib/model/host-port.ts';
@@ -15,13 +11,17 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { MemberSeen } from '#lib/model/reading.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import { etcd } from '#lib/systems/etcd/etcd.ts';
+import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
+
+import type { NodesConfig } from '../config/config.ts';
+import type { ClusterConfig } from '../monitor-config.ts';
 import { createMemberAddresses } from './member-addresses.ts';
 import type { MemberAddresses } from './member-addresses.ts';
 import { withKnown, withUnlisted } from './member-lists.ts';
-import { requestByProbe, querySeed } from './query-seed.ts';
+import { querySeed, requestByProbe } from './query-seed.ts';
 import type { RequestEndpoint, SeedAnswer } from './query-seed.ts';
-
-import type { Config } from '#lib/config/config.ts';
 
 const foundShape = z.object({
   system: z.string().nullable(),
@@ -42,7 +42,7 @@ const foundShape = z.object({
 /** Discovers what the configuration leaves open: the system if it is `auto`, and the members that seeds list. */
 export interface Seeds {
   /** Starts discovery for a configuration, and forgets clusters that are no longer in it. */
-  sync(config: Config): void;
+  sync(config: NodesConfig): void;
   /** Whether every cluster that needs discovery was contacted once. */
   isReady(): boolean;
   /**

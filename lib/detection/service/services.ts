@@ -1,10 +1,10 @@
-import type { Config } from '#lib/config/config.ts';
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
 import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/live.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import type { NodeId } from '#lib/model/node.ts';
 import type { TargetGroup } from '#lib/model/target-group.ts';
 
+import type { NodesConfig } from '../config/config.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
 
 /** The current state of nodes and clusters, and the heartbeats that nodes push. */
@@ -29,6 +29,6 @@ export interface WatchControl {
   /** Records an event of the main thread (configuration, faults), so that one log has all events in order. */
   record(event: MainEvent): void;
   /** Applies a configuration, with the targets of file discovery by heartbeat job. */
-  configure(config: Config, found: readonly (readonly [string, readonly TargetGroup[]])[]): void;
+  configure(config: NodesConfig, found: readonly (readonly [string, readonly TargetGroup[]])[]): void;
   metrics(): Promise<string>;
 }

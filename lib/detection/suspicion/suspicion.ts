@@ -2,7 +2,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { DetectionConfig } from '../config.ts';
+import type { DetectionConfig } from '../monitor-config.ts';
 import type { Detector } from './detector.ts';
 import type { LatenessPool } from './lateness-pool.ts';
 import type { NodeDetail } from '../live.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { createLatenessPool } from '../suspicion/lateness-pool.ts';
 import { NodeRuntime } from '../nodes/node-runtime.ts';

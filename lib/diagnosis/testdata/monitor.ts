@@ -6,7 +6,7 @@ import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { changesSince } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { MachineReading } from '#lib/model/machine-reading.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';

@@ -3,10 +3,10 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { problemText } from '#lib/config/config.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { problemText } from '#lib/config/problem.ts';
 import { parseBasePath } from '#lib/model/base-path.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { routes } from './routes.ts';
 

@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { z } from 'zod';
 
-import { readConfig } from '#lib/config/config-manager.ts';
+import { readConfig } from '#lib/settings/config-manager.ts';
 
 import { handle } from '../api/router.ts';
 import { startEngine } from '../boot.ts';

@@ -11,8 +11,8 @@ import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 
-import type { Config } from '#lib/config/config.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import type { Config } from '#lib/settings/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { parseLokiJson } from '#lib/logs/formats/loki.ts';
 import { FORWARDED_LINES, labelledLines } from '#lib/logs/service/forwarding.ts';
 import type { Ms } from '#lib/model/time.ts';

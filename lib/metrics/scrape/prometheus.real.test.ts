@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 import { formatValue } from '#lib/model/format-value.ts';

@@ -1,20 +1,21 @@
-import type { ScrapeJob, TargetSources } from '#lib/config/config.ts';
-import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
+import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
-import { acceptHeader, chooseFormat } from '#lib/metrics/exposition/negotiate.ts';
 import { createExpositionCache, metadataIn } from '#lib/metrics/exposition/cache.ts';
 import type { AcceptedScrape, ExpositionFormat, RejectedScrape } from '#lib/metrics/exposition/cache.ts';
+import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
+import { acceptHeader, chooseFormat } from '#lib/metrics/exposition/negotiate.ts';
+import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
+import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
 import type { Expiries } from '#lib/model/certificate.ts';
 import { labelOf } from '#lib/model/labels.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
-import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
-import { describeBody } from '#lib/runtime/network/describe-response.ts';
 import { UNTRACED } from '#lib/model/untraced.ts';
+import { describeBody } from '#lib/runtime/network/describe-response.ts';
 
+import type { ScrapeJob } from '../config/scrape-jobs.ts';
 import type { HttpResult } from './client.ts';
 import { typeLabels } from './type-labels.ts';
 

@@ -5,7 +5,7 @@ import type { TestContext } from 'node:test';
 
 import { uncompress } from 'snappy';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';

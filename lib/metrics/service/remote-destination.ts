@@ -1,15 +1,16 @@
 import { compress } from 'snappy';
 
-import type { RemoteWriteConfig } from '#lib/config/config.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import type { SentSeries, WriteVersion } from '#lib/metrics/remote-write/write-request.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { UNTRACED } from '#lib/model/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+
+import type { RemoteWriteConfig } from '../config/remote.ts';
 
 const ANSWER_BYTES = 16 * 1024;
 const KEEP_ALIVE_MS: Ms = 60_000;

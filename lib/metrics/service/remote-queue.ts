@@ -1,15 +1,15 @@
 import { z } from 'zod';
 
-import type { RemoteWriteConfig } from '#lib/config/config.ts';
-import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
+import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
+import { hasFeature } from '#lib/model/features.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { hasFeature } from '#lib/model/features.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
+import type { RemoteWriteConfig } from '../config/remote.ts';
 import type { Destination } from './remote-destination.ts';
 import type { Samples } from './samples.ts';
 import type { Found, SelectedSeries } from './selection.ts';

@@ -1,9 +1,8 @@
 import { Counter, Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-import type { Config, RemoteWriteConfig } from '#lib/config/config.ts';
-import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
+import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import type { SentSeries } from '#lib/metrics/remote-write/write-request.ts';
 import type { StoredExemplar } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Labels } from '#lib/model/labels.ts';
@@ -13,6 +12,8 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
+import type { MetricsConfig } from '../config/config.ts';
+import type { RemoteWriteConfig } from '../config/remote.ts';
 import { createDestination } from './remote-destination.ts';
 import type { Destination } from './remote-destination.ts';
 import { createRemoteQueue, parsePosition } from './remote-queue.ts';
@@ -42,7 +43,7 @@ export interface RemoteWritingOptions {
   readonly connector: Connector;
   readonly scheduler: Scheduler;
   readonly samples: Pick<Samples, 'selection' | 'addedSince' | 'records' | 'exemplars'>;
-  readonly config: () => Pick<Config, 'remoteWrites' | 'externalLabels' | 'storage'>;
+  readonly config: () => Pick<MetricsConfig, 'remoteWrites' | 'externalLabels' | 'storage'>;
   /** Reads the metadata of each target. */
   readonly metadata: () => Iterable<{ readonly metadata: readonly MetricMetadata[] }>;
   /** The timestamp of the oldest scrape that isn't stored yet; null: all are. */

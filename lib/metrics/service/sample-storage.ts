@@ -1,12 +1,12 @@
 import { statfs } from 'node:fs/promises';
 
-import type { Config } from '#lib/config/config.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
 
+import type { MetricsConfig } from '../config/config.ts';
 import type { SampleStorePeer } from '../storage/store-peer.ts';
 import { createAdmin } from './admin.ts';
 import type { AdminService } from './admin.ts';
@@ -25,7 +25,7 @@ const MIB = 2 ** 20;
 export interface SampleStorageOptions {
   readonly folder: string;
   readonly clock: Clock;
-  readonly config: () => Config;
+  readonly config: () => MetricsConfig;
   readonly samples: Samples;
 }
 

@@ -1,6 +1,6 @@
-import type { Config } from '#lib/config/config.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 
+import type { MetricsConfig } from '../config/config.ts';
 import { targetsAt } from './past-targets.ts';
 import type { SelectSeries } from './samples.ts';
 import type { ScrapingService } from './scraping.ts';
@@ -9,7 +9,7 @@ import { stepsOfPool } from './targets.ts';
 /** @param history reads the event log */
 export const createScrapingService = (
   { targets, dropped, preview }: Pick<ScrapingService, 'targets' | 'dropped' | 'preview'>,
-  config: () => Config,
+  config: () => MetricsConfig,
   select: SelectSeries,
   history: () => Pick<StateReader, 'readEvents'>,
 ): ScrapingService => ({

@@ -1,4 +1,3 @@
-import type { Config, ScrapeJob } from '#lib/config/config.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import { compileRelabel, relabelSteps } from '#lib/discovery/relabel/relabel.ts';
 import type { Relabel, RelabelRule, RelabelStep } from '#lib/discovery/relabel/relabel.ts';
@@ -9,6 +8,9 @@ import { parseScrapeAddress } from '#lib/model/host-port.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import { isPublicParameter, maskQuery, SECRET } from '#lib/model/secret.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
+
+import type { MetricsConfig } from '../config/config.ts';
+import type { ScrapeJob } from '../config/scrape-jobs.ts';
 
 /** A target that isn't scraped. */
 export interface DroppedTarget {
@@ -168,7 +170,7 @@ function* targetsOfJob(
  * @param found the discovered targets, by job
  */
 export const targetsOf = (
-  config: Config,
+  config: MetricsConfig,
   found: ReadonlyMap<string, readonly DiscoveredGroup[]>,
 ): ScrapeTargets => {
   const active = new Map<string, ScrapeTarget>();
@@ -192,7 +194,7 @@ export const targetsOf = (
 };
 
 /** What each relabeling rule of a job does to these labels; null: there is no such job. */
-export const stepsOfPool = ({ scrapes }: Config, pool: string, labels: Labels): PoolStep[] | null => {
+export const stepsOfPool = ({ scrapes }: MetricsConfig, pool: string, labels: Labels): PoolStep[] | null => {
   const rules = scrapes.find(({ name }) => name === pool)?.relabel;
   if (rules === undefined) return null;
   return relabelSteps(rules, labels).flatMap((step, i) => {

@@ -8,15 +8,15 @@ import type { TestContext } from 'node:test';
 
 import { compress, uncompress } from 'snappy';
 
-import type { RemoteReadConfig } from '#lib/config/config.ts';
+import type { RemoteReadConfig } from '#lib/metrics/config/remote.ts';
 import { decodeReadRequest, encodeReadResponse } from '#lib/metrics/remote-read/messages.ts';
 import type { ReadQuery } from '#lib/metrics/remote-read/messages.ts';
 import { OPEN_ACCESS } from '#lib/model/access.ts';
 import type { Labels } from '#lib/model/labels.ts';
 import type { Matcher } from '#lib/model/matcher.ts';
 import type { SeriesPoints } from '#lib/model/sample.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
 import { runSync } from '#lib/model/task.ts';
+import { arraySamples } from '#lib/query/promql/contract.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 

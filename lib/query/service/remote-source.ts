@@ -1,6 +1,6 @@
 import { compress } from 'snappy';
 
-import type { RemoteReadConfig } from '#lib/config/config.ts';
+import type { RemoteReadConfig } from '#lib/metrics/config/remote.ts';
 import { decodeReadResponse, encodeReadRequest } from '#lib/metrics/remote-read/messages.ts';
 import type { ReadQuery } from '#lib/metrics/remote-read/messages.ts';
 import { mergeRuns } from '#lib/metrics/tsdb/merge.ts';

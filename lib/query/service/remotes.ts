@@ -1,7 +1,7 @@
 import type { Registry } from 'prom-client';
 
-import type { Config } from '#lib/config/config.ts';
 import { message } from '#lib/messages/message.ts';
+import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { createRemoteWrite } from '#lib/metrics/service/remote-write.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import { createRemoteWriting } from '#lib/metrics/service/remote-writing.ts';
@@ -27,7 +27,7 @@ interface RemotesOptions {
     keepPosition(name: string, position: string): Promise<void>;
   };
   readonly metrics: { readonly registry: Registry };
-  readonly config: () => Config;
+  readonly config: () => MetricsConfig;
 }
 
 const iso = (at: Ms): string => new Date(at).toISOString();

@@ -16,7 +16,7 @@ import {
   updateFeaturesV1,
 } from '@platformatic/kafka';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { bodyOf } from '#lib/consensus/body.ts';
 import { createConsumerGroups } from '#lib/consensus/consumer-groups.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';

@@ -5,14 +5,14 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import type { TraceStore } from '#lib/config/config.ts';
-import { createConnector } from '#lib/runtime/network/connector.ts';
+import type { TraceStore } from '#lib/ingest/config/stores.ts';
 import { createStoreReader } from '#lib/ingest/stores/store-reader.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { encodeOtlpProtobuf } from '../otlp/encode-protobuf.ts';
 import { hostOf, makeSpan, START_US } from '../testdata/spans.ts';
-import type { TracesService } from './traces-service.ts';
 import { withTracesElsewhere } from './stored-elsewhere.ts';
+import type { TracesService } from './traces-service.ts';
 
 const ID = '463ac35c9f6413ad48485a3953bb6124';
 const RANGE = { from: START_US / 1000 - 1000, to: START_US / 1000 + 1000, limit: 10 };

@@ -1,8 +1,8 @@
-import type { TraceStore } from '#lib/config/config.ts';
+import type { TraceStore } from '#lib/ingest/config/stores.ts';
 import type { StoreReader, UnreadStore } from '#lib/ingest/stores/store-reader.ts';
 
-import type { Span } from '../span.ts';
 import { outlineOf } from '../span-outline.ts';
+import type { Span } from '../span.ts';
 import { joined, matches, summaryOf } from '../trace-search.ts';
 import type { FoundTraces, NodeOf, TraceQuery } from '../trace-search.ts';
 import { clickhouse } from './clickhouse.ts';

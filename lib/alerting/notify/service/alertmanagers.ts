@@ -1,9 +1,10 @@
+import type { AlertingConfig } from '#lib/alerting/config/alerting-keys.ts';
+import { alertmanagersOf } from '#lib/alerting/config/alertmanagers.ts';
+import type { Alertmanager } from '#lib/alerting/config/alertmanagers.ts';
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { RuleManager } from '#lib/alerting/rules/service/rule-manager.ts';
-import { alertmanagersOf } from '#lib/config/alertmanagers.ts';
-import type { Alertmanager } from '#lib/config/alertmanagers.ts';
-import type { AlertingConfig, Config } from '#lib/config/config.ts';
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import type { Relabel } from '#lib/discovery/relabel/relabel.ts';
 import { messageOf } from '#lib/model/message-of.ts';
@@ -37,7 +38,7 @@ export interface AlertmanagersOptions {
   readonly clock: Clock;
   readonly connector: Connector;
   readonly rules: Pick<RuleManager, 'groups' | 'stateOf'>;
-  readonly config: () => Pick<Config, 'alerting' | 'externalLabels'>;
+  readonly config: () => Pick<AlertsConfig, 'alerting' | 'externalLabels'>;
   readonly externalUrl: () => string;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import type { Config } from '#lib/config/config.ts';
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -36,7 +36,7 @@ export interface ObjectivesOptions {
   readonly queryable: Queryable;
   readonly runner: QueryRunner;
   readonly history: () => HistoryReads;
-  readonly config: () => Config;
+  readonly config: () => AlertsConfig;
   readonly versions: VersionedRepository<StoredObjective>;
   /** Called when the rules changed. */
   readonly onChange: () => Promise<void>;

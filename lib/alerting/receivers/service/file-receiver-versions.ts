@@ -1,5 +1,5 @@
+import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import type { ReceiverJson } from '#lib/alerting/stored.ts';
-import type { NotifyConfig } from '#lib/config/config.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';

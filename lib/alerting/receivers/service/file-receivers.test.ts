@@ -3,11 +3,11 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import { parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
-import type { NotifyConfig } from '#lib/config/config.ts';
-import { loadConfig } from '#lib/config/load.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { fileReceivers } from './file-receivers.ts';
 

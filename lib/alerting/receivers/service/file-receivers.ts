@@ -1,6 +1,6 @@
+import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import type { Route } from '#lib/alerting/notify/route.ts';
 import type { ReceiverView } from '#lib/alerting/service/services.ts';
-import type { NotifyConfig } from '#lib/config/config.ts';
 import { matcherText } from '#lib/model/matcher-text.ts';
 
 import { shownSettings } from '../secrets.ts';

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
 import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
@@ -7,7 +8,6 @@ import type { Routing } from '#lib/alerting/notify/service/outbox-row.ts';
 import type { Repositories } from '#lib/alerting/service/repositories.ts';
 import type { ReceiversService, ReceiverTested } from '#lib/alerting/service/services.ts';
 import type { ReceiverJson } from '#lib/alerting/stored.ts';
-import type { Config } from '#lib/config/config.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -39,7 +39,7 @@ export interface ReceiverServiceOptions {
   readonly log: StateLog;
   readonly sender: NotificationSender;
   readonly pushKeys: PushKeys;
-  readonly config: () => Config;
+  readonly config: () => AlertsConfig;
   readonly externalUrl: () => string;
   readonly history: () => HistoryReads;
   readonly repositories: Pick<Repositories, 'receivers' | 'fileReceivers'>;

@@ -1,7 +1,7 @@
+import { SEND_TIMEOUT_MS } from '#lib/alerting/config/integrations.ts';
+import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import { MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { Receiver, Route } from '#lib/alerting/notify/route.ts';
-import type { NotifyConfig } from '#lib/config/config.ts';
-import { SEND_TIMEOUT_MS } from '#lib/config/integrations.ts';
 import type { Json } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';

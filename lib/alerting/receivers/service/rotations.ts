@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import { shiftAt } from '#lib/alerting/notify/rotation.ts';
 import type { Rotation } from '#lib/alerting/notify/rotation.ts';
 import type { Repositories } from '#lib/alerting/service/repositories.ts';
-import type { Config } from '#lib/config/config.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
@@ -41,7 +41,7 @@ export interface RotationsService {
 export interface RotationsOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly log: StateLog;
-  readonly config: () => Config;
+  readonly config: () => AlertsConfig;
   readonly repositories: Pick<Repositories, 'receivers' | 'rotations'>;
   readonly onChange: () => void;
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { createRepositories } from '#lib/alerting/service/repositories.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';

@@ -1,8 +1,8 @@
 import { glob, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { RuleFileDraft } from '#lib/alerting/stored.ts';
-import type { Config } from '#lib/config/config.ts';
 import { message } from '#lib/messages/message.ts';
 import { decodeText } from '#lib/model/decode-text.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -24,7 +24,7 @@ export interface RuleFiles {
   /** Continues with the last valid rules of each file. */
   restore(): void;
   /** Reads the files of a configuration (Prometheus documentation, `rule_files`) and watches them from then on. */
-  configure(config: Config): Promise<void>;
+  configure(config: AlertsConfig): Promise<void>;
   groups(): readonly RuleGroup[];
   /** Each contains the file, the line and a fix. */
   problems(): readonly string[];
@@ -61,7 +61,7 @@ const MAX_RETRY_MS = 3_600_000;
 const MAX_BYTES = 16 * 1024 * 1024;
 const IS_PATTERN = /[*?[{]/;
 
-const folderOf = (config: Config): string =>
+const folderOf = (config: AlertsConfig): string =>
   config.file === null ? process.cwd() : path.dirname(path.resolve(config.file));
 
 /** The files that match the patterns, and the patterns without wildcards that match no file. */
@@ -197,7 +197,7 @@ export const createRuleFiles = ({
       })
       .catch(() => undefined); // it was reported; the next change of a file tries again
   };
-  const read = async (config: Config): Promise<void> => {
+  const read = async (config: AlertsConfig): Promise<void> => {
     const folder = folderOf(config);
     const found = await findRuleFiles(folder, config.ruleFiles);
     const defaults = { intervalMs: config.evaluationIntervalMs, queryOffsetMs: config.ruleQueryOffsetMs };
@@ -217,7 +217,7 @@ export const createRuleFiles = ({
     if (!isSame || events.length > 0) record(events);
   };
 
-  const inTurn = (config: Config): Promise<void> => {
+  const inTurn = (config: AlertsConfig): Promise<void> => {
     turn = turn.catch(() => undefined).then(() => read(config));
     return turn;
   };

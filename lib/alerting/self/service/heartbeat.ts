@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import { testMessage } from '#lib/alerting/receivers/service/receiver-test.ts';
-import type { Config } from '#lib/config/config.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { messageOf } from '#lib/model/message-of.ts';
@@ -17,7 +17,7 @@ export interface HeartbeatOptions {
   readonly sender: NotificationSender;
   readonly canary: Pick<Canary, 'status'>;
   readonly appender: Appender;
-  readonly config: () => Config;
+  readonly config: () => AlertsConfig;
   readonly externalUrl: () => string;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }

@@ -1,7 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 
-import type { Config } from '#lib/config/config.ts';
-import { tokenHashOf } from '#lib/config/watchdogs.ts';
+import type { AlertsConfig } from '#lib/alerting/config/config.ts';
+import { tokenHashOf } from '#lib/alerting/config/watchdogs.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -54,7 +54,7 @@ export interface WatchdogsOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly log: StateLog;
   readonly appender: Appender;
-  readonly config: () => Pick<Config, 'watchdogs'>;
+  readonly config: () => Pick<AlertsConfig, 'watchdogs'>;
   readonly externalUrl: () => string;
   readonly versions: VersionedRepository<KeyedWatchdog>;
   /** Whether pings could arrive since the last call. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { Input, Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';

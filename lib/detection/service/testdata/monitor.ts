@@ -18,8 +18,8 @@ import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
-import type { Config } from '#lib/config/config.ts';
-import { loadConfig } from '#lib/config/load.ts';
+import type { Config } from '#lib/settings/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { createAlerting } from '#lib/alerting/service/alerting.ts';
 import { createCanary } from '#lib/alerting/self/service/canary.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';

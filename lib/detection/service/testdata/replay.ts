@@ -1,6 +1,6 @@
 import { mock } from 'node:test';
 
-import { loadConfig } from '#lib/config/load.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';

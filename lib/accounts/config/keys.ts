@@ -1,0 +1,156 @@
+import { createHash } from 'node:crypto';
+
+import { z } from 'zod';
+
+import type { AccessReader } from '#lib/config/access.ts';
+import { ROLES, SCOPES } from '#lib/model/role.ts';
+import type { Role, Scope } from '#lib/model/role.ts';
+import { flag } from '#lib/model/scalar.ts';
+import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
+
+const text = z.string().min(1);
+const names = z.array(text).default([]);
+const SECRET_METHODS = ['client_secret_basic', 'client_secret_post'] as const;
+
+/** The block `auth`: who may use Quorate. */
+export const authKeys = z.strictObject({
+  accounts: flag.optional(),
+  anonymous_reading: flag.default(false),
+  /** Reverse proxies on other machines, whose `X-Forwarded-For` says who the client is. */
+  trusted_proxies: z
+    .array(
+      z.string().refine((value) => parseSubnet(value) !== null, {
+        error: 'is not an IP address or CIDR; write for example 10.0.0.7 or 10.0.0.0/24',
+      }),
+    )
+    .default([]),
+  /** API tokens for programs that are set up together with Quorate. */
+  tokens: z
+    .array(
+      z.strictObject({
+        name: text.max(63),
+        token: text
+          .optional()
+          .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
+        token_file: text.optional(),
+        scope: z.enum(SCOPES),
+        cluster: text.optional(),
+        editor_of: names,
+      }),
+    )
+    .default([]),
+  oidc: z
+    .strictObject({
+      /** Shown on the login page. */
+      name: text.max(40).default('OpenID Connect'),
+      issuer: z.url({ protocol: /^https?$/ }),
+      client_id: text,
+      client_secret: text.optional(),
+      client_secret_file: text.optional(),
+      token_endpoint_auth_method: z
+        .enum(SECRET_METHODS)
+        .optional()
+        .describe('How the secret is sent to the provider. By default in a header, if it offers that.'),
+      scopes: z.array(text).default(['openid', 'profile', 'email']),
+      /** The role of users who have none of the values below; absent: they can't log in. */
+      default_role: z.enum(ROLES).optional(),
+      /** Which values of a claim give which role. */
+      roles: z
+        .strictObject({
+          claim: text.default('groups'),
+          viewer: names,
+          editor: names,
+          administrator: names,
+          /** The values that make a user an editor, by cluster. */
+          editor_of: z.record(text, names).default({}),
+        })
+        .optional(),
+    })
+    .optional(),
+});
+
+/** An OpenID provider, by which users log in. */
+export interface OidcSettings {
+  readonly name: string;
+  readonly issuer: string;
+  readonly clientId: string;
+  /** Null for a public client. */
+  readonly clientSecret: string | null;
+  /** Null: by what the provider offers. */
+  readonly secretMethod: (typeof SECRET_METHODS)[number] | null;
+  readonly scopes: readonly string[];
+  readonly defaultRole: Role | null;
+  readonly claim: string;
+  /** The values of the claim that give a role. */
+  readonly roles: Readonly<Record<Role, readonly string[]>>;
+  /** The values of the claim that make a viewer an editor of a cluster. */
+  readonly editorsByCluster: Readonly<Record<string, readonly string[]>>;
+}
+
+/** An API token in a file. */
+export interface GivenToken {
+  readonly name: string;
+  /** SHA-256 in hexadecimal. */
+  readonly hash: string;
+  readonly scope: Scope;
+  /** The only cluster that it may read; null: all. */
+  readonly cluster: string | null;
+  /** The clusters in which a token to read may make changes. */
+  readonly editorOf: readonly string[];
+}
+
+export interface AuthConfig {
+  /** Whether people need an account; null: only if other machines can reach Quorate. */
+  readonly accounts: boolean | null;
+  /** Whether everybody who reaches Quorate may read. */
+  readonly anonymousReading: boolean;
+  /** Addresses and CIDRs. */
+  readonly trustedProxies: readonly string[];
+  readonly tokens: readonly GivenToken[];
+  readonly oidc: OidcSettings | null;
+}
+
+const NO_ROLES = { claim: 'groups', viewer: [], editor: [], administrator: [], editor_of: {} };
+
+export const authConfig = (
+  from: z.output<typeof authKeys> | null | undefined,
+  access: AccessReader,
+): AuthConfig => {
+  const oidc = from?.oidc;
+  const { claim, editor_of: editorsByCluster, ...roles } = oidc?.roles ?? NO_ROLES;
+  return {
+    accounts: from?.accounts ?? null,
+    anonymousReading: from?.anonymous_reading ?? false,
+    trustedProxies: from?.trusted_proxies ?? [],
+    tokens: (from?.tokens ?? []).flatMap(
+      ({ name, scope, cluster = null, editor_of: editorOf, ...file }, i) => {
+        const at = ['auth', 'tokens', i];
+        if (cluster !== null && scope !== 'read')
+          access.report(at, 'only tokens to read can be for one cluster');
+        if (editorOf.length > 0 && (scope !== 'read' || cluster !== null))
+          access.report(at, 'editor_of needs scope: read, without cluster');
+        if (file.token === undefined && file.token_file === undefined)
+          access.report(at, 'give token or token_file');
+        const token = access.token(file, at);
+        if (token === null) return [];
+        return [{ name, scope, cluster, editorOf, hash: createHash('sha256').update(token).digest('hex') }];
+      },
+    ),
+    oidc:
+      oidc === undefined
+        ? null
+        : {
+            name: oidc.name,
+            issuer: oidc.issuer,
+            clientId: oidc.client_id,
+            clientSecret: access.text(oidc, 'client_secret', ['auth', 'oidc']),
+            secretMethod: oidc.token_endpoint_auth_method ?? null,
+            scopes: oidc.scopes,
+            // Without any rule for roles, everybody whom the provider knows may read.
+            defaultRole: oidc.default_role ?? (oidc.roles === undefined ? 'viewer' : null),
+            claim,
+            roles,
+            editorsByCluster,
+          },
+  };
+};

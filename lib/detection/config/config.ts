@@ -1,0 +1,166 @@
+import { createHash } from 'node:crypto';
+
+import type { z } from 'zod';
+
+import type { Reading } from '#lib/config/reading.ts';
+import { listsMembers } from '#lib/consensus/adapter.ts';
+import { discoveriesOf } from '#lib/discovery/config/keys.ts';
+import { sourcesOf } from '#lib/discovery/config/sources.ts';
+import type { TargetSources } from '#lib/discovery/config/sources.ts';
+import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
+import type { MetricsConfig } from '#lib/metrics/config/config.ts';
+import { toNodeId } from '#lib/model/node.ts';
+import { SYSTEMS } from '#lib/systems/registry.ts';
+
+import type { HeartbeatJob, MonitorConfig } from '../monitor-config.ts';
+import { detectionKeys } from './keys.ts';
+import type { nodeKeys } from './keys.ts';
+import { pullConfig, pullKeys } from './pull-keys.ts';
+
+export interface NodeBlocks extends Pick<MonitorConfig, 'detection'> {
+  readonly clusters: readonly (MonitorConfig['clusters'][number] & {
+    /** Where its members come from. Absent: they are configured, or listed by seeds. */
+    readonly discovery?: TargetSources;
+  })[];
+  readonly heartbeats: readonly (HeartbeatJob &
+    TargetSources & {
+      /** Configured targets that are relabeled first. */
+      readonly unrelabelled: readonly DiscoveredGroup[];
+    })[];
+}
+
+type Root = z.infer<typeof nodeKeys>;
+
+const LISTING = SYSTEMS.filter(listsMembers).map(({ id }) => id);
+
+const seedProblems = (
+  cluster: NonNullable<Root['clusters']>[number],
+  index: number,
+  isDiscovered: boolean,
+  { problems, places }: Reading,
+): void => {
+  const { name, seeds, members, system } = cluster;
+  const report = (key: string, message: string): void =>
+    void problems.push(places(['clusters', index, key], message));
+  if (!isDiscovered && cluster.relabel_configs.length > 0)
+    report(
+      'relabel_configs',
+      `cluster ${name}: relabel_configs only apply to discovered members; remove them`,
+    );
+  if (isDiscovered) {
+    if (seeds !== undefined || members !== undefined)
+      report('name', `cluster ${name}: give one of seeds, members and service discovery, not several`);
+  } else if ((seeds === undefined) === (members === undefined))
+    report(
+      seeds === undefined ? 'name' : 'seeds',
+      `cluster ${name}: give seeds, whose answers list the members, or members, not ${seeds === undefined ? 'neither' : 'both'}`,
+    );
+  else if (seeds !== undefined && system !== 'auto' && !LISTING.includes(system))
+    report('seeds', `members of ${system} list nobody; give members, or a system of ${LISTING.join(', ')}`);
+};
+
+const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
+  (root.clusters ?? []).map((cluster, index) => {
+    const { problems, places, access } = reading;
+    const relabel = cluster.relabel_configs;
+    const discoveries = discoveriesOf(cluster, ['clusters', index], relabel.length === 0, reading);
+    seedProblems(cluster, index, discoveries.length > 0, reading);
+    const seen = new Set<string>();
+    const members = (cluster.members ?? []).map((member, at) => {
+      const node = toNodeId(member.node ?? member.address);
+      if (seen.has(node))
+        problems.push(
+          places(
+            ['clusters', index, 'members', at],
+            `member ${node} stands twice in cluster ${cluster.name}; remove one`,
+          ),
+        );
+      seen.add(node);
+      return { node, address: member.address, zone: member.zone ?? null, host: member.host ?? null };
+    });
+    return {
+      name: cluster.name,
+      system: cluster.system,
+      scheme: cluster.scheme,
+      access: access.read(cluster, ['clusters', index]),
+      seeds: cluster.seeds ?? [],
+      members,
+      electionTimeoutMs: cluster.election_timeout ?? null,
+      ...(discoveries.length === 0 ? {} : { discovery: { discoveries, relabel } }),
+    };
+  });
+
+const pushConfig = (
+  push: NonNullable<Root['heartbeats']>[number]['push'],
+  index: number,
+  { access }: Reading,
+): HeartbeatJob['push'] => {
+  if (push === undefined) return null;
+  const token = access.token(push, ['heartbeats', index, 'push']);
+  const tokenHash = token === null ? null : createHash('sha256').update(token).digest('hex');
+  return { intervalMs: push.interval, closed: push.closed, tokenHash };
+};
+
+const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =>
+  (root.heartbeats ?? []).map((job, index) => {
+    const { problems, places } = reading;
+    const ways = [job.pull, job.tcp ?? (job.tcp === null ? {} : undefined), job.push].filter(
+      (way) => way !== undefined,
+    );
+    if (ways.length > 1)
+      problems.push(
+        places(
+          ['heartbeats', index],
+          `heartbeat job ${job.name}: give one of pull, tcp and push, not several`,
+        ),
+      );
+    const { discoveries, relabel, addresses } = sourcesOf(job, ['heartbeats', index], reading);
+    if (job.push === undefined && job.static_configs.length + discoveries.length === 0)
+      problems.push(
+        places(
+          ['heartbeats', index],
+          `heartbeat job ${job.name} has no targets; give static_configs or file_sd_configs`,
+        ),
+      );
+    return {
+      name: job.name,
+      intervalMs: job.interval,
+      timeoutMs: job.timeout ?? Math.max(job.interval, 1000),
+      pull:
+        job.push !== undefined
+          ? null
+          : job.tcp !== undefined
+            ? { kind: 'tcp' as const }
+            : pullConfig(job.pull ?? pullKeys.parse({}), ['heartbeats', index, 'pull'], reading.access),
+      push: pushConfig(job.push, index, reading),
+      // Relabeling also applies to configured targets, which then join the discovered ones.
+      groups: relabel.length === 0 ? addresses : [],
+      unrelabelled: relabel.length === 0 ? [] : job.static_configs,
+      discoveries,
+      relabel,
+    };
+  });
+
+export const readNodeBlocks = (root: z.infer<typeof nodeKeys>, reading: Reading): NodeBlocks => {
+  const detection = root.detection ?? detectionKeys.parse({});
+  return {
+    clusters: clusterConfigs(root, reading),
+    heartbeats: heartbeatJobs(root, reading),
+    detection: {
+      budget: detection.budget,
+      suspectAt: detection.suspect_at,
+      maxSilenceMs: detection.max_silence,
+      tolerateMs: detection.tolerate,
+      preset: detection.preset,
+    },
+  };
+};
+
+/** What the monitor needs of the configuration. */
+export interface NodesConfig extends MetricsConfig, NodeBlocks, Omit<MonitorConfig, keyof NodeBlocks> {
+  readonly self: MetricsConfig['self'] &
+    MonitorConfig['self'] & {
+      /** Whether scrape targets are nodes, too. */
+      readonly areTargetsNodes: boolean;
+    };
+}

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+
+import { accessKeys } from '#lib/config/access.ts';
+import { scheme } from '#lib/config/value-keys.ts';
+import { discoveryKeys } from '#lib/discovery/config/keys.ts';
+import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
+import { sources } from '#lib/discovery/config/sources.ts';
+import { duration, positive } from '#lib/model/duration-schema.ts';
+import { hostPort } from '#lib/model/host-port.ts';
+import { flag, numeric } from '#lib/model/scalar.ts';
+import { SYSTEMS } from '#lib/systems/registry.ts';
+
+import { pullKeys } from './pull-keys.ts';
+
+const clusterId = z
+  .string()
+  .regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, 'a name is 1–63 of a–z 0–9 . _ - and begins with a letter or digit');
+
+const clusterKeys = z.strictObject({
+  name: clusterId,
+  system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
+  scheme: scheme.default('http'),
+  election_timeout: positive.optional(),
+  seeds: z.array(hostPort).min(1, 'name at least one seed').optional(),
+  ...discoveryKeys,
+  relabel_configs: relabelList,
+  ...accessKeys,
+  members: z
+    .array(
+      z.strictObject({
+        node: z.string().min(1).optional(),
+        address: hostPort,
+        zone: z.string().optional(),
+        host: z.string().optional(),
+      }),
+    )
+    .min(1, 'name at least one member')
+    .optional(),
+});
+
+const heartbeatKeys = z.strictObject({
+  name: clusterId,
+  interval: positive.default(1000),
+  timeout: positive.optional(),
+  pull: pullKeys.optional(),
+  tcp: z.strictObject({}).nullable().optional(),
+  push: z
+    .strictObject({
+      interval: positive.default(30_000),
+      closed: flag.default(false),
+      token: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
+      token_file: z.string().min(1).optional(),
+    })
+    .optional(),
+  ...sources,
+});
+
+export const detectionKeys = z.strictObject({
+  budget: numeric(z.number().positive()).default(1),
+  suspect_at: numeric(z.number().positive()).default(3),
+  max_silence: positive.default(30_000),
+  tolerate: duration.default(0),
+  preset: z.enum(['q-phi', 'phi-normal']).default('q-phi'),
+});
+
+/** The keys for clusters and heartbeats at the top of `quorate.yml`. */
+export const nodeKeys = z.strictObject({
+  clusters: z.array(clusterKeys).nullish(),
+  heartbeats: z.array(heartbeatKeys).nullish(),
+  detection: detectionKeys.nullish(),
+});

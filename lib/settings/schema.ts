@@ -1,0 +1,51 @@
+import { z } from 'zod';
+
+import { authKeys } from '#lib/accounts/config/keys.ts';
+import { alertKeys } from '#lib/alerting/config/keys.ts';
+import { nodeKeys } from '#lib/detection/config/keys.ts';
+import { embedKeys } from '#lib/embeds/config/keys.ts';
+import { ingestKeys } from '#lib/ingest/config/keys.ts';
+import { logStorageKeys } from '#lib/logs/config/storage.ts';
+import { metricKeys } from '#lib/metrics/config/keys.ts';
+import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
+import { positive } from '#lib/model/duration-schema.ts';
+import { hostPort } from '#lib/model/host-port.ts';
+import { flag } from '#lib/model/scalar.ts';
+import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
+import { traceStorageKeys } from '#lib/traces/config/storage.ts';
+
+export const rootKeys = z.strictObject({
+  ...metricKeys.shape,
+  ...alertKeys.shape,
+  ...nodeKeys.shape,
+  ...ingestKeys.shape,
+  ...embedKeys.shape,
+  storage: z
+    .strictObject({
+      path: z.string().min(1).optional(),
+      ...sampleStorageKeys.shape,
+      traces: traceStorageKeys.optional(),
+      logs: logStorageKeys.optional(),
+    })
+    .nullish(),
+  unblocked_addresses: z
+    .array(
+      z.string().refine((text) => parseSubnet(text) !== null, {
+        error: 'is not an IP address or CIDR; write for example 169.254.7.7 or 169.254.0.0/16',
+      }),
+    )
+    .nullish(),
+  auth: authKeys.nullish(),
+  self: z
+    .strictObject({
+      external_url: z.url().optional(),
+      name: z.string().min(1).max(63).optional(),
+      canary: z.array(hostPort).optional(),
+      /** Where to report regularly that alerting works, and how often. */
+      heartbeat: z
+        .strictObject({ url: z.url({ protocol: /^https?$/ }), interval: positive.default(60_000) })
+        .optional(),
+      scrape_targets_as_nodes: flag.default(true),
+    })
+    .nullish(),
+});

@@ -16,7 +16,7 @@ import { changeOf, pathFor, sendWith, startTwoClusters } from '#lib/engine/testd
 import type { Send } from '#lib/engine/testdata/two-clusters.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
-import type { Role, Scope } from '#lib/model/role.ts';
+import type { Role, Scope } from '#lib/model/rights/role.ts';
 
 import { eventually, freePort, startProduct } from '../e2e/product.ts';
 

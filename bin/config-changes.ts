@@ -3,8 +3,8 @@ import { z } from 'zod';
 
 import type { Config } from '#lib/settings/config.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import { targetChanges } from '#lib/targets/target-changes.ts';
 
 const ConfigAnswer = z.object({ data: z.object({ yaml: z.string() }) });

@@ -3,8 +3,8 @@ import { z } from 'zod';
 
 import { asWriteRequests, exactMatchers } from '#lib/metrics/remote-read/exact-series.ts';
 import { encodeReadRequest } from '#lib/metrics/remote-read/messages.ts';
-import type { Access } from '#lib/model/access.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

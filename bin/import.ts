@@ -1,8 +1,12 @@
 import { SingleBar } from 'cli-progress';
 import { compress } from 'snappy';
 
-import { ImportCountsSchema, ImportStatusSchema, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
-import type { ImportCounts, ImportProgress } from '#lib/model/history-import.ts';
+import {
+  ImportCountsSchema,
+  ImportStatusSchema,
+  NOTHING_IMPORTED,
+} from '#lib/model/series/history-import.ts';
+import type { ImportCounts, ImportProgress } from '#lib/model/series/history-import.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { DAY_MS, formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,6 +1,6 @@
 import type { parseArgs, ParseArgsOptionDescriptor } from 'node:util';
 
-import { INGESTION_FEATURES, PROMQL_FEATURES } from '#lib/model/features.ts';
+import { INGESTION_FEATURES, PROMQL_FEATURES } from '#lib/model/series/features.ts';
 import { LOG_FORMATS, LOG_LEVELS } from '#lib/runtime/log/console.ts';
 
 export interface Option extends ParseArgsOptionDescriptor {

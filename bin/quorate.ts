@@ -5,7 +5,7 @@ import {
   INGESTION_FEATURES,
   PERMANENT_FEATURES,
   PROMQL_FEATURES,
-} from '#lib/model/features.ts';
+} from '#lib/model/series/features.ts';
 import { builtBasePath } from '#lib/runtime/installation.ts';
 
 import { readCommandLine } from './command-line.ts';

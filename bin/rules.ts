@@ -8,7 +8,7 @@ import type { RuleProblem } from '#lib/alerting/rules/problem.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
 import { failureText, runTestFile } from '#lib/alerting/rules/unit-test/run.ts';
 import { readTestFile } from '#lib/alerting/rules/unit-test/test-file.ts';
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 
 /** The content of a file, or its errors, one per line. */
 type Read<Value> =

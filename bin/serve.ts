@@ -24,7 +24,7 @@ const COMPILED = path.join(DIST, 'cache');
 /** @returns the pattern if it is a regular expression; otherwise, the process ends */
 const validOrigin = async (pattern: string): Promise<string> => {
   if (pattern === '') return pattern;
-  const { compileRegex } = await import('#lib/model/regex.ts');
+  const { compileRegex } = await import('#lib/model/strings/regex.ts');
   const compiled = compileRegex(pattern);
   return 'test' in compiled ? pattern : fail(`--web.cors.origin: ${compiled.error}`);
 };

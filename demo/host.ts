@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { DemoDescription, FaultCommand } from '#demo/description.ts';
 import { startSampleCluster } from './supervisor.ts';
 import type { SampleCluster, SampleConfig } from './supervisor.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Pool } from 'undici';
 import { z } from 'zod';
 
-import { fingerprint } from '#lib/model/fingerprint.ts';
+import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
 
 import { ExplanationSchema } from './causes.ts';
 import type { Explanation } from './causes.ts';

@@ -1,5 +1,5 @@
 import { Random } from '#bench/random.ts';
-import type { LogSymptom, RequestOutcome, Symptom } from '#lib/model/symptom.ts';
+import type { LogSymptom, RequestOutcome, Symptom } from '#lib/model/clusters/symptom.ts';
 
 import { isPaused, works } from './cluster.ts';
 import type { Cluster, Process } from './cluster.ts';

@@ -3,7 +3,7 @@ import type { Process } from '#bench/world/process.ts';
 import { World } from '#bench/world/world.ts';
 import { parseRecord } from '#demo/raft/messages.ts';
 import type { Truncation } from '#lib/consensus/truncation.ts';
-import { sameTerm } from '#lib/model/term.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /**

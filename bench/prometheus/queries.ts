@@ -1,8 +1,8 @@
 import { compress } from 'snappy';
 
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { compareAnswers } from '../promql/compare.ts';

@@ -1,6 +1,6 @@
-import type { SeriesPoints } from '#lib/model/sample.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import { enableFeatures } from '#lib/model/features.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
 import { Random } from '../random.ts';

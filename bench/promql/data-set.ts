@@ -1,7 +1,7 @@
-import { CUSTOM_SCHEMA, NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { CUSTOM_SCHEMA, NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Disk } from '#lib/metrics/service/journal-writer.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';

@@ -1,4 +1,4 @@
-import { enableFeatures } from '#lib/model/features.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 
 import { compareAnswers } from './compare.ts';
 import { FROM, makeDataSet, makeHistograms, TO } from './data-set.ts';

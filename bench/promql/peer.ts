@@ -5,7 +5,7 @@ import path from 'node:path';
 
 import { compress } from 'snappy';
 
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 
 /** Whether Prometheus and promtool are installed. */

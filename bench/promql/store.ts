@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { createQueries } from '#lib/query/service/queries.ts';
 import type { QueryRequest, QueryAnswer } from '#lib/query/service/queries.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';

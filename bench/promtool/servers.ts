@@ -3,8 +3,8 @@ import path from 'node:path';
 
 import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
 import { startPeer, writeSamples } from '../promql/peer.ts';
 

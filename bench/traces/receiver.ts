@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { toHostPort } from '#lib/model/host-port.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createPushListeners, LOCAL_SENDERS } from '#lib/ingest/network/push-listeners.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';

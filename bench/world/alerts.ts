@@ -1,9 +1,9 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Expr } from '#lib/query/promql/ast.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 import { runSync } from '#lib/model/task.ts';

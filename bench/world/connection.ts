@@ -1,4 +1,4 @@
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';

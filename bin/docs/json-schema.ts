@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { duration } from '#lib/model/duration-schema.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { duration } from '#lib/model/yaml/duration-schema.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { INERT } from '#lib/settings/inert.ts';
 import { rootKeys } from '#lib/settings/schema.ts';

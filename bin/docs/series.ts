@@ -7,7 +7,7 @@ import { ROOT } from '#lib/runtime/installation.ts';
 import { code, page, table } from './markdown.ts';
 import { checkMeanings, MEANINGS } from './meanings.ts';
 
-const WRITERS = ['lib/{alerting,detection,systems}/**/*.ts', 'lib/model/certificate.ts'];
+const WRITERS = ['lib/{alerting,detection,systems}/**/*.ts', 'lib/model/targets/certificate.ts'];
 /** A name as a whole string or as a key. */
 const NAME = /(?<=')quorate_\w+(?=')|\bquorate_\w+(?=:)/g;
 

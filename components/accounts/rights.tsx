@@ -1,6 +1,6 @@
 import { useInstant } from '#components/shell/instant.tsx';
-import { isWithin } from '#lib/model/cluster-scope.ts';
-import type { ClusterScope } from '#lib/model/cluster-scope.ts';
+import { isWithin } from '#lib/model/rights/cluster-scope.ts';
+import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 
 import { useReader } from './reader.tsx';
 

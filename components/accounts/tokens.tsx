@@ -10,8 +10,8 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
-import { SCOPES } from '#lib/model/role.ts';
-import type { Scope } from '#lib/model/role.ts';
+import { SCOPES } from '#lib/model/rights/role.ts';
+import type { Scope } from '#lib/model/rights/role.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { EditorOfField } from './editor-of.tsx';

@@ -10,8 +10,8 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { UserDto } from '#lib/accounts/api/schema.ts';
-import { ROLES } from '#lib/model/role.ts';
-import type { Role } from '#lib/model/role.ts';
+import { ROLES } from '#lib/model/rights/role.ts';
+import type { Role } from '#lib/model/rights/role.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { EditorOfButton, EditorOfField } from './editor-of.tsx';

@@ -8,7 +8,7 @@ import { useBetween, useText, useTranslations } from '#components/translations.t
 import { address } from '#lib/view/api.ts';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
-import { isRunbookUrl } from '#lib/model/rule-annotations.ts';
+import { isRunbookUrl } from '#lib/model/alerts/rule-annotations.ts';
 
 import { AcknowledgeButton } from './acknowledge.tsx';
 import { RuleLink } from './rule-link.tsx';

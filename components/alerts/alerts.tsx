@@ -20,8 +20,8 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
-import { alertFilter } from '#lib/model/alert-filter.ts';
-import type { AlertFilter } from '#lib/model/alert-filter.ts';
+import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
+import type { AlertFilter } from '#lib/model/alerts/alert-filter.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { AcknowledgeDialog } from './acknowledge.tsx';

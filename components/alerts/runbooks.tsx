@@ -2,7 +2,7 @@
 
 import { useTranslations } from '#components/translations.tsx';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { RUNBOOKS } from '#lib/model/runbooks.ts';
+import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 
 /** What to do about each built-in alert. Notifications link to its section. */
 export const Runbooks = () => {

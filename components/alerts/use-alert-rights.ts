@@ -2,11 +2,11 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { SilenceDto } from '#lib/alerting/silences/api/schema.ts';
-import { alertScope, joinScopes, matchersScope } from '#lib/model/cluster-scope.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { matchersFor } from '#lib/model/silence-matchers.ts';
+import { alertScope, joinScopes, matchersScope } from '#lib/model/rights/cluster-scope.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import { matchersFor } from '#lib/model/alerts/silence-matchers.ts';
 
 type Alerts = readonly Pick<AlertDto, 'labels'>[];
 

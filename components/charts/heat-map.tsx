@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useLang } from '#components/translations.tsx';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { Unit } from '#lib/model/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import type { MatrixSeriesDto } from '#lib/query/api/schema.ts';
 import { tickText } from '#lib/view/format/measure.ts';
 import { valueText } from '#lib/view/format/number.ts';

@@ -1,7 +1,7 @@
 import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 
 import { useLang } from '#components/translations.tsx';
-import type { Unit } from '#lib/model/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import { tickText } from '#lib/view/format/measure.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 

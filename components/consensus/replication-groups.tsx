@@ -14,7 +14,7 @@ import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { ClusterDto, ReplicationGroupDto } from '#lib/status/schema.ts';
-import { GROUP_STATES } from '#lib/model/replication-group.ts';
+import { GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 
 const PAGE = 20;
 const FILTERS = ['all', ...GROUP_STATES] as const;

@@ -2,7 +2,7 @@ import { Table } from '#components/marks/table.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 

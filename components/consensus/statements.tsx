@@ -7,7 +7,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 

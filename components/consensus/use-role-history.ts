@@ -5,8 +5,8 @@ import type { Log } from '#components/charts/use-event-log.ts';
 import type { MemberHistory } from '#lib/consensus/role-history.ts';
 import { successions } from '#lib/consensus/successions.ts';
 import type { LeaderChange, Succession } from '#lib/consensus/successions.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
-import { ROLES } from '#lib/model/node.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import { ROLES } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 export interface RoleHistory {

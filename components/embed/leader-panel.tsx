@@ -3,7 +3,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 
 import { consensusPage, pastOf } from './addresses.ts';
 import { Leader } from './cluster-facts.tsx';

@@ -2,7 +2,7 @@ import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import type { Level } from '#lib/model/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';

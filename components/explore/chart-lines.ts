@@ -3,7 +3,7 @@ import { labelText } from '#components/rules/label-text.ts';
 import { visible } from '#lib/messages/visible.ts';
 import { valuesOn } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
-import type { Unit } from '#lib/model/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import { unitOf } from '#lib/view/format/measure.ts';
 import type { DeclaredUnits } from '#lib/view/format/measure.ts';
 

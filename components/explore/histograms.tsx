@@ -1,7 +1,7 @@
 import { HeatMap } from '#components/charts/heat-map.tsx';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
-import type { Unit } from '#lib/model/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import { metricUnitOf } from '#lib/view/format/measure.ts';
 import { heatMapOf } from '#lib/view/heat-map.ts';
 

@@ -1,4 +1,4 @@
-import type { Level, NodeState } from '#lib/model/node.ts';
+import type { Level, NodeState } from '#lib/model/clusters/node.ts';
 
 export type GlyphName =
   | 'up'

@@ -1,4 +1,4 @@
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 const SUSPECT_AT = 3;
 /** The bar extends beyond the down limit, so that exceeding it is visible. */

@@ -1,6 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { Glyph } from './glyphs.tsx';
 

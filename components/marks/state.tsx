@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { Level, NodeFlag, NodeState } from '#lib/model/node.ts';
+import type { Level, NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 
 import { Glyph, LEVEL_GLYPH, LEVEL_INK, Marked, STATE_INK } from './glyphs.tsx';
 import type { GlyphName } from './glyphs.tsx';

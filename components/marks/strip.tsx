@@ -1,4 +1,4 @@
-import type { Level } from '#lib/model/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 
 /** How a level is drawn over time: healthy is thin, problems are tall. */
 export const LEVEL_SHAPES: Readonly<Record<Level, { readonly height: number; readonly fill: string }>> = {

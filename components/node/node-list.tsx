@@ -16,8 +16,8 @@ import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
-import { matchesAll } from '#lib/model/word-filter.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 const RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;

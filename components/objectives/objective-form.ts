@@ -1,7 +1,7 @@
 import { fromLines, toLines } from '#components/rules/label-text.ts';
 import type { IndicatorDto, ObjectiveDraftDto } from '#lib/alerting/objectives/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
-import { isRunbookUrl } from '#lib/model/rule-annotations.ts';
+import { isRunbookUrl } from '#lib/model/alerts/rule-annotations.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,6 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import type { Level } from '#lib/model/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { useVerdictTexts } from './verdict-text.ts';

@@ -1,7 +1,12 @@
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
-import { isRunbookUrl, MISSING_DATA, missingDataOf, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
-import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
+import {
+  isRunbookUrl,
+  MISSING_DATA,
+  missingDataOf,
+  RESOLVE_WHEN,
+} from '#lib/model/alerts/rule-annotations.ts';
+import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 
 import { fromLines, toLines } from './label-text.ts';

@@ -1,6 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleImportPreviewDto } from '#lib/alerting/rules/api/schema.ts';
-import { RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
+import { RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 
 import { groupTitle } from './label-text.ts';
 

@@ -9,7 +9,7 @@ import { useHref } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
-import { ruleScope } from '#lib/model/cluster-scope.ts';
+import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 
 import { Backtest } from './backtest.tsx';
 import { draftOf, errorsOf } from './draft.ts';

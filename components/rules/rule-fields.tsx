@@ -2,7 +2,7 @@ import { Field } from '#components/marks/field.tsx';
 import { TextField } from '#components/marks/text-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
-import { MISSING_DATA_POLICIES } from '#lib/model/rule-annotations.ts';
+import { MISSING_DATA_POLICIES } from '#lib/model/alerts/rule-annotations.ts';
 
 import type { RuleForm } from './draft.ts';
 

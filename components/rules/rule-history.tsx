@@ -4,7 +4,7 @@ import { useRead } from '#components/shell/read.ts';
 import { mayLeave } from '#components/shell/unsaved.ts';
 import { address } from '#lib/view/api.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
-import { ruleScope } from '#lib/model/cluster-scope.ts';
+import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { useRestore } from './use-restore.ts';

@@ -22,7 +22,7 @@ import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDto, RulesDto } from '#lib/alerting/rules/api/schema.ts';
-import { matchesAll } from '#lib/model/word-filter.ts';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 

@@ -7,7 +7,7 @@ import type {
   PreviewRequestDto,
   RuleDraftDto,
 } from '#lib/alerting/rules/api/schema.ts';
-import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
+import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
 import type { ExprFault } from '#components/promql/promql-field.tsx';

@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react';
 
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { hostOf, parseHostPort } from '#lib/model/host-port.ts';
+import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
 
 import { useInfrastructure } from './use-infrastructure.ts';
 

@@ -4,7 +4,7 @@ import type { UseFormRegisterReturn } from 'react-hook-form';
 import { Button } from '#components/marks/button.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
-import { SECRET } from '#lib/model/secret.ts';
+import { SECRET } from '#lib/model/rights/secret.ts';
 
 /**
  * The input of a receiver's setting. The browser doesn't know a stored secret, so it is kept or fully replaced.

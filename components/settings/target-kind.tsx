@@ -1,5 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
-import { GENERAL_KINDS } from '#lib/model/target-kinds.ts';
+import { GENERAL_KINDS } from '#lib/model/targets/target-kinds.ts';
 
 /** What a target is monitored as: a cluster of a known system, or one of the general kinds. */
 export const TargetKind = ({ kind, system }: { kind: string; system: string | null }) => {

@@ -17,9 +17,9 @@ import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';
 import { formatDuration } from '#lib/model/time.ts';
-import type { WatchdogState } from '#lib/model/watchdog.ts';
+import type { WatchdogState } from '#lib/model/alerts/watchdog.ts';
 import { request } from '#lib/view/client/http.ts';
-import { shellWord } from '#lib/model/shell-word.ts';
+import { shellWord } from '#lib/model/strings/shell-word.ts';
 
 import { WatchdogForm } from './watchdog-form.tsx';
 

@@ -10,7 +10,7 @@ import { useBetween, useText, useTranslations } from '#components/translations.t
 import { address } from '#lib/view/api.ts';
 import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
-import { matchesAll } from '#lib/model/word-filter.ts';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { Overlay } from './dialog.tsx';

@@ -2,7 +2,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 /** Which members hear each other. Each row is a listener. */

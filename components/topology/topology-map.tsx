@@ -8,7 +8,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 import { layoutMap } from '#lib/view/topology/layout.ts';
 import type { MapLayout, PlacedNode } from '#lib/view/topology/layout.ts';
 import { neighbour } from '#lib/view/topology/neighbour.ts';

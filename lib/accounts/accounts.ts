@@ -1,5 +1,5 @@
-import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/principal.ts';
-import type { LoginSettings, Principal } from '#lib/model/principal.ts';
+import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
+import type { LoginSettings, Principal } from '#lib/model/rights/principal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { GivenToken } from './config/keys.ts';

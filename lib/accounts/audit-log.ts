@@ -5,8 +5,8 @@ import { DatabaseSync } from 'node:sqlite';
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import type { Principal } from '#lib/model/principal.ts';
-import { CHANGE_ACTIONS } from '#lib/model/role.ts';
+import type { Principal } from '#lib/model/rights/principal.ts';
+import { CHANGE_ACTIONS } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { isCorrupt } from '#lib/runtime/sqlite-errors.ts';
 import { openForReading, withDatabase } from '#lib/storage/sqlite/reading.ts';

@@ -24,8 +24,8 @@ import type { AuthorizationServer, ClientAuth } from 'oauth4webapi';
 import type { Dispatcher } from 'undici';
 
 import { refusal } from '#lib/model/refusal.ts';
-import { ROLES } from '#lib/model/role.ts';
-import type { Role } from '#lib/model/role.ts';
+import { ROLES } from '#lib/model/rights/role.ts';
+import type { Role } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { OidcSettings } from './config/keys.ts';

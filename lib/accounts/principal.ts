@@ -1,6 +1,6 @@
-import { ROLE_PERMISSIONS } from '#lib/model/principal.ts';
-import type { Permission, Principal } from '#lib/model/principal.ts';
-import type { Scope } from '#lib/model/role.ts';
+import { ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
+import type { Permission, Principal } from '#lib/model/rights/principal.ts';
+import type { Scope } from '#lib/model/rights/role.ts';
 
 export const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> = {
   read: ['read'],

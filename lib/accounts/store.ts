@@ -3,7 +3,7 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
-import { ROLES, SCOPES } from '#lib/model/role.ts';
+import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
 

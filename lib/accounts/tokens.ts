@@ -1,5 +1,5 @@
 import { refusal } from '#lib/model/refusal.ts';
-import type { Scope } from '#lib/model/role.ts';
+import type { Scope } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { hashSecret, newId, newSecret } from './store.ts';

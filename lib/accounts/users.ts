@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import { refusal } from '#lib/model/refusal.ts';
-import type { Role } from '#lib/model/role.ts';
+import type { Role } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ExternalUser } from './oidc.ts';

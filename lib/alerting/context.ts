@@ -1,5 +1,5 @@
 import type { Projection } from '#lib/events/projection.ts';
-import type { AlertContext } from '#lib/model/alert-matching.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
 
 import { nodeClusters } from './node-clusters.ts';
 import { routingContext } from './notify/routed-alert.ts';

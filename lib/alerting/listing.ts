@@ -1,7 +1,7 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
-import { alertFilter } from '#lib/model/alert-filter.ts';
-import type { ClusterId } from '#lib/model/node.ts';
+import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { nodeClusters } from './node-clusters.ts';

@@ -1,7 +1,7 @@
 import type { ClusterStatus, Projection } from '#lib/events/projection.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { ClusterId } from '#lib/model/node.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
 
 export type Topology = Pick<Projection, 'clusters' | 'nodes'>;
 

@@ -1,5 +1,5 @@
 import type { JsonObject } from '#lib/model/event.ts';
-import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
+import type { KeyedWatchdog } from '#lib/model/alerts/watchdog.ts';
 
 import type { StoredObjective } from './objectives/objective.ts';
 import type { NotificationLogEntry } from './notify/notification-log.ts';

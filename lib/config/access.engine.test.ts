@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { createAccessReader } from './access.ts';

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { z } from 'zod';
 
 import { codeOf } from '#lib/model/code-of.ts';
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { flag } from '#lib/model/scalar.ts';
-import type { Access, TlsAccess, TlsVersion } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
+import type { Access, TlsAccess, TlsVersion } from '#lib/model/targets/access.ts';
 
 import { isHiddenFile } from './environment.ts';
 

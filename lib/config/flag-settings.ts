@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { duration } from '#lib/model/duration-schema.ts';
+import { duration } from '#lib/model/yaml/duration-schema.ts';
 
 import { size } from './value-keys.ts';
 

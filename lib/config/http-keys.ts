@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import type { HttpOptions, OAuth2, Proxy } from '#lib/model/access.ts';
-import { flag } from '#lib/model/scalar.ts';
+import type { HttpOptions, OAuth2, Proxy } from '#lib/model/targets/access.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { accessKeys } from './access.ts';
 import type { AccessReader, Path } from './access.ts';

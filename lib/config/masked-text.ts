@@ -1,7 +1,7 @@
 import { LineCounter, stringify } from 'yaml';
 
-import { isPublicParameter, maskUrl, SECRET } from '#lib/model/secret.ts';
-import { ALL_ALIASES, limitedDocuments } from '#lib/model/yaml-limits.ts';
+import { isPublicParameter, maskUrl, SECRET } from '#lib/model/rights/secret.ts';
+import { ALL_ALIASES, limitedDocuments } from '#lib/model/yaml/limits.ts';
 
 import { CONFIG_LIMITS } from './reading.ts';
 

@@ -2,8 +2,8 @@ import { Document, isMap, isPair, isScalar, isSeq, LineCounter, Scalar, visit } 
 import type { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml-limits.ts';
-import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml-place.ts';
+import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml/limits.ts';
+import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml/place.ts';
 
 import type { AccessReader, Path } from './access.ts';
 import { removeEmptyValues, valueAt } from './empty-values.ts';

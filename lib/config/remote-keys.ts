@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import type { Access } from '#lib/model/access.ts';
-import { numeric } from '#lib/model/scalar.ts';
-import { maskUrl } from '#lib/model/secret.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
+import { maskUrl } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { httpKeys, httpOptionsOf } from './http-keys.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { isLabelName } from '#lib/model/labels.ts';
-import { numeric } from '#lib/model/scalar.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
 
 /** A part of a size such as `1MB512KB`. */
 const SIZE = /(\d+(?:\.\d+)?)([KMGTPE]i?B|B|$)/gy;

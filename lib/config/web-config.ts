@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 
 import { z } from 'zod';
 
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { flag } from '#lib/model/scalar.ts';
-import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
+import { ALL_ALIASES } from '#lib/model/yaml/limits.ts';
 import { assertUsable, isKnownCipher } from '#lib/runtime/network/server-tls.ts';
 import type { ServerTls } from '#lib/runtime/network/server-tls.ts';
 

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 
 import { requestTo } from './adapter.ts';

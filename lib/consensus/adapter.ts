@@ -1,11 +1,17 @@
-import type { Access } from '#lib/model/access.ts';
-import { hostOf, portOf } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
-import type { LogUnit, Protocol } from '#lib/model/node.ts';
-import type { KafkaRequest, MongoCommand, MysqlStatus, ProbeTarget, SerfRequest } from '#lib/model/probe.ts';
-import type { GroupUnit } from '#lib/model/replication-group.ts';
-import type { Term } from '#lib/model/term.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { LogUnit, Protocol } from '#lib/model/clusters/node.ts';
+import type {
+  KafkaRequest,
+  MongoCommand,
+  MysqlStatus,
+  ProbeTarget,
+  SerfRequest,
+} from '#lib/model/targets/probe.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from './leadership-policy.ts';

@@ -1,6 +1,6 @@
-import { parseHostPort } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 const EVERY_ADDRESS: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '[::]': '[::1]' };
 const UNSPECIFIC = /^(0\.0\.0\.0|\[::\]|127\.[\d.]+|localhost|\[::1\])$/;

@@ -1,6 +1,6 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 export interface KnownMember {
   readonly node: NodeId;

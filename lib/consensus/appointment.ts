@@ -1,6 +1,6 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { compareTerm, sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import { message } from '#lib/messages/message.ts';
 
 import { leadershipOf } from './claims.ts';

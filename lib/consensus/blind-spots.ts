@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Longer than an election or a pause hides the leader. */

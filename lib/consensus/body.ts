@@ -1,6 +1,6 @@
 import { onlyNames } from '#lib/metrics/exposition/families.ts';
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import type { Endpoint } from './adapter.ts';

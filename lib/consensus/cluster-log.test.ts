@@ -5,8 +5,8 @@ import { loadConfig } from '#lib/settings/load.ts';
 import { planOf } from '#lib/detection/plan.ts';
 import { isMinor } from '#lib/diagnosis/incident-events.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { NodeState } from '#lib/model/node.ts';
-import { NODE_STATES } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
+import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import { createGroup } from './group.ts';
 

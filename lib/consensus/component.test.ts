@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { createClusterView } from './view.ts';
 

@@ -1,7 +1,7 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
-import type { NodeId, NodeState, QuorumRule } from '#lib/model/node.ts';
-import { compareTerm, sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
+import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 
 import { resolveLeader } from './claims.ts';
 import type { Leadership, LeadershipInput } from './claims.ts';

@@ -1,6 +1,6 @@
-import type { ConsumerGroupState } from '#lib/model/consumer-group.ts';
-import { asConsumerGroups } from '#lib/model/reading.ts';
-import type { ConsumerGroupSeen, ConsumerGroupsSeen, Reading } from '#lib/model/reading.ts';
+import type { ConsumerGroupState } from '#lib/model/clusters/consumer-group.ts';
+import { asConsumerGroups } from '#lib/model/clusters/reading.ts';
+import type { ConsumerGroupSeen, ConsumerGroupsSeen, Reading } from '#lib/model/clusters/reading.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { createLogGrowth } from './log-growth.ts';

@@ -1,6 +1,6 @@
 import { message } from '#lib/messages/message.ts';
-import { compareTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import { compareTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 
 import { leadershipOf } from './claims.ts';
 import type { Claim, Leadership, LeadershipInput } from './claims.ts';

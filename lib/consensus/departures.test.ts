@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { FieldValue } from '#lib/model/reading.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { createDepartures } from './departures.ts';
 

@@ -1,7 +1,7 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import { isMembers } from '#lib/model/reading.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { isStrings } from './statement.ts';

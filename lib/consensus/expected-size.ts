@@ -1,5 +1,5 @@
 import type { ClusterSize } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { majorityOf } from './quorum.ts';

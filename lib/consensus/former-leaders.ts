@@ -1,6 +1,6 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
-import type { LogUnit, NodeId, QuorumRule, Role } from '#lib/model/node.ts';
+import type { LogUnit, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberIndexes } from './member-numbers.ts';

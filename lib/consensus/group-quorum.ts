@@ -1,8 +1,8 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/node.ts';
-import type { NodeId, NodeState, QuorumRule } from '#lib/model/node.ts';
-import type { Refusal } from '#lib/model/write-refusal.ts';
-import { sameTerm } from '#lib/model/term.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
+import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
 
 import type { Leadership } from './claims.ts';
 import { componentQuorum } from './component.ts';

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { planOf } from '#lib/detection/plan.ts';
 import { loadConfig } from '#lib/settings/load.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createGroup } from './group.ts';

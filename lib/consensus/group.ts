@@ -1,10 +1,10 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { NodeId, NodeState } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
-import type { FieldValue, MemberSeen, Reading } from '#lib/model/reading.ts';
-import type { SelfReport } from '#lib/model/self-report.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { FieldValue, MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
+import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 

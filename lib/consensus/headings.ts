@@ -1,6 +1,6 @@
 import type { MemberStatus, QuorumStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { LogUnit, QuorumRule } from '#lib/model/node.ts';
+import type { LogUnit, QuorumRule } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Leadership } from './claims.ts';

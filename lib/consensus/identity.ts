@@ -1,8 +1,8 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterSize, ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { isByView } from '#lib/model/node.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 

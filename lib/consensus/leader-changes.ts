@@ -1,6 +1,6 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A leader hands over before it stops, or is replaced afterwards. */

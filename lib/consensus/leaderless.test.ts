@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { NodeState } from '#lib/model/node.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { leaderlessStatus } from './leaderless.ts';
 import { createClusterView } from './view.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { NodeState, Role } from '#lib/model/node.ts';
+import type { NodeState, Role } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from './leadership-policy.ts';

@@ -1,6 +1,6 @@
-import type { NodeId, QuorumRule } from '#lib/model/node.ts';
-import { compareTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
+import { compareTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { resolveAppointed, resolveHolder } from './appointment.ts';

@@ -1,7 +1,7 @@
 import type { BrokenLink } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import { isPeers } from '#lib/model/reading.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const STATEMENTS = 2;

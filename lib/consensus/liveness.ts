@@ -1,5 +1,5 @@
-import type { CheckFailure } from '#lib/model/check-failure.ts';
-import type { NodeId, NodeState } from '#lib/model/node.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The detector's status of a member. */

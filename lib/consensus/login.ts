@@ -1,4 +1,4 @@
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 
 /** How a text protocol takes credentials. `{username}` and `{password}` stand for quoted texts. */
 export interface Login {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { Reading } from '#lib/model/reading.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 
 import { createMemberMetrics } from './member-metrics.ts';
 

@@ -1,6 +1,6 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { asHistogram } from '#lib/model/reading.ts';
-import type { FieldValue, Histogram, Reading } from '#lib/model/reading.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { asHistogram } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, Histogram, Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { isStrings } from './statement.ts';

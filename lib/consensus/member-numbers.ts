@@ -1,6 +1,6 @@
-import type { NodeId } from '#lib/model/node.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberReports } from './member-reports.ts';

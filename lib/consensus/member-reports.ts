@@ -1,8 +1,8 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { isMembers } from '#lib/model/reading.ts';
-import type { FieldValue, Reading } from '#lib/model/reading.ts';
-import { sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createAliases } from './aliases.ts';

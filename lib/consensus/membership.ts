@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { NodeId, QuorumRule } from '#lib/model/node.ts';
-import { isMembers } from '#lib/model/reading.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberReports } from './member-reports.ts';

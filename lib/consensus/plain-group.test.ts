@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { plainGroup } from './plain-group.ts';
 import { transitions } from './transitions.ts';

@@ -1,11 +1,11 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Level, NodeId, NodeState } from '#lib/model/node.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { silentDomain } from '#lib/model/failure-domain.ts';
-import type { SilentDomain } from '#lib/model/failure-domain.ts';
+import { silentDomain } from '#lib/model/clusters/failure-domain.ts';
+import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
 
 interface Judgement {
   readonly level: Level;

@@ -1,5 +1,5 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
-import type { NodeId, NodeState, QuorumRule } from '#lib/model/node.ts';
+import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 
 import { groupsMargin } from './voter-groups.ts';
 import type { VoterGroups } from './voter-groups.ts';

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '#lib/model/node.ts';
-import type { FieldValue, Reading } from '#lib/model/reading.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A slower response comes from a process that was suspended in the meantime, so it may be outdated. */

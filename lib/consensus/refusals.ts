@@ -1,5 +1,5 @@
-import { REFUSALS } from '#lib/model/write-refusal.ts';
-import type { Refusal } from '#lib/model/write-refusal.ts';
+import { REFUSALS } from '#lib/model/clusters/write-refusal.ts';
+import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
 
 import type { GroupQuorumInput } from './group-quorum.ts';
 

@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { NodeId, NodeState } from '#lib/model/node.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Writes } from './group-quorum.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import type { GroupSeen } from '#lib/model/reading.ts';
+import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
 import { createReplicationGroups, groupEvents } from './replication-groups.ts';
 import type { GroupsQuery, ReplicationGroups } from './replication-groups.ts';

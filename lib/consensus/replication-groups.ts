@@ -1,10 +1,10 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { FieldValue, GroupSeen, Reading } from '#lib/model/reading.ts';
-import { GROUP_STATES } from '#lib/model/replication-group.ts';
-import type { GROUP_SORTS, GroupState, GroupUnit } from '#lib/model/replication-group.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import type { FieldValue, GroupSeen, Reading } from '#lib/model/clusters/reading.ts';
+import { GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
+import type { GROUP_SORTS, GroupState, GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A partition, queue or stream that has its own leader and replicas among the members of a cluster. */

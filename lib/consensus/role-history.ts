@@ -1,5 +1,5 @@
-import { compareNaturally } from '#lib/model/natural.ts';
-import type { NodeId, Role } from '#lib/model/node.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import type { NodeId, Role } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A member's own status over a period of time. */

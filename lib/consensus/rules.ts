@@ -1,5 +1,5 @@
-import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
-import { asHistogram, isMembers, isPeers } from '#lib/model/reading.ts';
+import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
+import { asHistogram, isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type {
   ConsumerGroupSeen,
   FieldValue,
@@ -7,7 +7,7 @@ import type {
   Histogram,
   MemberSeen,
   PeerSeen,
-} from '#lib/model/reading.ts';
+} from '#lib/model/clusters/reading.ts';
 import { parseInstant } from '#lib/model/time.ts';
 
 /** A parsed response body: JSON (integers beyond 2^53 as decimal strings), the samples of an exposition, or text. */

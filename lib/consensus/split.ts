@@ -1,4 +1,4 @@
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import { majorityOf } from './quorum.ts';
 import type { Statement } from './statement.ts';

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Role } from '#lib/model/node.ts';
-import type { FieldValue, PeerSeen, Reading } from '#lib/model/reading.ts';
+import type { Role } from '#lib/model/clusters/node.ts';
+import type { FieldValue, PeerSeen, Reading } from '#lib/model/clusters/reading.ts';
 
 import { dissenters, integer, membershipOf, rosterOf, statementOf } from './statement.ts';
 import type { Roster, Statement } from './statement.ts';

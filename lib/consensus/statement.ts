@@ -1,9 +1,9 @@
-import type { Membership, NodeId, QuorumRule, Role } from '#lib/model/node.ts';
-import { ROLES } from '#lib/model/node.ts';
-import { isMembers, isPeers } from '#lib/model/reading.ts';
-import type { FieldValue, PeerSeen, Reading } from '#lib/model/reading.ts';
-import { sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { Membership, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
+import { ROLES } from '#lib/model/clusters/node.ts';
+import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, PeerSeen, Reading } from '#lib/model/clusters/reading.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { majorityOf } from './quorum.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A leader loss or election from the event log. `term` includes its kind, as in `term 417`. */

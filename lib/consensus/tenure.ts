@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import { sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Leadership } from './claims.ts';

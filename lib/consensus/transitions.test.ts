@@ -5,9 +5,9 @@ import fc from 'fast-check';
 
 import type { ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
-import { LEVELS } from '#lib/model/node.ts';
-import type { QuorumRule } from '#lib/model/node.ts';
-import type { Term } from '#lib/model/term.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { QuorumRule } from '#lib/model/clusters/node.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import { message } from '#lib/messages/message.ts';
 import { renderText } from '#lib/messages/render.ts';
 

@@ -1,8 +1,8 @@
 import type { EventDraft, EventKind, JsonObject, Severity } from '#lib/model/event.ts';
 import type { ClusterStatus, BrokenLink, MemberStatus } from '#lib/events/projection.ts';
-import type { Level, NodeId, NodeState } from '#lib/model/node.ts';
-import { compareTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import { compareTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 
 const LEVEL_SEVERITY: Readonly<Record<Level, Severity>> = {
   lost: 'critical',

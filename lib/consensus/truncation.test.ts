@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Protocol } from '#lib/model/node.ts';
+import type { Protocol } from '#lib/model/clusters/node.ts';
 import { raft } from '#lib/systems/generic/generic.ts';
 
 import { evaluateAll, listError } from './rules.ts';

@@ -1,8 +1,8 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
-import type { ClusterId } from '#lib/model/node.ts';
-import type { Reading } from '#lib/model/reading.ts';
-import type { GroupUnit } from '#lib/model/replication-group.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 
 import { integer, isStrings } from './statement.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
-import type { NodeState, QuorumRule } from '#lib/model/node.ts';
+import type { NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 
 import { judge } from './verdict.ts';
 import type { VerdictInput } from './verdict.ts';

@@ -1,6 +1,6 @@
 import type { BrokenLink, MemberStatus, QuorumStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/node.ts';
-import type { Level, NodeId, NodeState } from '#lib/model/node.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 

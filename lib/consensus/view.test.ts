@@ -3,8 +3,8 @@ import { describe, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { NodeState } from '#lib/model/node.ts';
-import type { FieldValue, Reading } from '#lib/model/reading.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
+import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
 
 import { raft } from '#lib/systems/generic/generic.ts';
 import { evaluateAll, parseJson } from './rules.ts';

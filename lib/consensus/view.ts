@@ -1,11 +1,11 @@
 import type { BrokenLink, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/node.ts';
-import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/node.ts';
-import { isPeers } from '#lib/model/reading.ts';
-import type { FieldValue, MemberSeen, Reading } from '#lib/model/reading.ts';
-import type { GroupUnit } from '#lib/model/replication-group.ts';
-import { sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Adapter } from './adapter.ts';

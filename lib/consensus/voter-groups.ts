@@ -1,4 +1,4 @@
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 
 /**
  * Voters in groups, each with a weight. A quorum has more than half of the weight in more than half of the groups

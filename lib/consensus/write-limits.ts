@@ -1,5 +1,5 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import type { GroupQuorumInput } from './group-quorum.ts';
 import { majorityOf } from './quorum.ts';

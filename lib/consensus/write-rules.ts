@@ -1,7 +1,7 @@
-import type { NodeId } from '#lib/model/node.ts';
-import type { Reading } from '#lib/model/reading.ts';
-import { isRefusalReason } from '#lib/model/write-refusal.ts';
-import type { RefusalReason } from '#lib/model/write-refusal.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 import { isStrings, text } from './statement.ts';
 

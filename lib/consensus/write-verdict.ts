@@ -1,6 +1,6 @@
 import type { ClusterStatus, QuorumStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Refusal } from '#lib/model/write-refusal.ts';
+import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
 
 import type { Writes } from './group-quorum.ts';
 import { withReplicas } from './replica-sets.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { UNITS } from '#lib/model/unit.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
 
 /** `unsupported` stands for an imported panel that can't be drawn. Its text says what it was. */
 const PANEL_KINDS = ['lines', 'stacked', 'heat', 'value', 'table', 'text', 'section', 'unsupported'] as const;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import type { Unit } from '#lib/model/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 
 import { COLUMNS } from './dashboard.ts';
 import type { DashboardDraft, Panel, Variable } from './dashboard.ts';

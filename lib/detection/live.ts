@@ -1,8 +1,8 @@
 import type { GroupNumbers } from '#lib/consensus/group.ts';
 import type { ClusterStatus, MonitorStatus, NodeStatus } from '#lib/events/projection.ts';
-import type { ClusterId, Membership, NodeId, ProbeOutcome, Role } from '#lib/model/node.ts';
+import type { ClusterId, Membership, NodeId, ProbeOutcome, Role } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Types of the monitor's live state: status from the event reducer, and current measurements. */

@@ -1,12 +1,12 @@
 import type { ProjectionJson } from '#lib/events/projection.ts';
 import type { EventDraft, NewEvent } from '#lib/model/event.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { MonitorConfig } from './monitor-config.ts';

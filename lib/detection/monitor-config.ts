@@ -1,7 +1,7 @@
-import type { Access } from '#lib/model/access.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
-import type { HttpCheck } from '#lib/model/http-check.ts';
-import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { HttpCheck } from '#lib/model/targets/http-check.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The part of the configuration that the monitor needs. */

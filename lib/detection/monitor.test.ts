@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { loadConfig } from '#lib/settings/load.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Effects, Input, Past } from './machine.ts';

@@ -1,5 +1,5 @@
 import { emptyProjection, projectionFromJson } from '#lib/events/projection.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant } from '#lib/model/time.ts';
 

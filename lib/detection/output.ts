@@ -1,9 +1,9 @@
 import type { EventDraft, JsonObject, NewEvent } from '#lib/model/event.ts';
 import { apply, liveProjection, reduceAll } from '#lib/events/reduce.ts';
 import type { Projection } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import type { ProbeSpec } from '#lib/model/probe.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 

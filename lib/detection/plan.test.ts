@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 
 import { planOf } from './plan.ts';
 import type { Circumstances, Plan } from './plan.ts';

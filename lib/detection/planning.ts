@@ -1,7 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { ClusterId } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { MonitorConfig } from './monitor-config.ts';
 import { createFallbacks } from './clusters/fallbacks.ts';

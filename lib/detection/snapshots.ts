@@ -1,7 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatTarget, LiveChanges, LiveCluster, NodeDetail } from './live.ts';

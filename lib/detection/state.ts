@@ -1,9 +1,9 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { Projection } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
-import type { ProbeSpec } from '#lib/model/probe.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MonitorConfig } from './monitor-config.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '#lib/model/shell-word.ts';
+import { shellWord } from '#lib/model/strings/shell-word.ts';
 
 /**
  * A DNS name or an IP address, which no shell and no program reads as anything else. Hosts may come from discovery, and

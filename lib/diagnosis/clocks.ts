@@ -1,7 +1,7 @@
 import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
 import { heardBeforeSilence } from '#lib/detection/nodes/monitored-node.ts';
 import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import { SKEW_MS } from './gather.ts';

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import type { EventDraft } from '#lib/model/event.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { LogSymptom, Symptom } from '#lib/model/symptom.ts';
+import type { LogSymptom, Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import { createDiagnoser } from './diagnoser.ts';

@@ -1,7 +1,7 @@
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
-import type { ClusterId } from '#lib/model/node.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';

@@ -1,4 +1,4 @@
-import { LOG_SYMPTOMS } from '#lib/model/symptom.ts';
+import { LOG_SYMPTOMS } from '#lib/model/clusters/symptom.ts';
 
 /** Kinds of evidence and their values. The first value is the normal one. */
 export const VALUES = {

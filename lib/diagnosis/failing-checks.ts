@@ -1,4 +1,4 @@
-import type { CheckFailure } from '#lib/model/check-failure.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 

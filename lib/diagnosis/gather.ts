@@ -1,4 +1,4 @@
-import { LOG_SYMPTOMS } from '#lib/model/symptom.ts';
+import { LOG_SYMPTOMS } from '#lib/model/clusters/symptom.ts';
 
 import type { Scope } from './cause.ts';
 import { atom, isNormal } from './evidence.ts';

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/node.ts';
-import type { NodeId, QuorumRule } from '#lib/model/node.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { unheardIn } from './cause.ts';

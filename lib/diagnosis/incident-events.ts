@@ -1,6 +1,6 @@
 import type { EventKind, Severity } from '#lib/model/event.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The cluster or node that an event or alert is about. */

@@ -6,7 +6,7 @@ import { apply, liveProjection } from '#lib/events/reduce.ts';
 import type { LiveProjection } from '#lib/events/reduce.ts';
 import type { AlertStatus, ClusterStatus, NodeStatus, QuorumStatus } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { Level, NodeState } from '#lib/model/node.ts';
+import type { Level, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 
 import { incidentChanges } from './incidents.ts';

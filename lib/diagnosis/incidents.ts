@@ -1,8 +1,8 @@
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
-import { refusalIn } from '#lib/model/write-refusal.ts';
+import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { createClusterView } from '#lib/consensus/view.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { keyOf } from './cause.ts';
 import { diagnose } from './diagnose.ts';

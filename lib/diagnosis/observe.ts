@@ -1,8 +1,8 @@
 import { JOINING } from '#lib/consensus/view.ts';
 import type { ClusterSnapshot } from '#lib/consensus/view.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import { sameTerm } from '#lib/model/term.ts';
-import type { Term } from '#lib/model/term.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { medianRttOf } from './outliers.ts';

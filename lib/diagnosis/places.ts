@@ -1,5 +1,5 @@
 import type { NodeStatus } from '#lib/events/projection.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 
 /** Minimum numbers of nodes: with fewer, a common failure domain may be a coincidence. */
 const MIN_SIZE = 2;

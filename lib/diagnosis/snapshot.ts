@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { NodeId, ProbeOutcome } from '#lib/model/node.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { NodeId, ProbeOutcome } from '#lib/model/clusters/node.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ScopeNode } from './cause.ts';

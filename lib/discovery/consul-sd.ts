@@ -1,9 +1,9 @@
 import pLimit from 'p-limit';
 import { z } from 'zod';
 
-import { positive } from '#lib/model/duration-schema.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import { discoveryKind } from './discovery.ts';

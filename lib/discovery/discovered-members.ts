@@ -1,5 +1,5 @@
-import { toNodeId } from '#lib/model/node.ts';
-import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 
 /**
  * Adds discovered targets to the known members of a cluster. None is dropped: discovery often leaves out what is down, and a

@@ -14,7 +14,7 @@ import type { TestContext } from 'node:test';
 import { decode, encode } from 'dns-packet';
 import type { Answer } from 'dns-packet';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from './discoveries.ts';

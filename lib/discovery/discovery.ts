@@ -2,8 +2,8 @@ import type { Resolver } from 'node:dns/promises';
 
 import { z } from 'zod';
 
-import type { Access } from '#lib/model/access.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 /** Targets with the same labels, before relabeling. */

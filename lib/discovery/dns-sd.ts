@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-import { positive } from '#lib/model/duration-schema.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { numeric } from '#lib/model/scalar.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
 
 import { discoveryKind } from './discovery.ts';
 import type { DiscoveredGroup, DiscoveryContext } from './discovery.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import { positive } from '#lib/model/duration-schema.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { flag, numeric } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 
 import { discoveryKind } from './discovery.ts';
 import type { DiscoveredGroup } from './discovery.ts';

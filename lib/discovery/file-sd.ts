@@ -2,11 +2,11 @@ import { glob, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { positive } from '#lib/model/duration-schema.ts';
-import { IGNORED_DOCUMENT, readYamlDocuments } from '#lib/model/yaml-place.ts';
-import type { Place } from '#lib/model/yaml-place.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { IGNORED_DOCUMENT, readYamlDocuments } from '#lib/model/yaml/place.ts';
+import type { Place } from '#lib/model/yaml/place.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 
 import { discoveryKind } from './discovery.ts';

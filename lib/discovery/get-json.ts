@@ -1,6 +1,6 @@
 import { json } from 'node:stream/consumers';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 /** Sends a GET request and parses the response. @throws Error if the status isn't 200 or the body isn't JSON */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { positive } from '#lib/model/duration-schema.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 
 import { discoveryKind } from './discovery.ts';
 import { getJson } from './get-json.ts';

@@ -1,5 +1,5 @@
-import { parseHostPort } from '#lib/model/host-port.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { DiscoveredGroup } from './discovery.ts';
 import { compileRelabel } from './relabel/relabel.ts';

@@ -1,4 +1,4 @@
-import { parseScrapeAddress } from '#lib/model/host-port.ts';
+import { parseScrapeAddress } from '#lib/model/targets/host-port.ts';
 
 import type { DiscoveredGroup } from './discovery.ts';
 

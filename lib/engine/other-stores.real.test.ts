@@ -8,7 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import type { LogResult } from '#lib/logs/service/logs.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { encodeOtlpProtobuf } from '#lib/traces/otlp/encode-protobuf.ts';
 import type { Span } from '#lib/traces/span.ts';

@@ -3,8 +3,8 @@ import { mock, test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import type { Prober } from '#lib/systems/service/probers.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';

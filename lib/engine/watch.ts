@@ -17,7 +17,7 @@ import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Clock, Instant } from '#lib/model/time.ts';
 import { sleepSync } from '#lib/runtime/clock.ts';
 import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-import type { CheckFailure } from '#lib/model/check-failure.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
-import { LEVELS, MEMBERSHIPS, PROTOCOLS, QUORUM_RULES, ROLES } from '#lib/model/node.ts';
-import type { ClusterId, NodeFlag, NodeId, NodeState } from '#lib/model/node.ts';
+import { LEVELS, MEMBERSHIPS, PROTOCOLS, QUORUM_RULES, ROLES } from '#lib/model/clusters/node.ts';
+import type { ClusterId, NodeFlag, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 

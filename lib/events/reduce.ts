@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
+import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
 import type { NewEvent } from '#lib/model/event.ts';
-import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import {

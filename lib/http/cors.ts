@@ -1,4 +1,4 @@
-import { compileRegex } from '#lib/model/regex.ts';
+import { compileRegex } from '#lib/model/strings/regex.ts';
 
 /** What reads metrics in Prometheus's HTTP API. Other sites never get more than this. */
 const READS =

@@ -1,4 +1,4 @@
-import type { LoginSettings } from '#lib/model/principal.ts';
+import type { LoginSettings } from '#lib/model/rights/principal.ts';
 
 import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
 import type { ProblemDto } from './schema.ts';

@@ -2,10 +2,10 @@ import 'server-only';
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 
-import { isWithin } from '#lib/model/cluster-scope.ts';
-import type { ClusterScope } from '#lib/model/cluster-scope.ts';
-import { LOCAL } from '#lib/model/principal.ts';
-import type { Principal } from '#lib/model/principal.ts';
+import { isWithin } from '#lib/model/rights/cluster-scope.ts';
+import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
+import { LOCAL } from '#lib/model/rights/principal.ts';
+import type { Principal } from '#lib/model/rights/principal.ts';
 
 import { Problem } from './problem.ts';
 

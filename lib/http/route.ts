@@ -3,8 +3,8 @@ import 'server-only';
 import type { z } from 'zod';
 
 import type { Lang } from '#lib/messages/lang.ts';
-import type { ClusterScope } from '#lib/model/cluster-scope.ts';
-import type { Permission } from '#lib/model/principal.ts';
+import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
+import type { Permission } from '#lib/model/rights/principal.ts';
 
 import { currentQuery } from './deprecated.ts';
 import { withFormerFields } from './former-fields.ts';

@@ -1,5 +1,5 @@
 import type { ConfigStatus } from '#lib/config/config-status.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { perProcess } from '#lib/runtime/per-process.ts';
 
 import { Problem } from './problem.ts';

@@ -1,5 +1,5 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import { FREE_SHARE } from '#lib/query/machine-readings.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';

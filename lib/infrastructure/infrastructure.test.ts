@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import { scrapeTarget } from '#lib/metrics/service/testdata/scrape-target.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import type { Call } from './calls.ts';

@@ -1,5 +1,5 @@
-import { hostOf, parseHostPort } from '#lib/model/host-port.ts';
-import { naturally } from '#lib/model/natural.ts';
+import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
+import { naturally } from '#lib/model/strings/natural.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { EvalOptions } from '#lib/query/promql/value.ts';

@@ -1,7 +1,7 @@
-import type { FoundSeries } from '#lib/model/found-series.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { columnsOf, SampleColumns } from '#lib/model/points.ts';
+import type { FoundSeries } from '#lib/model/series/found-series.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { columnsOf, SampleColumns } from '#lib/model/series/points.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Expr } from '#lib/query/promql/ast.ts';

@@ -1,5 +1,5 @@
 import { Reader, Writer } from '#lib/metrics/tsdb/byte-stream.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { Head } from './head.ts';
 import type { Lines } from './lines.ts';

@@ -1,5 +1,5 @@
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { LEVEL_LABEL, LEVELS, levelPattern } from './level.ts';
 import type { LabelFilter, LinesExpr, Stage } from './logql/ast.ts';

@@ -1,6 +1,6 @@
 import { Reader } from '#lib/metrics/tsdb/byte-stream.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { Lines } from './lines.ts';
 import { readRecord } from './record.ts';

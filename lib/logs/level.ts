@@ -1,5 +1,5 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { fieldOf, jsonFields } from './json-fields.ts';
 import type { JsonFields } from './json-fields.ts';

@@ -1,5 +1,5 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { PushLoss, PushLosses } from '#lib/model/push-loss.ts';
 import type { Ms } from '#lib/model/time.ts';
 

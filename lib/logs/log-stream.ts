@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** A line of a log, in Loki's model (Loki documentation, "Structured metadata"). */
 export interface LogEntry {

@@ -1,6 +1,6 @@
 import { Reader, Writer } from '#lib/metrics/tsdb/byte-stream.ts';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { LEVELS, levelOfLabels, numberedLevel } from './level.ts';
 import type { Level } from './level.ts';

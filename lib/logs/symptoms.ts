@@ -1,6 +1,6 @@
-import { labelOf } from '#lib/model/labels.ts';
-import { LOG_SYMPTOMS, quoted } from '#lib/model/symptom.ts';
-import type { LogSymptom, Symptom } from '#lib/model/symptom.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import { LOG_SYMPTOMS, quoted } from '#lib/model/clusters/symptom.ts';
+import type { LogSymptom, Symptom } from '#lib/model/clusters/symptom.ts';
 
 import type { LogStream } from './log-stream.ts';
 

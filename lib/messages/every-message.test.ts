@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { QUORUM_RULES } from '#lib/model/node.ts';
+import { QUORUM_RULES } from '#lib/model/clusters/node.ts';
 import type { TextParam } from '#lib/model/text.ts';
 
 import { paramsSource } from '../../lint/messages.ts';

@@ -1,4 +1,4 @@
-import type { ClusterId, NodeId } from './node.ts';
+import type { ClusterId, NodeId } from './clusters/node.ts';
 import type { Text } from './text.ts';
 import type { Ms } from './time.ts';
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
 import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';

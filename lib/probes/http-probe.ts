@@ -2,13 +2,13 @@ import type { Socket } from 'node:net';
 
 import type { Dispatcher } from 'undici';
 
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 
 import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
 import type { Flight, Prober, ProberOptions } from './probe-result.ts';

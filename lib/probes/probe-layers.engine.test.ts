@@ -5,8 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { after, test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import { needsHandshake } from '#lib/model/certificate.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import { needsHandshake } from '#lib/model/targets/certificate.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from '#lib/systems/service/probers.ts';
 

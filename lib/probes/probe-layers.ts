@@ -1,9 +1,9 @@
-import type { Access } from '#lib/model/access.ts';
-import { needsHandshake } from '#lib/model/certificate.ts';
-import { compileCheck } from '#lib/model/http-check.ts';
-import type { HttpCheck } from '#lib/model/http-check.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { needsHandshake } from '#lib/model/targets/certificate.ts';
+import { compileCheck } from '#lib/model/targets/http-check.ts';
+import type { HttpCheck } from '#lib/model/targets/http-check.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Prober, ProberOptions } from './probe-result.ts';

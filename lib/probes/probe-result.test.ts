@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { ProbeOutcome } from '#lib/model/node.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 
 import { classify, messageOf } from './probe-result.ts';
 

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 
-import type { ProbeOutcome } from '#lib/model/node.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { BLOCKED_CODE } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

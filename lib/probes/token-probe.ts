@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 
 import { credentialsOf } from '#lib/consensus/login.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createHttpProber } from './http-probe.ts';

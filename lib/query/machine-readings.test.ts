@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { playMonitor } from '#lib/diagnosis/testdata/monitor.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createTargetIngest } from '#lib/metrics/scrape/target.ts';

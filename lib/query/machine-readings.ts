@@ -1,6 +1,6 @@
-import { hostOf, parseHostPort } from '#lib/model/host-port.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Expr } from './promql/ast.ts';

@@ -1,4 +1,4 @@
-import { enableFeatures } from '#lib/model/features.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 
 /** Settings of the command line that change what Quorate offers. Threads inherit them with the environment. */
 export const flags = () => ({

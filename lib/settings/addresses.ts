@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 
 import type { PlacedHost } from '#lib/config/reading.ts';
-import { hostOf, parseHostPort } from '#lib/model/host-port.ts';
+import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
 
 import type { rootKeys } from './schema.ts';
 

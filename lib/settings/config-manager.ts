@@ -10,9 +10,9 @@ import type { DiscoveredGroup, DiscoveryConfig } from '#lib/discovery/discovery.
 import { relabelledGroups } from '#lib/discovery/relabelled-groups.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { message } from '#lib/messages/message.ts';
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import type { MemberConfig, TargetGroup } from '#lib/model/target-group.ts';
+import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

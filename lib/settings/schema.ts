@@ -8,9 +8,9 @@ import { ingestKeys } from '#lib/ingest/config/keys.ts';
 import { logStorageKeys } from '#lib/logs/config/storage.ts';
 import { metricKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
-import { positive } from '#lib/model/duration-schema.ts';
-import { hostPort } from '#lib/model/host-port.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { hostPort } from '#lib/model/targets/host-port.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 

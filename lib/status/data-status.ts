@@ -1,4 +1,4 @@
-import type { CanaryStatus } from '#lib/model/canary.ts';
+import type { CanaryStatus } from '#lib/model/alerts/canary.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 export interface DataStatus {

@@ -6,7 +6,7 @@ import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { Event } from '#lib/model/event.ts';
-import { LEVELS } from '#lib/model/node.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';

@@ -7,7 +7,7 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
-import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/node.ts';
+import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';

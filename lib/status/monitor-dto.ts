@@ -4,8 +4,8 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible } from '#lib/messages/visible.ts';
-import type { CanaryStatus } from '#lib/model/canary.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { CanaryStatus } from '#lib/model/alerts/canary.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 

@@ -6,7 +6,7 @@ import type { LiveChanges, LiveNode } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
-import { LEVELS } from '#lib/model/node.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
 
 import { readClusters, readNodes, readReplicationGroups, readStatus } from './read.ts';
 

@@ -9,10 +9,10 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
-import { LEVELS } from '#lib/model/node.ts';
-import type { ClusterId, Level, NodeState } from '#lib/model/node.ts';
-import { GROUP_SORTS, GROUP_STATES } from '#lib/model/replication-group.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { ClusterId, Level, NodeState } from '#lib/model/clusters/node.ts';
+import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';

@@ -5,7 +5,7 @@ import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
-import { NODE_STATES } from '#lib/model/node.ts';
+import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import {
   GROUPS_QUERY,

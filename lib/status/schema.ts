@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { QuorumSchema, TermSchema } from '#lib/events/projection.ts';
 import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
-import { CANARY_STAGES } from '#lib/model/canary.ts';
-import { CHECK_FAILURE_KINDS } from '#lib/model/check-failure.ts';
-import { CONSUMER_GROUP_STATES } from '#lib/model/consumer-group.ts';
+import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
+import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
+import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
 import {
   LEVELS,
   MEMBERSHIPS,
@@ -14,8 +14,8 @@ import {
   PROBE_OUTCOMES,
   PROTOCOLS,
   ROLES,
-} from '#lib/model/node.ts';
-import { GROUP_STATES, GROUP_UNITS } from '#lib/model/replication-group.ts';
+} from '#lib/model/clusters/node.ts';
+import { GROUP_STATES, GROUP_UNITS } from '#lib/model/clusters/replication-group.ts';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 
 /**

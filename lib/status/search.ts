@@ -6,7 +6,7 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { matchesAll } from '#lib/model/word-filter.ts';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 
 import { readClusters, readNodes } from './read.ts';
 import { SearchSchema } from './search-schema.ts';

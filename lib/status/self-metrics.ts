@@ -1,6 +1,6 @@
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 const NO_LIMITS = { samples: 0, labels: 0, labelNameBytes: 0, labelValueBytes: 0 } as const;

@@ -9,7 +9,7 @@ import type { EventStream } from '#lib/http/event-stream.ts';
 import { withFormerFields } from '#lib/http/former-fields.ts';
 import { Problem } from '#lib/http/problem.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
+import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 

@@ -1,4 +1,4 @@
-import type { LogUnit } from '#lib/model/node.ts';
+import type { LogUnit } from '#lib/model/clusters/node.ts';
 
 import { alertmanager } from './alertmanager/alertmanager.ts';
 import { ceph } from './ceph/ceph.ts';

@@ -1,5 +1,5 @@
 import type { Adapter } from '#lib/consensus/adapter.ts';
-import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 
 /** Everything that Quorate knows about one kind of system. */
 export interface System extends Adapter {

@@ -1,5 +1,5 @@
-import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
-import type { RefusalReason } from '#lib/model/write-refusal.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 type Untested = Omit<BuiltinRule, 'tests'>;
 

@@ -3,8 +3,8 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 
-import { parseHostPort } from '#lib/model/host-port.ts';
-import { maskQuery, SECRET } from '#lib/model/secret.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import { maskQuery, SECRET } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { loadSettings } from '#lib/settings/load.ts';

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
-import { maskQuery } from '#lib/model/secret.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 import { accessKeys, createAccessReader } from '#lib/config/access.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 
 const line = z
   .string()

@@ -1,4 +1,4 @@
-import { GENERAL_KINDS } from '#lib/model/target-kinds.ts';
+import { GENERAL_KINDS } from '#lib/model/targets/target-kinds.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 /** What a target can be monitored as: a member of a known system, by its id, or one of the general kinds. */

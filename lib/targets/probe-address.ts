@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
-import { parseHostPort, toHostPort } from '#lib/model/host-port.ts';
+import { parseHostPort, toHostPort } from '#lib/model/targets/host-port.ts';
 import { runSync } from '#lib/model/task.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';
 import type { Answer } from '#lib/runtime/network/request-once.ts';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { toYaml } from '#lib/alerting/rules/to-yaml.ts';
 import type { RuleGroup } from '#lib/alerting/rules/rule.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';

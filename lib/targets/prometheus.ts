@@ -1,12 +1,12 @@
 import { z } from 'zod';
 
-import { parseHostPort } from '#lib/model/host-port.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';
 import type { Answer } from '#lib/runtime/network/request-once.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { isLabelName } from '#lib/model/labels.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 
 import { accessOf, settingsOf } from './credentials.ts';

@@ -1,5 +1,5 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** A target of a configuration, as far as two configurations are compared. */
 export interface ConfiguredTarget {

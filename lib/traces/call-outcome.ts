@@ -1,5 +1,5 @@
 import { attributeOf, attributeText } from '#lib/model/attributes.ts';
-import type { RequestOutcome } from '#lib/model/symptom.ts';
+import type { RequestOutcome } from '#lib/model/clusters/symptom.ts';
 
 import { isFailed } from './span.ts';
 import type { Span } from './span.ts';

@@ -1,5 +1,5 @@
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 /** Eight buckets per octave: a quantile is at most 4.5% off. */
 const SCHEMA = 3;

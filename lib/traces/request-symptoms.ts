@@ -1,6 +1,6 @@
-import type { NodeId } from '#lib/model/node.ts';
-import { quoted } from '#lib/model/symptom.ts';
-import type { RequestOutcome, Symptom } from '#lib/model/symptom.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { quoted } from '#lib/model/clusters/symptom.ts';
+import type { RequestOutcome, Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { addressCalled, outcomeOf } from './call-outcome.ts';

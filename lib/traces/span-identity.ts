@@ -1,5 +1,5 @@
-import { identityOfResource } from '#lib/model/node-identity.ts';
-import type { SenderIdentity } from '#lib/model/node-identity.ts';
+import { identityOfResource } from '#lib/model/clusters/node-identity.ts';
+import type { SenderIdentity } from '#lib/model/clusters/node-identity.ts';
 
 import type { Span } from './span.ts';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 
 import { SpanMetrics } from './span-metrics.ts';
 import { makeSpan } from './testdata/spans.ts';

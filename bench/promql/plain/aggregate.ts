@@ -1,6 +1,6 @@
-import type { SampleValue } from '#lib/model/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 import type { Aggregate } from '#lib/query/promql/ast.ts';
-import { formatPlain } from '#lib/model/format-value.ts';
+import { formatPlain } from '#lib/model/series/format-value.ts';
 import { histogramText } from '#lib/query/promql/histogram-buckets.ts';
 
 import { maximum, mean, minimum, quantile, sum, totalOf } from './statistics.ts';

@@ -1,6 +1,6 @@
 import type { Expr } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
-import { formatValue } from '#lib/model/format-value.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
 import { histogramJson } from '#lib/query/promql/histogram-buckets.ts';
 
 import type { PeerAnswer, PeerData } from '../peer.ts';

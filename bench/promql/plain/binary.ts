@@ -1,5 +1,5 @@
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { isComparison, isTrimOp } from '#lib/query/promql/ast.ts';
 import type { Binary, BinaryOp } from '#lib/query/promql/ast.ts';
 import { operateHistogram } from '#lib/query/promql/histogram-operators.ts';

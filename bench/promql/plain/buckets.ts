@@ -1,4 +1,4 @@
-import type { Histogram } from '#lib/model/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 import { bucketFraction } from '#lib/query/promql/bucket.ts';
 import { histogramFraction, histogramQuantile } from '#lib/query/promql/histogram-estimates.ts';
 

@@ -1,5 +1,5 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { CALENDAR_FUNCTIONS } from '#lib/query/promql/calendar.ts';
 import { histogramVariance } from '#lib/query/promql/histogram-estimates.ts';
 import { larger, NUMBER_FUNCTIONS, roundTo, smaller } from '#lib/query/promql/math.ts';

@@ -1,4 +1,4 @@
-import { matcherTest } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Call } from '#lib/query/promql/ast.ts';
 import { infoSelector } from '#lib/query/promql/info.ts';

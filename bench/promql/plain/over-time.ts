@@ -1,5 +1,5 @@
-import { isSameHistogram } from '#lib/model/histogram.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
+import { isSameHistogram } from '#lib/model/series/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { changeOver, lastChange, startsAgain } from './rates.ts';

@@ -1,5 +1,5 @@
-import { reduceResolution } from '#lib/model/histogram.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
+import { reduceResolution } from '#lib/model/series/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { combined, divided, isReset, multiplied } from '#lib/query/promql/histogram-math.ts';
 

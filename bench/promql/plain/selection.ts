@@ -1,5 +1,5 @@
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { DurationExpr, MatrixSelector, TimeShift, VectorSelector } from '#lib/query/promql/ast.ts';
 import { durationMs } from '#lib/query/promql/duration.ts';

@@ -1,4 +1,4 @@
-import type { SampleValue } from '#lib/model/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 import { combined } from '#lib/query/promql/histogram-math.ts';
 
 import { isHistogram, isNumber, item } from './vector.ts';

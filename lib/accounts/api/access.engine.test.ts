@@ -14,7 +14,7 @@ import { engine } from '#lib/engine/testdata/engine.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Route } from '#lib/http/route.ts';
-import type { Scope } from '#lib/model/role.ts';
+import type { Scope } from '#lib/model/rights/role.ts';
 
 import { openAccounts } from '../accounts.ts';
 import { mayOpenPage } from './login-page.ts';

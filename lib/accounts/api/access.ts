@@ -7,7 +7,7 @@ import { accessOf } from '#lib/http/route.ts';
 import type { Description } from '#lib/http/route.ts';
 import { currentResponse } from '#lib/http/server.ts';
 import { servicesOrNull } from '#lib/http/services.ts';
-import type { Permission, Principal } from '#lib/model/principal.ts';
+import type { Permission, Principal } from '#lib/model/rights/principal.ts';
 
 import type { AccountServices } from './services.ts';
 

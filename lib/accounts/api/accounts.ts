@@ -9,7 +9,7 @@ import { Problem } from '#lib/http/problem.ts';
 import { currentResponse } from '#lib/http/server.ts';
 import { servicesOrNull } from '#lib/http/services.ts';
 import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
-import type { Principal } from '#lib/model/principal.ts';
+import type { Principal } from '#lib/model/rights/principal.ts';
 
 import type { Accounts } from '../accounts.ts';
 import { clientAddress } from '../client-address.ts';

@@ -9,7 +9,7 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { textOf as bodyText } from '#lib/http/request.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Description, Route } from '#lib/http/route.ts';
-import { SECRET } from '#lib/model/secret.ts';
+import { SECRET } from '#lib/model/rights/secret.ts';
 
 import type { Change } from '../audit-log.ts';
 import { live } from './services.ts';

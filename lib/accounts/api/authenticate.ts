@@ -1,6 +1,6 @@
 import { servicesOrNull } from '#lib/http/services.ts';
-import { LOCAL } from '#lib/model/principal.ts';
-import type { Principal } from '#lib/model/principal.ts';
+import { LOCAL } from '#lib/model/rights/principal.ts';
+import type { Principal } from '#lib/model/rights/principal.ts';
 
 import type { AccountServices } from './services.ts';
 

@@ -5,7 +5,7 @@ import type {
 import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
-import { CHANGE_ACTIONS, ROLES, SCOPES } from '#lib/model/role.ts';
+import { CHANGE_ACTIONS, ROLES, SCOPES } from '#lib/model/rights/role.ts';
 
 /** Schemas of accounts, sessions and API tokens. */
 

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 
 import type { AccessReader } from '#lib/config/access.ts';
-import { ROLES, SCOPES } from '#lib/model/role.ts';
-import type { Role, Scope } from '#lib/model/role.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
+import type { Role, Scope } from '#lib/model/rights/role.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 
 const text = z.string().min(1);

@@ -7,7 +7,7 @@ import { Problem } from '#lib/http/problem.ts';
 import { TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { matchersFor } from '#lib/model/silence-matchers.ts';
+import { matchersFor } from '#lib/model/alerts/silence-matchers.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { endOf } from '../silences/api/silences.ts';

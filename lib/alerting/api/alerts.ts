@@ -11,7 +11,7 @@ import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
-import { countTerms, MAX_FILTER_TERMS } from '#lib/model/alert-filter.ts';
+import { countTerms, MAX_FILTER_TERMS } from '#lib/model/alerts/alert-filter.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';

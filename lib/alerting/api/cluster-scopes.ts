@@ -1,7 +1,7 @@
 import 'server-only';
 
-import { alertScope, joinScopes, matchersScope, ruleScope } from '#lib/model/cluster-scope.ts';
-import type { ClusterScope, ClustersOfNode } from '#lib/model/cluster-scope.ts';
+import { alertScope, joinScopes, matchersScope, ruleScope } from '#lib/model/rights/cluster-scope.ts';
+import type { ClusterScope, ClustersOfNode } from '#lib/model/rights/cluster-scope.ts';
 
 import { readRule } from '../rules/api/rules.ts';
 import { matchersOf, silencesAt } from '../silences/api/silences.ts';

@@ -7,8 +7,8 @@ import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
-import type { Access } from '#lib/model/access.ts';
-import { positive } from '#lib/model/duration-schema.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The `alerting` block (Prometheus documentation, `<alertmanager_config>`). */

@@ -1,6 +1,6 @@
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { AlertingConfig } from './alerting-keys.ts';

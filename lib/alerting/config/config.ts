@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { Reading } from '#lib/config/reading.ts';
 import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
+import type { KeyedWatchdog } from '#lib/model/alerts/watchdog.ts';
 
 import type { Objective } from '../objectives/objective.ts';
 import { alertingConfig } from './alerting-keys.ts';

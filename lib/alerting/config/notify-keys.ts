@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 import { httpKeys } from '#lib/config/http-keys.ts';
-import { duration, positive } from '#lib/model/duration-schema.ts';
-import { flag, numeric } from '#lib/model/scalar.ts';
-import { localTimestamp } from '#lib/model/shift-schema.ts';
+import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
+import { flag, numeric } from '#lib/model/yaml/scalar.ts';
+import { localTimestamp } from '#lib/model/alerts/shift-schema.ts';
 import { parseInstant } from '#lib/model/time.ts';
 
 import type { ReceiverType } from '../receivers/receiver-type.ts';

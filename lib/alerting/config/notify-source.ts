@@ -6,7 +6,7 @@ import type { z } from 'zod';
 import type { Path } from '#lib/config/access.ts';
 import { createPlaces, issueProblems, parseConfig, parseKeys } from '#lib/config/reading.ts';
 import type { Places, Reading } from '#lib/config/reading.ts';
-import { ALL_ALIASES } from '#lib/model/yaml-limits.ts';
+import { ALL_ALIASES } from '#lib/model/yaml/limits.ts';
 
 import type { alertKeys } from './keys.ts';
 import { notifyKeys } from './notify-keys.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import { positive } from '#lib/model/duration-schema.ts';
-import { isLabelName } from '#lib/model/labels.ts';
-import { numeric } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
 
 import { DEFAULT_WINDOW_MS, MAX_WINDOW_MS, MIN_WINDOW_MS } from '../objectives/objective.ts';
 import type { Objective } from '../objectives/objective.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { timeZone } from '#lib/model/shift-schema.ts';
+import { timeZone } from '#lib/model/alerts/shift-schema.ts';
 
 import type { Range, TimeInterval } from '../notify/time-interval.ts';
 

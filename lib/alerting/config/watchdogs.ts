@@ -3,10 +3,10 @@ import { hash } from 'node:crypto';
 import { z } from 'zod';
 
 import type { AccessReader } from '#lib/config/access.ts';
-import { duration } from '#lib/model/duration-schema.ts';
-import { flag } from '#lib/model/scalar.ts';
-import { timeZone } from '#lib/model/shift-schema.ts';
-import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
+import { duration } from '#lib/model/yaml/duration-schema.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
+import { timeZone } from '#lib/model/alerts/shift-schema.ts';
+import type { KeyedWatchdog } from '#lib/model/alerts/watchdog.ts';
 
 import {
   cronExpression,

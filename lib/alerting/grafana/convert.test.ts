@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { runSync } from '#lib/model/task.ts';
-import { readYaml } from '#lib/model/yaml-place.ts';
+import { readYaml } from '#lib/model/yaml/place.ts';
 import { arraySamples } from '#lib/query/promql/contract.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 

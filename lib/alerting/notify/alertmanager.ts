@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 
-import type { Labels } from '#lib/model/labels.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
 import { routingContext } from './routed-alert.ts';

@@ -1,5 +1,5 @@
-import { hashParts } from '#lib/model/fingerprint.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** Remembers a property of label sets. A large group needs it for each message to each webhook. */
 const remembered = <T>(compute: (labels: Labels) => T): ((labels: Labels) => T) => {

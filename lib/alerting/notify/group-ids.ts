@@ -1,5 +1,5 @@
-import { hashParts } from '#lib/model/fingerprint.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { routingContext } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';

@@ -1,6 +1,6 @@
-import type { AlertContext } from '#lib/model/alert-matching.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { matchesAll } from './matcher.ts';
 import type { LabelMatcher } from './matcher.ts';

@@ -1,9 +1,9 @@
 import { RE2JS } from 're2js';
 
-import { satisfies } from '#lib/model/alert-matching.ts';
-import type { AlertContext } from '#lib/model/alert-matching.ts';
+import { satisfies } from '#lib/model/alerts/alert-matching.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** A condition on one label of an alert. A missing label counts as empty. */
 export interface LabelMatcher {

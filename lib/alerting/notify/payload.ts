@@ -1,5 +1,5 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { Notification } from './alert-group.ts';
 import type { RoutedAlert } from './routed-alert.ts';

@@ -1,6 +1,6 @@
-import type { Access } from '#lib/model/access.ts';
-import type { AlertContext } from '#lib/model/alert-matching.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { matchersText, matchesAll } from './matcher.ts';

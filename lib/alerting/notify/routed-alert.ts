@@ -1,5 +1,5 @@
-import type { AlertContext } from '#lib/model/alert-matching.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A firing or resolved alert, as notifications report it. */

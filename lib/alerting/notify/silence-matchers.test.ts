@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { matchersFor } from '#lib/model/silence-matchers.ts';
+import { matchersFor } from '#lib/model/alerts/silence-matchers.ts';
 
 import { matchesAll } from './matcher.ts';
 import { silenceMatchers } from '../silences/silence.ts';

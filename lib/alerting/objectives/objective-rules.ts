@@ -1,4 +1,4 @@
-import { hashText } from '#lib/model/fingerprint.ts';
+import { hashText } from '#lib/model/alerts/fingerprint.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';

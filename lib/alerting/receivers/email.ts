@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/fingerprint.ts';
-import { parseHostPort, toHostPort } from '#lib/model/host-port.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import { parseHostPort, toHostPort } from '#lib/model/targets/host-port.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';

@@ -1,4 +1,4 @@
-import { toMarkup } from '#lib/model/markup.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
 
 /** How a service wants text and links to be written. */
 export interface Markup {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template, unlessEmpty } from './receiver-type.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/fingerprint.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { PLAIN } from './markup.ts';
 import {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/fingerprint.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';

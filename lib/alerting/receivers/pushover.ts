@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { parseGoDuration } from '#lib/alerting/rules/template/time-parse.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
 import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';

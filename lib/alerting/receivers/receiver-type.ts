@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import type { Lang } from '#lib/messages/lang.ts';
 import { unseenIn } from '#lib/messages/visible.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';

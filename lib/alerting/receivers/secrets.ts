@@ -1,5 +1,5 @@
 import { refusal } from '#lib/model/refusal.ts';
-import { maskWebhookUrl, SECRET, unmaskWebhookUrl } from '#lib/model/secret.ts';
+import { maskWebhookUrl, SECRET, unmaskWebhookUrl } from '#lib/model/rights/secret.ts';
 
 import { receiverTypeOf } from './registry.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { linkTarget } from './markup.ts';
 import type { Markup } from './markup.ts';

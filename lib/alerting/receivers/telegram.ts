@@ -1,7 +1,7 @@
-import { toMarkup } from '#lib/model/markup.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
 import { z } from 'zod';
 
-import { flag, numeric } from '#lib/model/scalar.ts';
+import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 
 import { HTML } from './markup.ts';
 import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';

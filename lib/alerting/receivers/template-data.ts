@@ -1,7 +1,7 @@
 import { asText } from '#lib/alerting/rules/template/function.ts';
 import { stringMap } from '#lib/alerting/rules/template/value.ts';
 import type { ListValue, MapValue, StructValue, Value } from '#lib/alerting/rules/template/value.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
 

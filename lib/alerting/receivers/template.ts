@@ -2,7 +2,7 @@ import type { Template } from '#lib/alerting/rules/template/ast.ts';
 import { executeTemplate } from '#lib/alerting/rules/template/execute.ts';
 import type { Escape } from '#lib/alerting/rules/template/execute.ts';
 import { parseTemplate } from '#lib/alerting/rules/template/parse.ts';
-import { toMarkup } from '#lib/model/markup.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';

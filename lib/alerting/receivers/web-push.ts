@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/fingerprint.ts';
-import { SECRET } from '#lib/model/secret.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import { SECRET } from '#lib/model/rights/secret.ts';
 
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
 import { plainLines, shorten, titleOf } from './text.ts';

@@ -1,6 +1,6 @@
-import { fingerprint } from '#lib/model/fingerprint.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
+import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';

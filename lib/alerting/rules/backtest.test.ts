@@ -7,7 +7,7 @@ import type { MatrixSeries } from '#lib/query/promql/value.ts';
 import { done, runSync } from '#lib/model/task.ts';
 
 import { evaluateAlerts } from './alerting.ts';
-import { PointColumns } from '#lib/model/points.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
 import type { Templates } from './alerting.ts';
 import { backtest } from './backtest.ts';
 import type { Band } from './backtest.ts';

@@ -1,6 +1,6 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { MatrixSeries } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';

@@ -1,5 +1,5 @@
-import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 

@@ -1,4 +1,4 @@
-import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { tested } from '#lib/systems/tested-rule.ts';
 
 export const CERTIFICATE_RULES = [

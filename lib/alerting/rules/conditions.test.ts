@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Labels } from '#lib/model/labels.ts';
-import { MISSING_DATA, MISSING_DATA_POLICIES, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { MISSING_DATA, MISSING_DATA_POLICIES, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 import { runSync } from '#lib/model/task.ts';
 import { arraySamples } from '#lib/query/promql/contract.ts';
 import { instantQuery, parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';

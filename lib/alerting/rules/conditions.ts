@@ -1,6 +1,6 @@
-import type { Labels } from '#lib/model/labels.ts';
-import { MISSING_DATA, missingDataOf, RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
-import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { MISSING_DATA, missingDataOf, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
+import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import type { Expr } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
 import { printOperator } from '#lib/query/promql/print.ts';

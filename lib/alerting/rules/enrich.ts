@@ -2,8 +2,8 @@ import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { RUNBOOKS } from '#lib/model/runbooks.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Enrich } from './alerting.ts';

@@ -1,7 +1,7 @@
-import { hashText } from '#lib/model/fingerprint.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hashText } from '#lib/model/alerts/fingerprint.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { RESOLVE_WHEN } from '#lib/model/rule-annotations.ts';
+import { RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { conditionsOf } from './conditions.ts';
@@ -14,8 +14,8 @@ import type { GroupKeys, Report, RuleKeys } from './rule-keys.ts';
 import { tooManyTexts } from './rule.ts';
 import type { Rule, RuleGroup, RuleSource } from './rule.ts';
 import { checkTemplate } from './template/alert-template.ts';
-import { readYaml, readYamlDocuments } from '#lib/model/yaml-place.ts';
-import type { PlacedYaml, YamlPath } from '#lib/model/yaml-place.ts';
+import { readYaml, readYamlDocuments } from '#lib/model/yaml/place.ts';
+import type { PlacedYaml, YamlPath } from '#lib/model/yaml/place.ts';
 
 export type RulesRead =
   | { readonly ok: true; readonly groups: readonly RuleGroup[] }

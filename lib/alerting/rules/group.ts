@@ -1,5 +1,5 @@
 import { messageOf } from '#lib/model/message-of.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { QueryResult } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';

@@ -1,4 +1,4 @@
-import type { MissingDataPolicy } from '#lib/model/rule-annotations.ts';
+import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const RESOLVED_KEPT_MS = 15 * 60_000;

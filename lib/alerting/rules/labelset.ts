@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** Sets labels on top of others. An empty value removes the label, as in Prometheus's label builder. */
 export const overlay = (labels: Labels, over: Labels): Labels => {

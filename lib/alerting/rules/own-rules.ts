@@ -1,4 +1,4 @@
-import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import type { TroubleKind } from '#lib/model/trouble.ts';
 
 /** 1 for each thing that is wrong with Quorate itself, by `monitor`, `kind`, `subject` and `reason`. */

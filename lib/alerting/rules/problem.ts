@@ -1,5 +1,5 @@
 import type { Report } from './rule-keys.ts';
-import type { Place, PlacedYaml } from '#lib/model/yaml-place.ts';
+import type { Place, PlacedYaml } from '#lib/model/yaml/place.ts';
 
 /** An error in a rule file or test file, with its position and a fix. */
 export interface RuleProblem extends Place {

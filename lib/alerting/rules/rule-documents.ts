@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import type { PlacedYaml, YamlPath } from '#lib/model/yaml-place.ts';
+import type { PlacedYaml, YamlPath } from '#lib/model/yaml/place.ts';
 
 /** What has the form of a rule file: a whole document, or the `spec` of a PrometheusRule. */
 export interface RuleDocument {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { parseDuration } from '#lib/model/time.ts';
 
-import type { YamlPath } from '#lib/model/yaml-place.ts';
+import type { YamlPath } from '#lib/model/yaml/place.ts';
 
 /** The schema of a rule file. Every scalar is read as a string (Prometheus documentation, "Recording rules"). */
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import en from '#lib/messages/en.json' with { type: 'json' };
-import { RUNBOOKS } from '#lib/model/runbooks.ts';
+import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 
 import { TESTS } from './builtin-tests.ts';
 

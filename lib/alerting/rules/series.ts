@@ -1,6 +1,6 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { QueryResult, VectorSample } from '#lib/query/promql/value.ts';
 
 import { overlay } from './labelset.ts';

@@ -1,5 +1,5 @@
 import type { Severity } from '#lib/model/event.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 const SEVERITY_WORDS: ReadonlyMap<string, Severity> = new Map([
   ['critical', 'critical'],

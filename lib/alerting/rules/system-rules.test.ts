@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { arraySamples } from '#lib/query/promql/contract.ts';
 import { evalInstant, parsePromql } from '#lib/query/promql/promql.ts';

@@ -1,8 +1,8 @@
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { tooManyTexts } from '#lib/alerting/rules/rule.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
-import { fingerprint } from '#lib/model/fingerprint.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 

@@ -1,7 +1,7 @@
 import type { StoredObjective } from '#lib/alerting/objectives/objective.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import type { GroupSettings, RuleDraft } from '#lib/alerting/rules/rule.ts';
-import type { KeyedWatchdog } from '#lib/model/watchdog.ts';
+import type { KeyedWatchdog } from '#lib/model/alerts/watchdog.ts';
 import type { StateChange, StateReader, Version, VersionedKind } from '#lib/storage/state/state-store.ts';
 import { createVersionedRepository } from '#lib/storage/versioned-repository.ts';
 

@@ -2,7 +2,7 @@ import type { Listed, Listing, ListQuery } from '#lib/alerting/listing.ts';
 import type { Band } from '#lib/alerting/rules/backtest.ts';
 import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';
 

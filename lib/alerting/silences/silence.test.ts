@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { matcherText } from '#lib/model/matcher-text.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 
 import { MatcherError, matchesAll, parseMatchers } from '../notify/matcher.ts';
 import type { LabelMatcher } from '../notify/matcher.ts';

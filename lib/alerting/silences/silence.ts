@@ -1,8 +1,8 @@
-import { impliedValues } from '#lib/model/alert-matching.ts';
-import type { AlertContext } from '#lib/model/alert-matching.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';
+import { impliedValues } from '#lib/model/alerts/alert-matching.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { MatcherError, matchesAll, parseMatchers } from '../notify/matcher.ts';

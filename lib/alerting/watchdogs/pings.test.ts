@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Watchdog } from '#lib/model/watchdog.ts';
+import type { Watchdog } from '#lib/model/alerts/watchdog.ts';
 
 import { afterOutage, afterSetBack, armed, deadlineOf, pinged, stateOf } from './pings.ts';
 import type { PingRecord } from './pings.ts';

@@ -1,5 +1,5 @@
 import type { Ms } from '#lib/model/time.ts';
-import type { Watchdog, WatchdogState } from '#lib/model/watchdog.ts';
+import type { Watchdog, WatchdogState } from '#lib/model/alerts/watchdog.ts';
 
 import { dueAfter } from './schedule.ts';
 

@@ -1,9 +1,9 @@
 import { Cron } from 'croner';
 import { z } from 'zod';
 
-import { isLabelName } from '#lib/model/labels.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { WatchdogSchedule } from '#lib/model/watchdog.ts';
+import type { WatchdogSchedule } from '#lib/model/alerts/watchdog.ts';
 
 /** The limits of periods and grace times. */
 export const MIN_SPAN_MS: Ms = 1000;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { ClusterStatus, BrokenLink, NodeStatus } from '#lib/events/projection.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { linksAt } from './recorded-state.ts';
 

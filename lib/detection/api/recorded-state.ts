@@ -5,7 +5,7 @@ import type { PeerLiveness } from '#lib/consensus/member-numbers.ts';
 import { projectionFromJson } from '#lib/events/projection.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 

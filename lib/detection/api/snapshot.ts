@@ -1,6 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Unrecorded } from '#lib/model/unrecorded.ts';
 import { perProcess } from '#lib/runtime/per-process.ts';

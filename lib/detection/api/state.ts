@@ -1,5 +1,5 @@
 import type { MonitorStatus } from '#lib/events/projection.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Unrecorded } from '#lib/model/unrecorded.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 import { createDerivedMetrics } from '../series/derived-metrics.ts';
 import { createFailures } from '../self/failures.ts';

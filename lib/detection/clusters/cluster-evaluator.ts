@@ -1,6 +1,6 @@
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';

@@ -1,5 +1,5 @@
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 
 import type { ClusterConfig } from '../monitor-config.ts';
 

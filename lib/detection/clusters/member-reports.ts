@@ -1,5 +1,5 @@
-import type { ProbeOutcome } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -9,7 +9,7 @@ import { sourcesOf } from '#lib/discovery/config/sources.ts';
 import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { MetricsConfig } from '#lib/metrics/config/config.ts';
-import { toNodeId } from '#lib/model/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { HeartbeatJob, MonitorConfig } from '../monitor-config.ts';

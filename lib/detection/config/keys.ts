@@ -5,9 +5,9 @@ import { scheme } from '#lib/config/value-keys.ts';
 import { discoveryKeys } from '#lib/discovery/config/keys.ts';
 import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import { sources } from '#lib/discovery/config/sources.ts';
-import { duration, positive } from '#lib/model/duration-schema.ts';
-import { hostPort } from '#lib/model/host-port.ts';
-import { flag, numeric } from '#lib/model/scalar.ts';
+import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
+import { hostPort } from '#lib/model/targets/host-port.ts';
+import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { pullKeys } from './pull-keys.ts';

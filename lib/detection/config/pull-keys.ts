@@ -2,9 +2,9 @@ import { z } from 'zod';
 
 import type { AccessReader, Path } from '#lib/config/access.ts';
 import { httpKeys, httpOptionsOf } from '#lib/config/http-keys.ts';
-import { positive } from '#lib/model/duration-schema.ts';
-import { compileRegex } from '#lib/model/regex.ts';
-import { numeric } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { compileRegex } from '#lib/model/strings/regex.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
 
 import type { PullConfig } from '../monitor-config.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 import type { Group } from '#lib/consensus/group.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Plan } from '../plan.ts';

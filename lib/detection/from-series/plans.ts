@@ -1,5 +1,5 @@
 import type { ClusterPlan } from '#lib/consensus/group.ts';
-import { toNodeId } from '#lib/model/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { SeriesSource } from '#lib/systems/series-source.ts';
 
 import type { Plan } from '../plan.ts';

@@ -1,7 +1,7 @@
 import { isLocal } from '#lib/consensus/addresses.ts';
 import { evaluateAll, familiesOf } from '#lib/consensus/rules.ts';
 import { text } from '#lib/consensus/statement.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { MEMBERS_WITHOUT_LEADER, SINCE_RISE } from '#lib/systems/series-source.ts';

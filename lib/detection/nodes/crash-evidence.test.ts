@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { PROBE_OUTCOMES } from '#lib/model/node.ts';
-import type { ProbeOutcome } from '#lib/model/node.ts';
+import { PROBE_OUTCOMES } from '#lib/model/clusters/node.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 
 import { createCrashEvidence } from './crash-evidence.ts';
 

@@ -1,4 +1,4 @@
-import type { ProbeOutcome } from '#lib/model/node.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const APART_MS = 200;

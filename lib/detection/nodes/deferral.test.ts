@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { Random } from '#bench/random.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Input } from '../machine.ts';

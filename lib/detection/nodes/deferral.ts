@@ -1,4 +1,4 @@
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 
 import type { DueNodes } from './due-nodes.ts';
 import { HeartbeatBacklog } from './heartbeat-backlog.ts';

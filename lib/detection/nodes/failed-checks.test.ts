@@ -5,7 +5,7 @@ import { loadConfig } from '#lib/settings/load.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Input, Past } from '../machine.ts';

@@ -1,5 +1,5 @@
-import type { CheckFailure } from '#lib/model/check-failure.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 
 /** Heartbeats per node. Its series are written, and so its backlog is emptied, about as often. */
 const CAPACITY = 16;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 
 import { createMachineReadings } from './machine-readings.ts';
 import { MonitoredNode } from './monitored-node.ts';

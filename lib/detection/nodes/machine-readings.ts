@@ -1,4 +1,4 @@
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { NodeRegistry } from './node-registry.ts';

@@ -1,8 +1,8 @@
-import type { Expiries } from '#lib/model/certificate.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeStatus, Projection } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatBacklog } from './heartbeat-backlog.ts';

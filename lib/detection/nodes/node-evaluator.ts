@@ -1,8 +1,8 @@
 import { STILL_LISTED_MS } from '#lib/consensus/expected-size.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { DerivedMetrics } from '../series/derived-metrics.ts';

@@ -1,9 +1,9 @@
 import { createGroup, nameIn } from '#lib/consensus/group.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import type { ProbeSpec } from '#lib/model/probe.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant } from '#lib/model/time.ts';

@@ -1,6 +1,6 @@
-import type { CheckFailure } from '#lib/model/check-failure.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';

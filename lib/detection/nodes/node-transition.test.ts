@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
-import type { NodeFlag, NodeState } from '#lib/model/node.ts';
+import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 
 import { nodeTransition } from './node-transition.ts';
 import { PLAN } from '../testdata/node.ts';

@@ -1,5 +1,5 @@
 import type { EventDraft, EventKind, Severity } from '#lib/model/event.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Input, Past } from '../machine.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import { labelsKey } from '#lib/model/labels.ts';
-import { toNodeId } from '#lib/model/node.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import { toNodeId } from '#lib/model/clusters/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatJob } from '../monitor-config.ts';

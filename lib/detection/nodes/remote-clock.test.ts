@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { RemoteClock } from './remote-clock.ts';

@@ -1,4 +1,4 @@
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 /** How far a clock is ahead of ours, and the largest possible error. */

@@ -1,5 +1,5 @@
-import type { NodeId } from '#lib/model/node.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 /** A crash may be logged this long before the node is missed. */

@@ -1,5 +1,5 @@
-import type { CheckFailure } from '#lib/model/check-failure.ts';
-import type { NodeFlag, NodeState } from '#lib/model/node.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 export interface VerdictOptions {

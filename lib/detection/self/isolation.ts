@@ -1,4 +1,4 @@
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 

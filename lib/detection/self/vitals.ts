@@ -1,4 +1,4 @@
-import type { SelfReport } from '#lib/model/self-report.ts';
+import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Shorter gaps don't count as silence. */

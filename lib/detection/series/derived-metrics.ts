@@ -1,7 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Output } from '../output.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { MonitoredNode } from '../nodes/monitored-node.ts';

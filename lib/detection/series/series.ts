@@ -1,13 +1,13 @@
 import type { ConsumerGroup } from '#lib/consensus/consumer-groups.ts';
 import type { MemberMetrics } from '#lib/consensus/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
-import type { Expiries } from '#lib/model/certificate.ts';
-import { NODE_STATES, ROLES } from '#lib/model/node.ts';
-import type { ProbeOutcome } from '#lib/model/node.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Histogram } from '#lib/model/reading.ts';
-import { refusalIn } from '#lib/model/write-refusal.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
+import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Histogram } from '#lib/model/clusters/reading.ts';
+import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
 
 import type { JudgedNode, LiveCluster } from '../live.ts';
 

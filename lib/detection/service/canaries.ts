@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 
 import { isLocal } from '#lib/consensus/addresses.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 
 import type { NodesConfig } from '../config/config.ts';
 import type { MonitorConfig } from '../monitor-config.ts';

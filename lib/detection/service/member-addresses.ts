@@ -1,8 +1,8 @@
 import { clientAddress, isLocal, peerHost } from '#lib/consensus/addresses.ts';
 import type { Found } from '#lib/detection/plan.ts';
-import { hostOf, portOf } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 import type { ClusterConfig } from '../monitor-config.ts';
 

@@ -2,7 +2,7 @@ import { Counter, Gauge, Registry } from 'prom-client';
 
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { Outbox } from '#lib/events/service/outbox.ts';
-import type { ProbeOutcome } from '#lib/model/node.ts';
+import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ProbeCounters } from './volleys.ts';

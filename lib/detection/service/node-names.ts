@@ -2,9 +2,9 @@ import type { MessagePort } from 'node:worker_threads';
 
 import type { Input } from '#lib/detection/machine.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
-import type { NodeNames } from '#lib/model/node-identity.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { NodeNames } from '#lib/model/clusters/node-identity.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import { link } from '#lib/runtime/rpc.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
 import type { Past } from '#lib/detection/machine.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 
 import type { Delivery } from '#lib/events/service/outbox.ts';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 

@@ -1,5 +1,5 @@
 import { createWheel, Timer } from '#lib/runtime/wheel.ts';
-import type { ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createSend, hasFile, LATE_MS, runningOf } from './volleys.ts';

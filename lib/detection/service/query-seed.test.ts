@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
 import { SYSTEMS } from '#lib/systems/registry.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { requestByProbe, querySeed } from './query-seed.ts';

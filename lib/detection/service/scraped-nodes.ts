@@ -1,8 +1,8 @@
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { NodesConfig } from '../config/config.ts';
 

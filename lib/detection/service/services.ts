@@ -1,8 +1,8 @@
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
 import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/live.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
-import type { NodeId } from '#lib/model/node.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { NodesConfig } from '../config/config.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';

@@ -1,5 +1,5 @@
 import { messageOf } from '#lib/model/message-of.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reserve.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

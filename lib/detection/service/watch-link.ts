@@ -6,7 +6,7 @@ import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { createInbox } from '#lib/events/service/outbox.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';

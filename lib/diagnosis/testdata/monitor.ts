@@ -8,9 +8,9 @@ import { changesSince } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import type { EventDraft } from '#lib/model/event.ts';
-import type { MachineReading } from '#lib/model/machine-reading.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/probe.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 const IDS = ['kv-1', 'kv-2', 'kv-3', 'kv-4', 'kv-5'];

@@ -4,8 +4,8 @@ import type { AccessReader, Path } from '#lib/config/access.ts';
 import { httpKeys, httpOptionsOf } from '#lib/config/http-keys.ts';
 import type { HttpKeys } from '#lib/config/http-keys.ts';
 import type { Reading } from '#lib/config/reading.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 
 import type { DiscoveryConfig } from '../discovery.ts';
 import { DISCOVERY_KINDS } from '../registry.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { numeric } from '#lib/model/scalar.ts';
+import { numeric } from '#lib/model/yaml/scalar.ts';
 
 import { DEFAULT_REGEX, RELABEL_ACTIONS, relabelProblem } from '../relabel/relabel.ts';
 import type { RelabelRule } from '../relabel/relabel.ts';

@@ -4,8 +4,8 @@ import type { Path } from '#lib/config/access.ts';
 import { pathText } from '#lib/config/reading.ts';
 import type { Reading } from '#lib/config/reading.ts';
 import { labels } from '#lib/config/value-keys.ts';
-import { parseHostPort, parseScrapeAddress } from '#lib/model/host-port.ts';
-import type { TargetGroup } from '#lib/model/target-group.ts';
+import { parseHostPort, parseScrapeAddress } from '#lib/model/targets/host-port.ts';
+import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { DiscoveryConfig } from '../discovery.ts';
 import type { RelabelRule } from '../relabel/relabel.ts';

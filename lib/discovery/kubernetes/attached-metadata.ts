@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { DiscoveredGroup } from '../discovery.ts';
 import { byName, META, ownerOf, ownLabels, writtenLabels } from './targets.ts';

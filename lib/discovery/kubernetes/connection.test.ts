@@ -6,8 +6,8 @@ import { test } from 'node:test';
 
 import { KubeConfig } from '@kubernetes/client-node';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access, TlsAccess } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access, TlsAccess } from '#lib/model/targets/access.ts';
 
 import { connectionOf } from './connection.ts';
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 
 import type { KubeConfig } from '@kubernetes/client-node';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { proxyFor } from '#lib/runtime/network/proxy.ts';
 
 const NAME = 'api';

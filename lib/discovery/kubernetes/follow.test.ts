@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from '../discoveries.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from '../discoveries.ts';

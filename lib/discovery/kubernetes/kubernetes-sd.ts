@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { discoveryKind } from '../discovery.ts';
 import { objectsFor, withMetadata } from './attached-metadata.ts';

@@ -17,7 +17,7 @@ import type {
   V1Service,
 } from '@kubernetes/client-node';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { DiscoveredGroup } from '../discovery.ts';
 import { labelNameOf } from '../label-name.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { compileRelabel, DEFAULT_REGEX, relabelProblem, relabelSteps } from './relabel.ts';
 import type { RelabelRule } from './relabel.ts';

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { compileCaptures, expand, hasReference } from '#lib/model/captures.ts';
-import type { Captures } from '#lib/model/captures.ts';
-import { isLabelName } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { compileRegex } from '#lib/model/regex.ts';
+import { compileCaptures, expand, hasReference } from '#lib/model/strings/captures.ts';
+import type { Captures } from '#lib/model/strings/captures.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { compileRegex } from '#lib/model/strings/regex.ts';
 
 export const RELABEL_ACTIONS = [
   'replace',

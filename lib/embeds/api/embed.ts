@@ -7,8 +7,8 @@ import { Problem, problemOf } from '#lib/http/problem.ts';
 import { langOf, queryOf } from '#lib/http/request.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { LEVELS } from '#lib/model/node.ts';
-import type { ClusterId, Level } from '#lib/model/node.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import {
   readCluster,

@@ -3,7 +3,7 @@ import type { ProblemCode } from '#lib/http/problem.ts';
 import { AT } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { AlertSchema, AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { IncidentSchema } from '#lib/incidents/api/schema.ts';
-import { LEVELS } from '#lib/model/node.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import {
   ClusterRowSchema,

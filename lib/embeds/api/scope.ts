@@ -1,6 +1,6 @@
-import { joinScopes, matchersScope } from '#lib/model/cluster-scope.ts';
-import type { ClusterScope } from '#lib/model/cluster-scope.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { joinScopes, matchersScope } from '#lib/model/rights/cluster-scope.ts';
+import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import { parsePromql, PromqlError, restrictExpr, selectorsIn } from '#lib/query/promql/promql.ts';
 
 import type { EmbedContent } from '../embeds.ts';

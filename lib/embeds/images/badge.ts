@@ -2,8 +2,8 @@ import 'server-only';
 
 import { renderText } from '#lib/messages/render.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { toMarkup } from '#lib/model/markup.ts';
-import type { Level } from '#lib/model/node.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 
 import { observedLevel, readSignedEmbed } from '../api/embed.ts';
 

@@ -2,7 +2,7 @@ import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
-import type { Level } from '#lib/model/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 
 import { embedProblem } from '../api/options.ts';

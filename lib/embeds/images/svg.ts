@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 
-import { toMarkup } from '#lib/model/markup.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { zonedText } from './sections.ts';

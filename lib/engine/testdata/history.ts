@@ -1,6 +1,6 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';

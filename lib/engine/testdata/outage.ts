@@ -1,7 +1,7 @@
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { AlertStatus, ClusterStatus, IncidentStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Level, NodeState } from '#lib/model/node.ts';
+import type { Level, NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { History, PastEvent } from './history.ts';

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 
 import type { NewEvent } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 
 import { createInbox, createOutbox } from './outbox.ts';
 import type { Delivery } from './outbox.ts';

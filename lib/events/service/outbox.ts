@@ -1,5 +1,5 @@
 import type { NewEvent } from '#lib/model/event.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 

@@ -1,5 +1,5 @@
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /**

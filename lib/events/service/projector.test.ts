@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import type { Event } from '#lib/model/event.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Checkpoint } from '#lib/storage/state/state-store.ts';
 
 import { createInbox, createOutbox } from './outbox.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { PointColumns } from '#lib/model/points.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
 import { queryJson } from '#lib/query/promql/json.ts';
 import type { QueryValue } from '#lib/query/promql/value.ts';
 import { runSync } from '#lib/model/task.ts';

@@ -20,9 +20,9 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, choices, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import type { ClusterScope } from '#lib/model/cluster-scope.ts';
+import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Event } from '#lib/model/event.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import { plainGroup } from '#lib/consensus/plain-group.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
-import type { NodeState } from '#lib/model/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 
 import { createIncidents } from './incidents.ts';

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import type { Reading } from '#lib/config/reading.ts';
 import { namesOf, remoteKeys, serverOf } from '#lib/config/remote-keys.ts';
 import type { Remote, RemoteServer } from '#lib/config/remote-keys.ts';
-import { positive } from '#lib/model/duration-schema.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 /** An entry of `read_from.traces`. */
 export interface TraceStore extends RemoteServer {

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { maskUrl } from '#lib/model/secret.ts';
+import { maskUrl } from '#lib/model/rights/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';

@@ -8,8 +8,8 @@ import type { TestContext } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-import { hostOf, portOf, toHostPort } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
+import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { receivedBody } from '#lib/runtime/push-body.ts';
 import type { PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
 import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';

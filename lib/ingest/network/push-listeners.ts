@@ -6,8 +6,8 @@ import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from 
 import type { Readable } from 'node:stream';
 
 import type { SenderRefusal } from '#lib/accounts/principal.ts';
-import { hostOf, portOf } from '#lib/model/host-port.ts';
-import type { HostPort } from '#lib/model/host-port.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { closeIfScarce, limitConnections } from '#lib/runtime/file-reserve.ts';

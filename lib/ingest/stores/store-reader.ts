@@ -1,7 +1,7 @@
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 

@@ -4,8 +4,8 @@ import { iso } from '#lib/http/dto.ts';
 import { count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { RANGE, rangeOf } from '#lib/http/time-range.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { LEVELS } from '../level.ts';
 import type { Level } from '../level.ts';

@@ -4,7 +4,7 @@ import { iso } from '#lib/http/dto.ts';
 import { choice, count } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { RANGE, rangeOf } from '#lib/http/time-range.ts';
-import type { NodeId } from '#lib/model/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import { summaryDto } from '#lib/traces/api/traces.ts';
 import { joined } from '#lib/traces/trace-search.ts';
 import type { FoundTraces, TraceQuery, TraceSummary } from '#lib/traces/trace-search.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { size } from '#lib/config/value-keys.ts';
-import { duration } from '#lib/model/duration-schema.ts';
+import { duration } from '#lib/model/yaml/duration-schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const DAY_MS = 86_400_000;

@@ -2,7 +2,7 @@ import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { z } from 'zod';
 
 import { readMessage } from '#lib/metrics/protobuf/message.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { listOf, objectOf } from '#lib/traces/otlp/json-values.ts';
 
 import type { LogEntry, LogStream } from '../log-stream.ts';

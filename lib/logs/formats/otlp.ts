@@ -1,6 +1,6 @@
 import { attributeText } from '#lib/model/attributes.ts';
 import type { Attributes } from '#lib/model/attributes.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import {
   attributesOf,
   countOf,

@@ -1,4 +1,4 @@
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A pattern of a line filter, and how it is compared. */

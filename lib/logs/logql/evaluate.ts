@@ -1,5 +1,5 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { pickLabels, omitLabels } from '#lib/query/promql/label-set.ts';
 
 import type { BinaryOp, Grouping, MetricExpr, RangeExpr, VectorOp } from './ast.ts';

@@ -1,7 +1,7 @@
 import { RE2JS } from 're2js';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';
+import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
 
 /** What a line filter compares. */
 export interface TextSearch {

@@ -1,4 +1,4 @@
-import { matcherTest } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
 
 import type { CompareOp, LabelFilter, LineFilter, Stage } from './ast.ts';
 import { compileParser } from './extract.ts';

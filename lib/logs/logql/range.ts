@@ -1,5 +1,5 @@
 import { quantileOf } from '#lib/query/promql/quantile.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { RangeExpr } from './ast.ts';
 import type { Grid } from './grid.ts';

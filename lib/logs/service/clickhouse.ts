@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { rfc3339Nano } from '#lib/model/rfc3339.ts';
 import { omitLabels } from '#lib/query/promql/label-set.ts';
 import {

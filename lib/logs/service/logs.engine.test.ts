@@ -8,7 +8,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 
 import fc from 'fast-check';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { openJournal } from '#lib/storage/journal-file.ts';
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { PushRoute } from '#lib/runtime/push-route.ts';

@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { LEVELS } from '../level.ts';
 import type { Level } from '../level.ts';

@@ -3,7 +3,7 @@ import { open, rename } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { writeWhole } from '#lib/storage/write-whole.ts';
 

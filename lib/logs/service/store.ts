@@ -4,8 +4,8 @@ import { setTimeout } from 'node:timers/promises';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { isExhausted, orIfMissing } from '#lib/runtime/file-errors.ts';
 import { keepAside, setAside, tryAside } from '#lib/runtime/set-aside.ts';

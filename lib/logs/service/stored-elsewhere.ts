@@ -1,7 +1,7 @@
 import type { LogStore as OtherStore } from '#lib/ingest/config/stores.ts';
 import type { ReadPath, StoreReader, UnreadStore } from '#lib/ingest/stores/store-reader.ts';
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { LEVEL_LABEL, LEVELS } from '../level.ts';
 import type { Level } from '../level.ts';

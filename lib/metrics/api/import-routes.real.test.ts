@@ -10,9 +10,9 @@ import { z } from 'zod';
 
 import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
-import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/series/history-import.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 

@@ -9,7 +9,7 @@ import {
   ImportProgressSchema,
   ImportStatusSchema,
   MAX_IMPORT_BYTES,
-} from '#lib/model/history-import.ts';
+} from '#lib/model/series/history-import.ts';
 
 import { live } from './services.ts';
 

@@ -4,7 +4,7 @@ import { iso } from '#lib/http/dto.ts';
 import { parseWith, text } from '#lib/http/query.ts';
 import type { Reject } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { RelabelStepsSchema, RemoteWritesSchema, TargetsSchema } from './schema.ts';
 import { readRelabelSteps, readTargets, TARGETS_QUERY } from './scrape-targets.ts';

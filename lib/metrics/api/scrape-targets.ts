@@ -5,7 +5,7 @@ import { Problem } from '#lib/http/problem.ts';
 import { AT, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { visible } from '#lib/messages/visible.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Unrecorded } from '#lib/model/unrecorded.ts';

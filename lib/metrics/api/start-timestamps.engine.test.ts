@@ -7,9 +7,9 @@ import { z } from 'zod';
 
 import { eventually, read, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 import { applyFlags } from '#lib/runtime/flags.ts';
 

@@ -5,8 +5,8 @@ import { httpKeys } from '#lib/config/http-keys.ts';
 import { count, labels, scheme, size } from '#lib/config/value-keys.ts';
 import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import { sources } from '#lib/discovery/config/sources.ts';
-import { duration, positive } from '#lib/model/duration-schema.ts';
-import { flag, numeric } from '#lib/model/scalar.ts';
+import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
+import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 
 import { ESCAPING_SCHEMES, SCRAPE_PROTOCOLS } from '../exposition/negotiate.ts';
 import { otlpKeys } from './otlp-keys.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { TRANSLATION_STRATEGIES } from '../otlp/names.ts';
 import type { OtlpSettings } from '../otlp/series.ts';

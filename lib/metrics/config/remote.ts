@@ -5,9 +5,9 @@ import { count, namesOf, remoteKeys, serverOf } from '#lib/config/remote-keys.ts
 import type { RemoteServer } from '#lib/config/remote-keys.ts';
 import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
-import { duration, positive } from '#lib/model/duration-schema.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { flag } from '#lib/model/scalar.ts';
+import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** An entry of `remote_write`. */

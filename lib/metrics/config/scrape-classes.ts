@@ -2,7 +2,7 @@ import type { z } from 'zod';
 
 import type { Path } from '#lib/config/access.ts';
 import type { Reading } from '#lib/config/reading.ts';
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 
 import type { metricKeys } from './keys.ts';
 

@@ -9,9 +9,9 @@ import { sourcesOf } from '#lib/discovery/config/sources.ts';
 import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { RelabelRule } from '#lib/discovery/relabel/relabel.ts';
-import type { Access } from '#lib/model/access.ts';
-import { readsStarts } from '#lib/model/features.ts';
-import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/histogram.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { readsStarts } from '#lib/model/series/features.ts';
+import { MAX_SCHEMA, MIN_SCHEMA } from '#lib/model/series/histogram.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Labels } from '#lib/model/labels.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { parseNumber } from './number.ts';

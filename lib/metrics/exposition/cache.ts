@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { ScrapeChanges } from '#lib/metrics/tsdb/appender.ts';
 import type { Task } from '#lib/model/task.ts';
 

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { HistogramJoiner, toCustomBuckets } from './classic-histogram.ts';
 import type { ExposedSample } from './draft.ts';

@@ -1,7 +1,7 @@
-import { CUSTOM_SCHEMA, NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import { CUSTOM_SCHEMA, NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 
 import type { ExposedSample } from './draft.ts';
 import { parseNumber } from './number.ts';

@@ -1,8 +1,8 @@
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/model/features.ts';
+import { readsStarts } from '#lib/model/series/features.ts';
 
 import type { SampleLimits, SeriesSink } from './cache.ts';
 import { fitted } from './histogram-settings.ts';

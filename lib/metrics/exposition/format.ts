@@ -1,6 +1,6 @@
-import { compareLabels } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { compareLabels } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const MIN_PLAIN_EXPONENT = -4;

@@ -1,5 +1,5 @@
-import { MIN_SCHEMA, reduceResolution } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
+import { MIN_SCHEMA, reduceResolution } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 import { Rejected } from './text-key.ts';
 

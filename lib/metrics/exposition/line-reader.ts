@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { parseComment } from './comment.ts';

@@ -1,7 +1,7 @@
 import { BinaryReader } from '@bufbuild/protobuf/wire';
 
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import { isLabelName } from '#lib/model/labels.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Task } from '#lib/model/task.ts';
 import { messageOf } from '#lib/model/message-of.ts';

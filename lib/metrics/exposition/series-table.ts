@@ -1,5 +1,5 @@
-import { isSameValue } from '#lib/model/histogram.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
+import { isSameValue } from '#lib/model/series/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { AcceptedScrape, SeriesSink } from './cache.ts';

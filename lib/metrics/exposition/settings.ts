@@ -1,4 +1,4 @@
-import { MAX_SCHEMA } from '#lib/model/histogram.ts';
+import { MAX_SCHEMA } from '#lib/model/series/histogram.ts';
 
 import type { HistogramSettings } from './histogram-settings.ts';
 import { SCRAPE_PROTOCOLS } from './negotiate.ts';

@@ -2,7 +2,7 @@ import { BinaryReader } from '@bufbuild/protobuf/wire';
 
 import { readMessage } from '#lib/metrics/protobuf/message.ts';
 import type { ScrapedStart } from '#lib/metrics/tsdb/start-writer.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';

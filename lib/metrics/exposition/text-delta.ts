@@ -1,5 +1,5 @@
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
 
 import { readTail } from './line-reader.ts';
 import { parseNumber } from './number.ts';

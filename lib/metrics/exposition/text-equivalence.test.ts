@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { labelsKey } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { createExpositionCache } from './cache.ts';

@@ -1,5 +1,5 @@
-import type { Labels } from '#lib/model/labels.ts';
-import { sharedText } from '#lib/model/shared-text.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { sharedText } from '#lib/model/strings/shared-text.ts';
 
 export const LF = 0x0a;
 export const CR = 0x0d;

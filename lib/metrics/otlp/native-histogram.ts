@@ -1,5 +1,11 @@
-import { CUSTOM_SCHEMA, MAX_SCHEMA, MIN_SCHEMA, NO_BUCKETS, reduceResolution } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import {
+  CUSTOM_SCHEMA,
+  MAX_SCHEMA,
+  MIN_SCHEMA,
+  NO_BUCKETS,
+  reduceResolution,
+} from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import type { ExplicitPoint, ExponentialPoint } from './request.ts';
 

@@ -1,12 +1,12 @@
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/model/features.ts';
-import { formatPlain } from '#lib/model/format-value.ts';
+import { readsStarts } from '#lib/model/series/features.ts';
+import { formatPlain } from '#lib/model/series/format-value.ts';
 
 import { labelName, metricName, unitName } from './names.ts';
 import type { Naming } from './names.ts';

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 
-import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
+import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 import { HistogramMessage } from './native-histogram.ts';
 import type { HistogramPart } from './native-histogram.ts';

@@ -1,7 +1,7 @@
 import type { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
 
-import { CUSTOM_SCHEMA, MAX_SCHEMA, MIN_SCHEMA, reduceResolution } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import { CUSTOM_SCHEMA, MAX_SCHEMA, MIN_SCHEMA, reduceResolution } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import { readCount, readList, readMessage } from './message.ts';
 

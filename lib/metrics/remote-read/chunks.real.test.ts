@@ -4,11 +4,11 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
-import { formatValue } from '#lib/model/format-value.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { chunksOf } from './chunks.ts';

@@ -1,7 +1,7 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { spansOf } from '../remote-write/encode-histogram.ts';

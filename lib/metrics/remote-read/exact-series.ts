@@ -1,9 +1,9 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
 import { writeLabels } from '#lib/metrics/remote-write/encode-request.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 const SPECIAL = /[\\.+*?()|[\]{}^$]/g;
 

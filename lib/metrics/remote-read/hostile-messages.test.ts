@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Matcher } from '#lib/model/matcher.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { decodeReadRequest, decodeReadResponse, encodeReadRequest, encodeReadResponse } from './messages.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { decodeReadResponse, encodeReadResponse } from './messages.ts';

@@ -2,10 +2,10 @@ import { BinaryReader, BinaryWriter } from '@bufbuild/protobuf/wire';
 
 import { encodeWriteRequest, writeLabels } from '#lib/metrics/remote-write/encode-request.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
-import { compareLabels } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { compareLabels } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

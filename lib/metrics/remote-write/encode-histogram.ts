@@ -1,6 +1,6 @@
 import type { BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const [VARINT, BITS_64, BYTES] = [0, 1, 2];

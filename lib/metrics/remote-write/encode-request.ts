@@ -1,9 +1,9 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { writeHistogram } from './encode-histogram.ts';
 import { FIELDS, HISTOGRAM_START, SAMPLE_START } from './write-request.ts';

@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { WrittenBefore } from '#lib/metrics/tsdb/ordered-writes.ts';
 
 const MIN_SLOTS = 1024;

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { encodeWriteRequest } from './encode-request.ts';

@@ -4,13 +4,13 @@ import type { WireType } from '@bufbuild/protobuf/wire';
 import { readList, readMessage } from '#lib/metrics/protobuf/message.ts';
 import { HistogramMessage } from '#lib/metrics/protobuf/native-histogram.ts';
 import type { HistogramPart } from '#lib/metrics/protobuf/native-histogram.ts';
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import { isLabelName } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/model/features.ts';
+import { readsStarts } from '#lib/model/series/features.ts';
 
 /** A series with everything that was written to it. */
 export interface WrittenSeries extends SeriesPoints {

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 import { gzipSync } from 'node:zlib';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createUndiciClient } from './client.ts';

@@ -1,8 +1,8 @@
 import type { Dispatcher } from 'undici';
 
-import type { Access } from '#lib/model/access.ts';
-import { needsHandshake } from '#lib/model/certificate.ts';
-import type { Expiries } from '#lib/model/certificate.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { needsHandshake } from '#lib/model/targets/certificate.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

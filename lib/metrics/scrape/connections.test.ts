@@ -8,8 +8,8 @@ import { gzipSync } from 'node:zlib';
 
 import fc from 'fast-check';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createUndiciClient } from './client.ts';

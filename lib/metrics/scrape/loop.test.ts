@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 

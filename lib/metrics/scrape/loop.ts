@@ -2,7 +2,7 @@ import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createWheel, createWheelTimer, Timer } from '#lib/runtime/wheel.ts';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { formatValue } from '#lib/model/format-value.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
 import { printLabels } from '#lib/query/promql/label-set.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 

@@ -1,6 +1,6 @@
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Task } from '#lib/model/task.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { writeJsonLog } from '#lib/runtime/json-log.ts';
 

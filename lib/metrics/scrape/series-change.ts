@@ -1,5 +1,5 @@
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { HttpResult } from './client.ts';

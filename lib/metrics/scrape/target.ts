@@ -6,13 +6,13 @@ import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import { acceptHeader, chooseFormat } from '#lib/metrics/exposition/negotiate.ts';
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
-import { CERTIFICATE_METRIC } from '#lib/model/certificate.ts';
-import type { Expiries } from '#lib/model/certificate.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import { describeBody } from '#lib/runtime/network/describe-response.ts';
 
 import type { ScrapeJob } from '../config/scrape-jobs.ts';

@@ -1,6 +1,6 @@
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { hasFeature } from '#lib/model/features.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
 
 /** The endings of a family's series, for types with several series. */
 const PART = /_(?:bucket|sum|count|total|created|info)$/;

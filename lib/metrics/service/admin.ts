@@ -1,5 +1,5 @@
 import type { Samples } from '#lib/metrics/service/samples.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 import type { SampleStorePeer } from '../storage/store-peer.ts';

@@ -3,10 +3,10 @@ import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { StoredSeries } from '#lib/metrics/tsdb/series-index.ts';
 import { compileTombs } from '#lib/metrics/tsdb/tomb.ts';
 import { MAX_INTERVAL_MS, uncovered } from '#lib/metrics/tsdb/uncovered.ts';
-import type { ImportCounts } from '#lib/model/history-import.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import type { ImportCounts } from '#lib/model/series/history-import.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -2,11 +2,15 @@ import pLimit from 'p-limit';
 
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { isInBounds } from '#lib/metrics/tsdb/ordered-writes.ts';
-import { ImportProgressSchema, MAX_IMPORT_BYTES, NOTHING_IMPORTED } from '#lib/model/history-import.ts';
-import type { ImportCounts, ImportProgress, ImportStatus } from '#lib/model/history-import.ts';
-import { labelsKey } from '#lib/model/labels.ts';
+import {
+  ImportProgressSchema,
+  MAX_IMPORT_BYTES,
+  NOTHING_IMPORTED,
+} from '#lib/model/series/history-import.ts';
+import type { ImportCounts, ImportProgress, ImportStatus } from '#lib/model/series/history-import.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { runSync } from '#lib/model/task.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { createPastService, numbersAt } from './past-numbers.ts';
 import { createSamples } from './samples.ts';

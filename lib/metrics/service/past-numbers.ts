@@ -1,6 +1,6 @@
-import type { Labels } from '#lib/model/labels.ts';
-import type { ClusterId, NodeId } from '#lib/model/node.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { SelectSeries } from './samples.ts';

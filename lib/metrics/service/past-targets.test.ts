@@ -5,7 +5,7 @@ import { runSync } from '#lib/model/task.ts';
 import { Registry } from 'prom-client';
 
 import type { Event } from '#lib/model/event.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { EventFilter, StateReader } from '#lib/storage/state/state-store.ts';
 

@@ -1,7 +1,7 @@
 import type { Event } from '#lib/model/event.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 

@@ -8,7 +8,7 @@ import { uncompress } from 'snappy';
 import { loadConfig } from '#lib/settings/load.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { runSync } from '#lib/model/task.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { pause, systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 

@@ -5,7 +5,7 @@ import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts'
 import type { SentSeries, WriteVersion } from '#lib/metrics/remote-write/write-request.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 

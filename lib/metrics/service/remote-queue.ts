@@ -2,9 +2,9 @@ import { z } from 'zod';
 
 import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
-import { hasFeature } from '#lib/model/features.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';

@@ -7,9 +7,9 @@ import { test } from 'node:test';
 
 import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
-import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { openSampleReader } from '../storage/reader.ts';

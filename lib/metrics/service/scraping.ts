@@ -2,8 +2,8 @@ import { Counter } from 'prom-client';
 import type { Registry } from 'prom-client';
 
 import type { NewEvent } from '#lib/model/event.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import { runSync } from '#lib/model/task.ts';
 import { evalInstant, evalRange, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';

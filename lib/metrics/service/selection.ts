@@ -6,12 +6,12 @@ import { mergeRuns } from '#lib/metrics/tsdb/merge.ts';
 import { RefSet } from '#lib/metrics/tsdb/ref-set.ts';
 import type { SeriesInfo } from '#lib/metrics/tsdb/series-index.ts';
 import { compileTombs, remaining } from '#lib/metrics/tsdb/tomb.ts';
-import type { FoundSeries } from '#lib/model/found-series.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { SampleColumns } from '#lib/model/points.ts';
-import type { LookbackSteps, SampleSpan } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { FoundSeries } from '#lib/model/series/found-series.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { LookbackSteps, SampleSpan } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { SampleReader } from '../storage/reader.ts';

@@ -1,9 +1,9 @@
 import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';
 import type { SeriesInfo } from '#lib/metrics/tsdb/series-index.ts';
 import { isStartName, ownerLabels, ownerName, startName } from '#lib/metrics/tsdb/start-series.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import { columnsOf, SampleColumns } from '#lib/model/points.ts';
-import type { StartLookup } from '#lib/model/sample.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import { columnsOf, SampleColumns } from '#lib/model/series/points.ts';
+import type { StartLookup } from '#lib/model/series/sample.ts';
 
 import type { Found, SelectedSeries } from './selection.ts';
 

@@ -5,8 +5,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { enableFeatures } from '#lib/model/features.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import {

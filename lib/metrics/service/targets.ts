@@ -4,9 +4,9 @@ import type { Relabel, RelabelRule, RelabelStep } from '#lib/discovery/relabel/r
 import type { HistogramSettings } from '#lib/metrics/exposition/histogram-settings.ts';
 import type { ExpositionSettings } from '#lib/metrics/exposition/settings.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
-import { parseScrapeAddress } from '#lib/model/host-port.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { isPublicParameter, maskQuery, SECRET } from '#lib/model/secret.ts';
+import { parseScrapeAddress } from '#lib/model/targets/host-port.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { isPublicParameter, maskQuery, SECRET } from '#lib/model/rights/secret.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 
 import type { MetricsConfig } from '../config/config.ts';

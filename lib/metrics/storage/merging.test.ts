@@ -7,7 +7,7 @@ import { test, type TestContext } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Sample } from '#lib/model/sample.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { encodePage } from '../tsdb/page.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-import { SampleColumns } from '#lib/model/points.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';

@@ -8,9 +8,9 @@ import { Worker } from 'node:worker_threads';
 
 import fc from 'fast-check';
 
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import type { StoredExemplar } from '../tsdb/exemplars.ts';

@@ -7,9 +7,9 @@ import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import { SampleColumns } from '#lib/model/points.ts';
-import type { SampleSpan } from '#lib/model/points.ts';
-import { tooManySamples } from '#lib/model/query-error.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { SampleSpan } from '#lib/model/series/points.ts';
+import { tooManySamples } from '#lib/model/series/query-error.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 import { createDamages } from '#lib/storage/damages.ts';

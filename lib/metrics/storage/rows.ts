@@ -2,7 +2,7 @@ import type { DatabaseSync } from 'node:sqlite';
 
 import { z } from 'zod';
 
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import type { StoredSeries } from '../tsdb/series-index.ts';
 import type { Tomb } from '../tsdb/tomb.ts';

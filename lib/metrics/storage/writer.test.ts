@@ -5,8 +5,8 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { test, type TestContext } from 'node:test';
 
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { compileMatchers } from '../tsdb/matcher.ts';

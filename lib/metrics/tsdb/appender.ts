@@ -1,10 +1,10 @@
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import { withSharedLists } from '#lib/model/histogram.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesBatch, SeriesPoints } from '#lib/model/sample.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import { withSharedLists } from '#lib/model/series/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesBatch, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readsStarts } from '#lib/model/features.ts';
+import { readsStarts } from '#lib/model/series/features.ts';
 
 import { ValuesByRef } from './by-ref.ts';
 import type { Segments } from './segments.ts';

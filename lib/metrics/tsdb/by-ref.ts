@@ -1,4 +1,4 @@
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
 
 const PAGE_BITS = 12;
 const PAGE_SIZE = 2 ** PAGE_BITS;

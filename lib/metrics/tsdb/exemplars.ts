@@ -1,8 +1,8 @@
-import type { Exemplar } from '#lib/model/exemplar.ts';
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Exemplar } from '#lib/model/series/exemplar.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** An exemplar with its time. */

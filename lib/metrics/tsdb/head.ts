@@ -1,4 +1,4 @@
-import type { SampleColumns } from '#lib/model/points.ts';
+import type { SampleColumns } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createAppenders } from './appender.ts';

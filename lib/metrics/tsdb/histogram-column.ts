@@ -1,5 +1,5 @@
-import { CUSTOM_SCHEMA, hasSameLayout } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import { CUSTOM_SCHEMA, hasSameLayout } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import type { Reader, Writer } from './byte-stream.ts';
 import { readValues, writeValues } from './value-column.ts';

@@ -1,4 +1,4 @@
-import type { Histogram } from '#lib/model/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 import type { Reader, Writer } from './byte-stream.ts';
 import { readHistograms, writeHistograms } from './histogram-column.ts';

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** Secret, so that no target can make up many label sets with the same hash. */
 const SEED = randomInt(2 ** 30);

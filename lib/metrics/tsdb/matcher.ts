@@ -1,7 +1,7 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { isStartName } from './start-series.ts';
 

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { columnsOf, SampleColumns } from '#lib/model/points.ts';
-import type { LookbackSteps } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { columnsOf, SampleColumns } from '#lib/model/series/points.ts';
+import type { LookbackSteps } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { mergeRuns } from './merge.ts';
 import { decodeRefs, encodeRefs } from './refs.ts';

@@ -1,4 +1,4 @@
-import type { Sample } from '#lib/model/sample.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 /** Whether a run continues past a time: it has a value before it and another sample after it. */
 const goesOn = (run: readonly Sample[], next: number): boolean => {

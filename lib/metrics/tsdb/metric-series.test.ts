@@ -3,9 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { labelOf } from '#lib/model/labels.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { compileMatchers } from './matcher.ts';
 import { SeriesIndex } from './series-index.ts';

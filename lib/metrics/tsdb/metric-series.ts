@@ -1,4 +1,4 @@
-import { labelOf } from '#lib/model/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
 
 import type { LabelTest } from './matcher.ts';
 import type { SeriesInfo } from './series-index.ts';

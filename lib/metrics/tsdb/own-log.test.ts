@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { SampleBuffer } from '#lib/model/points.ts';
+import { SampleBuffer } from '#lib/model/series/points.ts';
 
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { OwnLog } from './own-log.ts';

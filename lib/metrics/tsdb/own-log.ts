@@ -1,5 +1,5 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { SampleBuffer } from '#lib/model/points.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { SampleBuffer } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { EntriesByRef } from './by-ref.ts';

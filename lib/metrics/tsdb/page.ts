@@ -1,8 +1,8 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
-import type { Histogram } from '#lib/model/histogram.ts';
-import { columnsOf, PointColumns, SampleColumns } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import { columnsOf, PointColumns, SampleColumns } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { Reader, Writer } from './byte-stream.ts';
 import { changesIn, readChanges, writeChanges } from './change-column.ts';

@@ -1,6 +1,6 @@
 import { zstdDecompressSync } from 'node:zlib';
 
-import { PointColumns, SampleColumns } from '#lib/model/points.ts';
+import { PointColumns, SampleColumns } from '#lib/model/series/points.ts';
 
 import { Reader } from './byte-stream.ts';
 import { crc32c } from './crc32c.ts';

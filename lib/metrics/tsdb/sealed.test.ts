@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { Sample } from '#lib/model/sample.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { createHead } from './head.ts';
 import { compileMatchers } from './matcher.ts';

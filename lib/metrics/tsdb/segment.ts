@@ -1,5 +1,5 @@
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
-import type { SampleBuffer } from '#lib/model/points.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
+import type { SampleBuffer } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { refsOfAny, ValuesByRef } from './by-ref.ts';

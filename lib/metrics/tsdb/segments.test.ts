@@ -3,9 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { CUSTOM_SCHEMA, isSameValue } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram, SampleValue } from '#lib/model/histogram.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { CUSTOM_SCHEMA, isSameValue } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram, SampleValue } from '#lib/model/series/histogram.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { createHead } from './head.ts';
 import { decodeChanges, encodeChanges } from './journal.ts';

@@ -1,6 +1,6 @@
-import type { SampleValue } from '#lib/model/histogram.ts';
-import { SampleBuffer, SampleColumns } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import { SampleBuffer, SampleColumns } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ValuesByRef } from './by-ref.ts';

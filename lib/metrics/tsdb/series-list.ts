@@ -1,6 +1,6 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { Reader, Writer } from './byte-stream.ts';
 import type { StoredSeries } from './series-index.ts';

@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 /** Names that begin with two underscores are reserved in Prometheus, too. */
 const PREFIX = '__start__:';

@@ -1,9 +1,9 @@
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { hasFeature } from '#lib/model/features.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
 
 import { isInBounds, valueOf } from './ordered-writes.ts';
 import type { OrderedWrites } from './ordered-writes.ts';

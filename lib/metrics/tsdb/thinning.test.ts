@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { columnsOf } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { columnsOf } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 import { heldAtSteps, thinned } from './thinning.ts';
 

@@ -1,5 +1,5 @@
-import { SampleColumns } from '#lib/model/points.ts';
-import type { SampleSpan } from '#lib/model/points.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { SampleSpan } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The windows of thinned samples. Their blocks have this place in the list as `tier`; 0 has all samples. */

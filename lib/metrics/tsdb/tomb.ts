@@ -1,12 +1,12 @@
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { compileMatchers } from './matcher.ts';
 import { ownerName } from './start-series.ts';
-import { columnsOf } from '#lib/model/points.ts';
-import type { SampleColumns } from '#lib/model/points.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import { columnsOf } from '#lib/model/series/points.ts';
+import type { SampleColumns } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 
 /** Samples that were deleted, but may still be on disk and in memory: those in `[from, to]` of all matching series. */
 export interface Tomb {

@@ -1,4 +1,4 @@
-import type { Sample } from '#lib/model/sample.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Samples that are further apart always have a gap between them. */

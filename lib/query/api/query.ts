@@ -16,7 +16,7 @@ import {
 import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
 import { parseQuery } from '#lib/http/query.ts';
 import type { Parameters, Parsed } from '#lib/http/query.ts';
-import { formatInstant, formatValue } from '#lib/model/format-value.ts';
+import { formatInstant, formatValue } from '#lib/model/series/format-value.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { labelsJson } from '../promql/json.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { ApiError } from '#lib/http/prometheus/envelope.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { parsePromql, PromqlError, selectorError } from '../promql/promql.ts';
 

@@ -9,7 +9,7 @@ import { prometheusRoute, withForm } from '#lib/http/prometheus/route.ts';
 import { parseQuery } from '#lib/http/query.ts';
 import { queryOf } from '#lib/http/request.ts';
 import type { Route } from '#lib/http/route.ts';
-import { compareLabels, isLabelName } from '#lib/model/labels.ts';
+import { compareLabels, isLabelName } from '#lib/model/series/labels.ts';
 
 import { labelsJson } from '../promql/json.ts';
 import { NamedSelectorsSchema, SelectorsSchema } from './selectors.ts';

@@ -1,6 +1,6 @@
 import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
-import { formatPlain } from '#lib/model/format-value.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { formatPlain } from '#lib/model/series/format-value.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { chainOf, isSetOp } from '../promql/ast.ts';
 import type { DurationExpr, Expr, TimeShift, ValueType, VectorSelector } from '../promql/ast.ts';

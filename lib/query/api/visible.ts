@@ -2,7 +2,7 @@ import 'server-only';
 
 import { principal } from '#lib/http/principal.ts';
 import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { parsePromql, printExpr, PromqlError, restrictExpr } from '../promql/promql.ts';
 

@@ -1,7 +1,7 @@
-import { formatGeneral, formatPlain } from '#lib/model/format-value.ts';
-import { isLabelName } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { formatGeneral, formatPlain } from '#lib/model/series/format-value.ts';
+import { isLabelName } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

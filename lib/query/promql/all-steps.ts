@@ -1,4 +1,4 @@
-import type { PointColumns } from '#lib/model/points.ts';
+import type { PointColumns } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { meanOf, sumOf } from './kahan.ts';

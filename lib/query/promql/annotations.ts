@@ -1,4 +1,4 @@
-import { formatGeneral, formatTwoDigits } from '#lib/model/format-value.ts';
+import { formatGeneral, formatTwoDigits } from '#lib/model/series/format-value.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Place } from './ast.ts';

@@ -1,6 +1,6 @@
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 /**
  * The position of a node in the query. `from` and `to` count UTF-16 units. Line and column start at 1 and count

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { enableFeatures } from '#lib/model/features.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
 import { arraySamples } from './contract.ts';
 import { keyOf, printLabels } from './label-set.ts';

@@ -1,8 +1,8 @@
-import { hasFeature } from '#lib/model/features.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import type { Annotations } from './annotations.ts';

@@ -1,4 +1,4 @@
-import type { Histogram } from '#lib/model/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 /**
  * The bounds of schema 8 between 1/2 and 1. Every other one is a bound of schema 7, and so on. They are those of

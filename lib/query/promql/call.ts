@@ -1,4 +1,4 @@
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -1,5 +1,5 @@
-import type { Labels } from '#lib/model/labels.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

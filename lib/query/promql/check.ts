@@ -1,5 +1,5 @@
-import { hasFeature } from '#lib/model/features.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
 
 import {
   chainOf,

@@ -1,8 +1,8 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { matcherTest } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
 import type { Queryable } from './value.ts';
 
 /** Samples in plain arrays, for the tests of queries. */

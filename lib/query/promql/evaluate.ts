@@ -1,5 +1,5 @@
-import type { Labels } from '#lib/model/labels.ts';
-import type { PointColumns } from '#lib/model/points.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { PointColumns } from '#lib/model/series/points.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
 
-import { enableFeatures } from '#lib/model/features.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 
 import { arraySamples } from './contract.ts';
 import { evalInstant, parsePromql, PromqlError } from './promql.ts';

@@ -1,4 +1,4 @@
-import type { Histogram } from '#lib/model/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { indexOrLast } from './extended-range.ts';

@@ -1,8 +1,8 @@
-import { hasFeature } from '#lib/model/features.ts';
-import { formatPlain } from '#lib/model/format-value.ts';
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import { formatPlain } from '#lib/model/series/format-value.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 
 import { invalidQuantile, invalidStrategy, notCounterType, possibleNonCounter } from './annotations.ts';
 import { type Expr, unwrapParens } from './ast.ts';

@@ -1,5 +1,5 @@
-import type { Labels } from '#lib/model/labels.ts';
-import { labelOf } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
 
 import { keyOf, omitLabels, pickLabels, withoutName } from './label-set.ts';
 

@@ -1,6 +1,6 @@
-import { hasFeature } from '#lib/model/features.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import { boundsReconciled, histogramIgnored, MIXED_AGGREGATION, mixedBuckets } from './annotations.ts';

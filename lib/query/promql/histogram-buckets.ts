@@ -1,5 +1,5 @@
-import { formatGeneral, formatValue } from '#lib/model/format-value.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
+import { formatGeneral, formatValue } from '#lib/model/series/format-value.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 import { upperBound } from './bucket-bounds.ts';
 

@@ -1,4 +1,4 @@
-import type { Histogram } from '#lib/model/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
 
 import { bucketsOf, shareBelow, type NativeBucket } from './histogram-buckets.ts';
 import { addTo, type CompensatedSum } from './kahan.ts';

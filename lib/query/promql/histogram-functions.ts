@@ -1,7 +1,7 @@
-import { hasFeature } from '#lib/model/features.ts';
-import { formatGeneral } from '#lib/model/format-value.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import { formatGeneral } from '#lib/model/series/format-value.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import {

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { CUSTOM_SCHEMA, isSameHistogram } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import { CUSTOM_SCHEMA, isSameHistogram } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import { combined, divided, isReset, multiplied } from './histogram-math.ts';
 

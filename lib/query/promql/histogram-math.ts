@@ -1,5 +1,5 @@
-import { hasSameBounds, NO_BUCKETS, reduceResolution } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import { hasSameBounds, NO_BUCKETS, reduceResolution } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import { upperBound } from './bucket-bounds.ts';
 

@@ -1,6 +1,6 @@
-import { formatGeneral } from '#lib/model/format-value.ts';
-import { CUSTOM_SCHEMA } from '#lib/model/histogram.ts';
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import { formatGeneral } from '#lib/model/series/format-value.ts';
+import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import { combined } from './histogram-math.ts';
 

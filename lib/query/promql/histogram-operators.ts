@@ -1,5 +1,5 @@
-import { isSameHistogram } from '#lib/model/histogram.ts';
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
+import { isSameHistogram } from '#lib/model/series/histogram.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
 
 import { boundsReconciled, incompatibleBuckets, incompatibleTypes } from './annotations.ts';
 import type { BinaryOp } from './ast.ts';

@@ -1,4 +1,4 @@
-import type { Buckets, Histogram } from '#lib/model/histogram.ts';
+import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 
 import { negativeBuckets, positiveBuckets, shareBelow, type NativeBucket } from './histogram-buckets.ts';
 

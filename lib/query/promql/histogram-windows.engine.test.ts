@@ -3,10 +3,10 @@ import { afterEach, beforeEach, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { enableFeatures } from '#lib/model/features.ts';
-import { NO_BUCKETS } from '#lib/model/histogram.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
 import { arraySamples } from './contract.ts';
 import { evalRange, parsePromql } from './promql.ts';

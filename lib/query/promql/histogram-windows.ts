@@ -1,5 +1,5 @@
-import { isSameValue, reduceResolution } from '#lib/model/histogram.ts';
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
+import { isSameValue, reduceResolution } from '#lib/model/series/histogram.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import {

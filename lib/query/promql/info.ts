@@ -1,8 +1,8 @@
-import { labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import {

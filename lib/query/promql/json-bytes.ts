@@ -1,5 +1,5 @@
-import { formatInstant, formatValue, isSpecial } from '#lib/model/format-value.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { formatInstant, formatValue, isSpecial } from '#lib/model/series/format-value.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Most responses are small. Each further piece of a response is larger. */

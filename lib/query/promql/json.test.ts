@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { PointColumns } from '#lib/model/points.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { queryJson } from './json.ts';

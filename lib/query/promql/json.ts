@@ -1,7 +1,7 @@
-import { formatInstant, formatPlain, formatValue } from '#lib/model/format-value.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { PointColumns } from '#lib/model/points.ts';
+import { formatInstant, formatPlain, formatValue } from '#lib/model/series/format-value.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { PointColumns } from '#lib/model/series/points.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -1,8 +1,8 @@
-import { compileCaptures, expand } from '#lib/model/captures.ts';
-import type { Captures } from '#lib/model/captures.ts';
-import { compareLabels, isLabelName, labelOf } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { compileCaptures, expand } from '#lib/model/strings/captures.ts';
+import type { Captures } from '#lib/model/strings/captures.ts';
+import { compareLabels, isLabelName, labelOf } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 
 import { SORT_IN_RANGE } from './annotations.ts';
 import type { VectorFunction, VectorInput } from './call.ts';

@@ -1,6 +1,6 @@
-import { hasFeature } from '#lib/model/features.ts';
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { quoteText } from './go-quote.ts';
 

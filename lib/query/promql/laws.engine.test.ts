@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { FROM, makeDataSet, TO } from '#bench/promql/data-set.ts';
 import { QueryGenerator } from '#bench/promql/generator.ts';
 import { Random } from '#bench/random.ts';
-import { enableFeatures } from '#lib/model/features.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';

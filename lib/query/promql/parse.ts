@@ -8,7 +8,7 @@ import { lex, type Token } from './lex.ts';
 import { MAX_DEPTH, TOO_DEEP } from './node.ts';
 import { createPlacer } from './place.ts';
 import { plainText } from './plain-text.ts';
-import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';
+import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
 import { syntaxError } from './syntax-error.ts';
 import { readExpr } from './tree.ts';
 

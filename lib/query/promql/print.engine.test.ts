@@ -5,7 +5,7 @@ import fc from 'fast-check';
 
 import { QueryGenerator } from '#bench/promql/generator.ts';
 import { Random } from '#bench/random.ts';
-import { enableFeatures, PROMQL_FEATURES } from '#lib/model/features.ts';
+import { enableFeatures, PROMQL_FEATURES } from '#lib/model/series/features.ts';
 
 import { parsePromql, prettyExpr, printExpr, PromqlError } from './promql.ts';
 import { withoutPlaces } from './testdata/without-places.ts';

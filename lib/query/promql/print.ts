@@ -1,5 +1,5 @@
-import { formatGeneral, formatPlain } from '#lib/model/format-value.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { formatGeneral, formatPlain } from '#lib/model/series/format-value.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { chainOf } from './ast.ts';

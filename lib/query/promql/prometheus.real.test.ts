@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { formatValue } from '#lib/model/format-value.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';

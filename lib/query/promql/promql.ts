@@ -1,6 +1,6 @@
 /** PromQL: parses, checks, evaluates and prints queries. */
 export { PromqlError } from './error.ts';
-export { PromqlEvalError } from '#lib/model/query-error.ts';
+export { PromqlEvalError } from '#lib/model/series/query-error.ts';
 export { parsePromql } from './parse.ts';
 export { prettyExpr } from './pretty.ts';
 export { printExpr } from './print.ts';

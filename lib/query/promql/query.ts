@@ -1,7 +1,7 @@
-import { compareLabels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { PointColumns } from '#lib/model/points.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import { compareLabels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import { runSync } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';

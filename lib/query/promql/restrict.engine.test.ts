@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { QueryGenerator } from '#bench/promql/generator.ts';
 import { Random } from '#bench/random.ts';
-import { enableFeatures, PROMQL_FEATURES } from '#lib/model/features.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { enableFeatures, PROMQL_FEATURES } from '#lib/model/series/features.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { parsePromql, printExpr, PromqlError, restrictExpr, selectorsIn } from './promql.ts';
 

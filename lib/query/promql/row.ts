@@ -1,7 +1,7 @@
-import type { Histogram, SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PointColumns } from '#lib/model/points.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
+import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { enableFeatures } from '#lib/model/features.ts';
-import { formatValue } from '#lib/model/format-value.ts';
-import type { SampleValue } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Point } from '#lib/model/points.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
+import type { SampleValue } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Point } from '#lib/model/series/points.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import { parseDuration, type Ms } from '#lib/model/time.ts';
 
 import { arraySamples } from './contract.ts';

@@ -1,8 +1,8 @@
-import type { FoundSeries } from '#lib/model/found-series.ts';
-import { SampleColumns } from '#lib/model/points.ts';
-import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
-import { PromqlEvalError } from '#lib/model/query-error.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { FoundSeries } from '#lib/model/series/found-series.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { LookbackSteps, PointColumns } from '#lib/model/series/points.ts';
+import { PromqlEvalError } from '#lib/model/series/query-error.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import {

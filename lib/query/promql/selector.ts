@@ -12,9 +12,9 @@ import type {
 import { durationMs, fold, isConstant } from './duration.ts';
 import { PromqlError } from './error.ts';
 import { MAX_SECONDS, readNumber } from './literal.ts';
-import { compileRegex } from '#lib/model/regex.ts';
+import { compileRegex } from '#lib/model/strings/regex.ts';
 import { childrenOf, failAt, placeOfNode, required, stringAt, textOf, type Source } from './node.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 const MAX_INSTANT_MS = 2 ** 63;
 

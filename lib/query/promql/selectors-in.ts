@@ -1,4 +1,4 @@
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 
 import { chainOf, type Expr } from './ast.ts';
 

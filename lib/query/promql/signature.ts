@@ -1,4 +1,4 @@
-import { hasFeature } from '#lib/model/features.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
 
 import type { ValueType } from './ast.ts';
 

@@ -1,6 +1,6 @@
-import { hasFeature } from '#lib/model/features.ts';
-import { PointColumns } from '#lib/model/points.ts';
-import type { StartLookup } from '#lib/model/sample.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
+import type { StartLookup } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { type Call, type VectorSelector, unwrapParens } from './ast.ts';

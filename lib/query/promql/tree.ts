@@ -1,6 +1,6 @@
 import type { SyntaxNode } from '@lezer/common';
 
-import { hasFeature } from '#lib/model/features.ts';
+import { hasFeature } from '#lib/model/series/features.ts';
 
 import type { AggregateOp, Expr, NumberLiteral, StringLiteral } from './ast.ts';
 import { quoteText } from './go-quote.ts';

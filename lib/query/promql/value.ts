@@ -1,8 +1,8 @@
-import type { FoundSeries } from '#lib/model/found-series.ts';
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import type { LookbackSteps, PointColumns } from '#lib/model/points.ts';
+import type { FoundSeries } from '#lib/model/series/found-series.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import type { LookbackSteps, PointColumns } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Expr } from './ast.ts';

@@ -1,7 +1,7 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { PointColumns } from '#lib/model/points.ts';
-import type { StartLookup } from '#lib/model/sample.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { PointColumns } from '#lib/model/series/points.ts';
+import type { StartLookup } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { VectorSelector } from './ast.ts';

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { enableFeatures } from '#lib/model/features.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { arraySamples } from './contract.ts';

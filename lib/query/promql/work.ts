@@ -1,6 +1,6 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { tooManySamples } from '#lib/model/query-error.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { tooManySamples } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 
 /** Processing this many samples takes well under a millisecond. */

@@ -7,8 +7,8 @@ import { test } from 'node:test';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
-import { enableFeatures } from '#lib/model/features.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';

@@ -7,10 +7,10 @@ import {
   encodeReadResponse,
 } from '#lib/metrics/remote-read/messages.ts';
 import type { ReadQuery, ReadResponse } from '#lib/metrics/remote-read/messages.ts';
-import type { SeriesPoints } from '#lib/model/sample.ts';
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Point } from '#lib/model/points.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Point } from '#lib/model/series/points.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Expr } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
@@ -22,8 +22,8 @@ import {
   rangeQuery,
   selectedRanges,
 } from '#lib/query/promql/promql.ts';
-import { matcherTest } from '#lib/model/matcher.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import { matcherTest } from '#lib/model/series/matcher.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { HeadStats } from '#lib/metrics/service/head-stats.ts';
 import type { EvalOptions, Queryable, QueryResult, QueryValue } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -42,7 +42,7 @@ import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 import type { SeriesExemplars } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
 import type { Selection } from '#lib/metrics/service/selection.ts';
-import { compareNaturally } from '#lib/model/natural.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 
 type Selectors = readonly (readonly Matcher[])[];
 

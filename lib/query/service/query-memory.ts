@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 
-import { tooManySamples } from '#lib/model/query-error.ts';
+import { tooManySamples } from '#lib/model/series/query-error.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { EvalOptions } from '#lib/query/promql/value.ts';
 

@@ -1,6 +1,6 @@
 import { writeJsonLog } from '#lib/runtime/json-log.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { formatInstant } from '#lib/model/format-value.ts';
+import { formatInstant } from '#lib/model/series/format-value.ts';
 import type { WorkDone } from '#lib/query/promql/work.ts';
 
 type Mark = 'asked' | 'begin' | 'evaluate' | 'sort' | 'end';

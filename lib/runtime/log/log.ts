@@ -4,7 +4,7 @@ import { BroadcastChannel, setEnvironmentData } from 'node:worker_threads';
 import pino from 'pino';
 import type { Logger } from 'pino';
 
-import { SECRET } from '#lib/model/secret.ts';
+import { SECRET } from '#lib/model/rights/secret.ts';
 
 import { captureConsole, LOG_KEY } from './console.ts';
 import type { LogEntry } from './console.ts';

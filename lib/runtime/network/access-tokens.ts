@@ -13,7 +13,7 @@ import {
 import type { ClientAuth, TokenEndpointResponse } from 'oauth4webapi';
 import type { Dispatcher } from 'undici';
 
-import type { Access, Assertion, OAuth2 } from '#lib/model/access.ts';
+import type { Access, Assertion, OAuth2 } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 

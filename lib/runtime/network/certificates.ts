@@ -2,8 +2,8 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { DetailedPeerCertificate } from 'node:tls';
 
-import type { Access } from '#lib/model/access.ts';
-import type { Expiries } from '#lib/model/certificate.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
 
 /** A root is its own issuer, so a chain has no end. */
 const MAX_CHAIN = 10;

@@ -7,8 +7,8 @@ import { connect as connectTls } from 'node:tls';
 
 import { Agent, buildConnector } from 'undici';
 
-import { OPEN_ACCESS, tlsOptions } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS, tlsOptions } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 

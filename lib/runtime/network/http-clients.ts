@@ -1,8 +1,8 @@
 import { Client, interceptors, Pool, ProxyAgent } from 'undici';
 import type { buildConnector, Dispatcher } from 'undici';
 
-import { tlsOptions } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { tlsOptions } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { createCertificates } from './certificates.ts';

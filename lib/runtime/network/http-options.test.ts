@@ -9,7 +9,7 @@ import { after, test } from 'node:test';
 
 import { jwtVerify } from 'jose';
 
-import type { Access, HttpOptions } from '#lib/model/access.ts';
+import type { Access, HttpOptions } from '#lib/model/targets/access.ts';
 
 import { createConnector } from './connector.ts';
 import { proxyFor } from './proxy.ts';

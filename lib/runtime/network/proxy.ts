@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 
-import type { Proxy } from '#lib/model/access.ts';
+import type { Proxy } from '#lib/model/targets/access.ts';
 
 const familyOf = (ip: string): 'ipv4' | 'ipv6' => (isIP(ip) === 6 ? 'ipv6' : 'ipv4');
 

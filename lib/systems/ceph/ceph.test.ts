@@ -10,8 +10,8 @@ import { evaluateAll } from '#lib/consensus/rules.ts';
 import type { JsonValue } from '#lib/consensus/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/probe.ts';
-import { isMembers, isPeers } from '#lib/model/reading.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { ceph } from './ceph.ts';

@@ -5,8 +5,8 @@ import { describe, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import type { NodeState } from '#lib/model/node.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 
 import { bodyOf } from '#lib/consensus/body.ts';
 import { growthOf, quantileOf } from '#lib/consensus/performance.ts';

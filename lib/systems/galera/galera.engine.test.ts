@@ -8,8 +8,8 @@ import type { JsonValue } from '#lib/consensus/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { ProbeTarget } from '#lib/model/probe.ts';
-import { isPeers } from '#lib/model/reading.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { galera } from './galera.ts';

@@ -1,5 +1,5 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { sinceRise } from '../series-source.ts';
 import type { SeriesSource } from '../series-source.ts';

@@ -1,4 +1,4 @@
-import type { BuiltinRule } from '#lib/model/builtin-rule.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 
 import { tested } from '../tested-rule.ts';
 

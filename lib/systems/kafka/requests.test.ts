@@ -8,9 +8,9 @@ import { Writer } from '@platformatic/kafka';
 
 import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
-import type { KafkaRequest, ProbeAnswer } from '#lib/model/probe.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import type { KafkaRequest, ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from '../service/probers.ts';

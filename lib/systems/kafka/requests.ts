@@ -1,6 +1,6 @@
 import type { Connection } from '@platformatic/kafka';
 
-import type { KafkaRequest } from '#lib/model/probe.ts';
+import type { KafkaRequest } from '#lib/model/targets/probe.ts';
 
 import { createConsumerGroupList } from './consumer-groups.ts';
 import { createElectionList } from './elections.ts';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { majorityOf } from '#lib/consensus/quorum.ts';
 import type { Body } from '#lib/consensus/rules.ts';
-import type { GroupSeen } from '#lib/model/reading.ts';
+import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
 /** Followers respond to the leader every second, and elect another after four to nine without it. */
 export const SILENT_MS = 4000;

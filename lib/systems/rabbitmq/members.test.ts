@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { isMembers } from '#lib/model/reading.ts';
-import type { Reading } from '#lib/model/reading.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
 
 import { fieldsIn } from '../testdata/recording.ts';
 

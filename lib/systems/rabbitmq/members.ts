@@ -1,7 +1,7 @@
 import type { Scope } from '#lib/consensus/rules.ts';
 import { isStrings } from '#lib/consensus/statement.ts';
-import { isMembers } from '#lib/model/reading.ts';
-import type { MemberSeen } from '#lib/model/reading.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 /** `rabbit` for `rabbit2@host`. */
 const stemOf = (name: string): string => name.replace(/\d*@.*/, '');

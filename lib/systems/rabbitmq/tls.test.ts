@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { isMembers } from '#lib/model/reading.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 
 import { fieldsIn } from '../testdata/recording.ts';

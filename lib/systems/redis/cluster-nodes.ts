@@ -1,4 +1,4 @@
-import type { GroupSeen, MemberSeen, PeerSeen } from '#lib/model/reading.ts';
+import type { GroupSeen, MemberSeen, PeerSeen } from '#lib/model/clusters/reading.ts';
 
 /** A line of `CLUSTER NODES`. */
 export interface ClusterNode {

@@ -1,7 +1,7 @@
 import { MAX_LISTED } from '#lib/consensus/rules.ts';
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 import { isStrings } from '#lib/consensus/statement.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import type { System } from '../system.ts';
 

@@ -1,6 +1,6 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
-import type { Reading } from '#lib/model/reading.ts';
-import type { RefusalReason } from '#lib/model/write-refusal.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 type Fields = Reading['fields'];
 

@@ -1,7 +1,7 @@
 import ipaddr from 'ipaddr.js';
 import { z } from 'zod';
 
-import type { SerfRequest } from '#lib/model/probe.ts';
+import type { SerfRequest } from '#lib/model/targets/probe.ts';
 
 const bytes = z.instanceof(Uint8Array);
 const text = bytes.transform((value) => new TextDecoder().decode(value));

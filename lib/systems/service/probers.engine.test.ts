@@ -13,8 +13,8 @@ import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from './probers.ts';

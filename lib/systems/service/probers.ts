@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-import type { ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
 import { withBackOff, withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';

@@ -6,10 +6,10 @@ import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import { toHostPort } from '#lib/model/host-port.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
-import type { FieldValue } from '#lib/model/reading.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { clientAddress } from '#lib/consensus/addresses.ts';
-import { isMembers } from '#lib/model/reading.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 
 import { fieldsIn } from '../testdata/recording.ts';
 import { simulate } from '../testdata/simulate.ts';

@@ -5,10 +5,10 @@ import { describe, test } from 'node:test';
 
 import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
-import { isMembers } from '#lib/model/reading.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { zookeeper } from './zookeeper.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
-import { parseHostPort } from '#lib/model/host-port.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
 
 import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';

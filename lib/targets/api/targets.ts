@@ -6,7 +6,7 @@ import { eventsIn } from '#lib/events/api/read-events.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
-import { maskQuery } from '#lib/model/secret.ts';
+import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
 
 import type { NodeNamesPeer } from '#lib/detection/service/node-names.ts';
-import type { Symptom } from '#lib/model/symptom.ts';
+import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { link } from '#lib/runtime/rpc.ts';
 

@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
-import type { SeriesBatch } from '#lib/model/sample.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';

@@ -1,4 +1,4 @@
-import { identityText } from '#lib/model/node-identity.ts';
+import { identityText } from '#lib/model/clusters/node-identity.ts';
 
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 

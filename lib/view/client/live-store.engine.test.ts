@@ -8,7 +8,7 @@ import { createFrames, parseScope } from '#lib/status/stream.ts';
 import { engine } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
-import { LEVELS, NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
+import { LEVELS, NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import { applyDelta, applyEvents, applySnapshot, emptySnapshot } from './live-store.ts';
 import type { Snapshot } from './live-store.ts';

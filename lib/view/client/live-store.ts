@@ -10,7 +10,7 @@ import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { NODE_FLAGS, NODE_STATES } from '#lib/model/node.ts';
+import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 
 /** The state that every page shows. Each frame creates a new object, so that React detects the change. */
 export interface Snapshot {

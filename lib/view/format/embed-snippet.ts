@@ -1,6 +1,6 @@
 import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { toMarkup } from '#lib/model/markup.ts';
+import { toMarkup } from '#lib/model/strings/markup.ts';
 
 /** The look of an embedded panel. The author of the page can change it without a new snippet. */
 interface EmbedStyle {

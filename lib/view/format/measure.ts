@@ -1,7 +1,7 @@
 import type { Lang } from '#lib/messages/lang.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
-import { UNITS } from '#lib/model/unit.ts';
-import type { Unit } from '#lib/model/unit.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 
 import { axisText, bytesText, valueText } from './number.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { NODE_STATES } from '#lib/model/node.ts';
+import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import { fleetOf } from './fleet.ts';
 import { hexagonAppearances, legendCounts } from './hexagon-appearance.ts';

@@ -1,4 +1,4 @@
-import type { NodeFlag, NodeState } from '#lib/model/node.ts';
+import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 
 /** The fields of a node that determine its appearance. */
 export interface NodeAppearance {

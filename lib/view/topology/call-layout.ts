@@ -1,4 +1,4 @@
-import { naturally } from '#lib/model/natural.ts';
+import { naturally } from '#lib/model/strings/natural.ts';
 
 /** A directed line between two boxes, by their ids. */
 interface Line {

@@ -1,4 +1,4 @@
-import { naturally } from '#lib/model/natural.ts';
+import { naturally } from '#lib/model/strings/natural.ts';
 
 /** The fields of a node that determine its place. */
 export interface FleetNode {

@@ -1,4 +1,4 @@
-import { naturally } from '#lib/model/natural.ts';
+import { naturally } from '#lib/model/strings/natural.ts';
 
 /** A node to place on the map. */
 export interface MapNode {

@@ -1,5 +1,5 @@
 import type { CallDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
-import type { Level } from '#lib/model/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 
 /** One workload, or a service that no workload responds for, with the calls that it is part of. */
 export const serviceLevel = (

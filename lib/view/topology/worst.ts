@@ -1,6 +1,6 @@
 import { isAbnormal } from './appearance.ts';
 import type { NodeAppearance } from './appearance.ts';
-import { naturalKey } from '#lib/model/natural.ts';
+import { naturalKey } from '#lib/model/strings/natural.ts';
 
 interface Ranked extends NodeAppearance {
   readonly name: string;

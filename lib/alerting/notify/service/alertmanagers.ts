@@ -9,7 +9,7 @@ import { compileRelabel } from '#lib/discovery/relabel/relabel.ts';
 import type { Relabel } from '#lib/discovery/relabel/relabel.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 

@@ -4,7 +4,7 @@ import type { Suppression } from '#lib/alerting/rules/service/transition-store.t
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 

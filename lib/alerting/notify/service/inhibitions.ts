@@ -1,7 +1,7 @@
 import type { Matched } from '#lib/alerting/context.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
-import type { AlertContext } from '#lib/model/alert-matching.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { createInhibitor } from '../inhibit.ts';
 import type { InhibitRule } from '../inhibit.ts';

@@ -5,7 +5,7 @@ import type { Exchange } from '#lib/alerting/receivers/service/http-sender.ts';
 import { createMailSender } from '#lib/alerting/receivers/service/mail-sender.ts';
 import type { PushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
 import { SettingError } from '#lib/alerting/receivers/writer.ts';
-import { hashParts } from '#lib/model/fingerprint.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

@@ -9,7 +9,7 @@ import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { isExternal } from '#lib/alerting/service/external-alerts.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/state-store.ts';

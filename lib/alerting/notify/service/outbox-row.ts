@@ -1,6 +1,6 @@
 import { zstdCompressSync } from 'node:zlib';
 
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Notification } from '../alert-group.ts';

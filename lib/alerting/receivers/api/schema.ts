@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { instant, NameSchema } from '#lib/http/schema.ts';
-import { localTimestamp, timeZone } from '#lib/model/shift-schema.ts';
+import { localTimestamp, timeZone } from '#lib/model/alerts/shift-schema.ts';
 
 import { formShape } from '../receiver-type.ts';
 import type { ReceiverType, SettingField } from '../receiver-type.ts';

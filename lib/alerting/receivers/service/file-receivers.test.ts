@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import { parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { fileReceivers } from './file-receivers.ts';

@@ -1,7 +1,7 @@
 import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import type { Route } from '#lib/alerting/notify/route.ts';
 import type { ReceiverView } from '#lib/alerting/service/services.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 
 import { shownSettings } from '../secrets.ts';
 

@@ -5,10 +5,10 @@ import type { Dispatcher } from 'undici';
 
 import type { Delivery, Posted } from '#lib/alerting/notify/service/delivery.ts';
 import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { UNTRACED } from '#lib/model/untraced.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 

@@ -5,9 +5,9 @@ import type { SMTPTransportOptions } from 'nodemailer/lib/smtp-transport';
 
 import type { Delivery, Posted } from '#lib/alerting/notify/service/delivery.ts';
 import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
-import { OPEN_ACCESS, tlsOptions } from '#lib/model/access.ts';
-import { hashParts } from '#lib/model/fingerprint.ts';
-import { hostOf, portOf } from '#lib/model/host-port.ts';
+import { OPEN_ACCESS, tlsOptions } from '#lib/model/targets/access.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 

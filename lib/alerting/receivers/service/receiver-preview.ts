@@ -1,7 +1,7 @@
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration } from '#lib/alerting/notify/route.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import { SECRET } from '#lib/model/secret.ts';
+import { SECRET } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ReceiverRequest } from '../receiver-type.ts';

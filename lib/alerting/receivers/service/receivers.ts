@@ -4,7 +4,7 @@ import { MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { Receiver, Route } from '#lib/alerting/notify/route.ts';
 import type { Json } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import { MAX_REGEX_SIZE, regexSize } from '#lib/model/regex.ts';
+import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 

@@ -3,7 +3,7 @@ import 'server-only';
 import { scopeOfRule, scopeOfRuleVersion } from '#lib/alerting/api/cluster-scopes.ts';
 import { AT, instant, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
-import { ruleScope } from '#lib/model/cluster-scope.ts';
+import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 
 import { changeRules, exportRules } from './rule-bulk.ts';
 import { editRuleGroup, readRuleGroup, readRuleGroupVersions, restoreRuleGroup } from './rule-groups.ts';

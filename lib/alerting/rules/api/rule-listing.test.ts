@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
 import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
 import { parseQuery } from '#lib/http/query.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { Alert } from '../rule.ts';
 import { listRules, RULE_FILTER } from './rule-listing.ts';

@@ -8,8 +8,8 @@ import { invalidParameter } from '#lib/http/prometheus/envelope.ts';
 import { flag, optional, parseInteger, required } from '#lib/http/prometheus/params.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
 import { NamedSelectorsSchema } from '#lib/query/api/selectors.ts';
 
 import { labelsWithin, namespaceOf } from '../rule.ts';

@@ -1,6 +1,6 @@
 import type { SelectSeries } from '#lib/metrics/service/samples.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { namespaceOf } from '../rule.ts';

@@ -1,8 +1,8 @@
 import type { PreviewQuery, PreviewView } from '#lib/alerting/service/services.ts';
-import type { FoundSeries } from '#lib/model/found-series.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Point } from '#lib/model/points.ts';
+import type { FoundSeries } from '#lib/model/series/found-series.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Point } from '#lib/model/series/points.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';

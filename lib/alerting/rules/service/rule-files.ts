@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { RuleFileDraft } from '#lib/alerting/stored.ts';
 import { message } from '#lib/messages/message.ts';
-import { decodeText } from '#lib/model/decode-text.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,6 +1,6 @@
 import { objectiveGroup } from '#lib/alerting/objectives/objective-rules.ts';
 import type { Objective } from '#lib/alerting/objectives/objective.ts';
-import { hashParts } from '#lib/model/fingerprint.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 

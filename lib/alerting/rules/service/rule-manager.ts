@@ -1,5 +1,5 @@
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';

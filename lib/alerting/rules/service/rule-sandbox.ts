@@ -5,7 +5,7 @@ import type { Objective } from '#lib/alerting/objectives/objective.ts';
 import { message } from '#lib/messages/message.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readYaml } from '#lib/model/yaml-place.ts';
+import { readYaml } from '#lib/model/yaml/place.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
 import { checkExpr, checkVectorExpr } from '../expr.ts';

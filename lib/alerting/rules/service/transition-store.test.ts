@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
 import type { NewEvent } from '#lib/model/event.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 
 import type { AlertTransition } from '../alerting.ts';

@@ -1,10 +1,10 @@
 import { RE2JS } from 're2js';
 
 import { messageOf } from '#lib/model/message-of.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { regexSize } from '#lib/model/regex.ts';
+import { regexSize } from '#lib/model/strings/regex.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 

@@ -1,4 +1,4 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import { done } from '#lib/model/task.ts';

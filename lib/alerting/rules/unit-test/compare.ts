@@ -1,6 +1,6 @@
-import { isSameHistogram } from '#lib/model/histogram.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { isSameHistogram } from '#lib/model/series/histogram.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { histogramNotation } from '#lib/query/promql/histogram-notation.ts';
 
 import type { RuleSample } from '#lib/alerting/rules/series.ts';

@@ -1,4 +1,4 @@
-import { labelsKey } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';

@@ -1,5 +1,5 @@
-import type { Histogram } from '#lib/model/histogram.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Histogram } from '#lib/model/series/histogram.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { readHistograms } from '#lib/query/promql/histogram-notation.ts';
 
 import { unquote } from '#lib/alerting/rules/template/unquote.ts';

@@ -1,12 +1,12 @@
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createProblems } from '#lib/alerting/rules/problem.ts';
 import type { RuleProblem } from '#lib/alerting/rules/problem.ts';
 import { shapeProblems } from '#lib/alerting/rules/rule-keys.ts';
 import type { RuleSample } from '#lib/alerting/rules/series.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { readYaml } from '#lib/model/yaml-place.ts';
-import type { YamlPath } from '#lib/model/yaml-place.ts';
+import { readYaml } from '#lib/model/yaml/place.ts';
+import type { YamlPath } from '#lib/model/yaml/place.ts';
 import { readHistograms } from '#lib/query/promql/histogram-notation.ts';
 
 import { parseMetric, parseValues } from './series-notation.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { flag } from '#lib/model/scalar.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import { durationKey, listKey, stringsKey } from '#lib/alerting/rules/rule-keys.ts';
 

@@ -1,11 +1,11 @@
 import { RE2JS } from 're2js';
 
-import { labelOf, labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample, SeriesPoints } from '#lib/model/sample.ts';
+import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { Matcher } from '#lib/model/matcher.ts';
-import { formatGeneral } from '#lib/model/format-value.ts';
+import type { Matcher } from '#lib/model/series/matcher.ts';
+import { formatGeneral } from '#lib/model/series/format-value.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 
 interface Series {

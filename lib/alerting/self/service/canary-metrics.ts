@@ -1,8 +1,8 @@
 import { Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-import { CANARY_STAGES } from '#lib/model/canary.ts';
-import type { CanaryStatus } from '#lib/model/canary.ts';
+import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
+import type { CanaryStatus } from '#lib/model/alerts/canary.ts';
 
 /** Exposes the age of the canary, and where it is stuck, at `/metrics`. */
 export const createCanaryMetrics = (registry: Registry, status: () => CanaryStatus): void => {

@@ -5,7 +5,7 @@ import { TROUBLE_METRIC } from '#lib/alerting/rules/own-rules.ts';
 import type { ReceiverView } from '#lib/alerting/service/services.ts';
 import type { SelectSeries } from '#lib/metrics/service/samples.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 import { repeat } from '#lib/runtime/clock.ts';

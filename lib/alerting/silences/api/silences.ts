@@ -12,7 +12,7 @@ import { Problem } from '#lib/http/problem.ts';
 import { TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 

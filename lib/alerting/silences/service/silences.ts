@@ -10,8 +10,8 @@ import type { Suppression } from '#lib/alerting/rules/service/transition-store.t
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { matcherText } from '#lib/model/matcher-text.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 import { instant, NameSchema } from '#lib/http/schema.ts';
-import { timeZone } from '#lib/model/shift-schema.ts';
-import { WATCHDOG_STATES } from '#lib/model/watchdog.ts';
+import { timeZone } from '#lib/model/alerts/shift-schema.ts';
+import { WATCHDOG_STATES } from '#lib/model/alerts/watchdog.ts';
 
 import { cronExpression, DEFAULT_GRACE_MS, MAX_SPAN_MS, MIN_SPAN_MS, watchdogLabels } from '../schedule.ts';
 

@@ -6,7 +6,7 @@ import { live } from '#lib/alerting/api/services.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
-import type { Watchdog } from '#lib/model/watchdog.ts';
+import type { Watchdog } from '#lib/model/alerts/watchdog.ts';
 
 import type { Signal } from '../pings.ts';
 import type { WatchdogEdit, WatchdogView } from '../service/watchdogs.ts';

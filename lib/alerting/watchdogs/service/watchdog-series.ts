@@ -1,10 +1,10 @@
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { WATCHDOG_STATES } from '#lib/model/watchdog.ts';
-import type { Watchdog, WatchdogState } from '#lib/model/watchdog.ts';
+import { WATCHDOG_STATES } from '#lib/model/alerts/watchdog.ts';
+import type { Watchdog, WatchdogState } from '#lib/model/alerts/watchdog.ts';
 
 import type { PingRecord } from '../pings.ts';
 

@@ -7,7 +7,7 @@ import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import type { KeyedWatchdog, Watchdog, WatchdogState } from '#lib/model/watchdog.ts';
+import type { KeyedWatchdog, Watchdog, WatchdogState } from '#lib/model/alerts/watchdog.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';

@@ -5,8 +5,8 @@ import type { Input, Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import type { Sample } from '#lib/model/sample.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { seriesReadings } from '../readings.ts';

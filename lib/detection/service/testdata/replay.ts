@@ -4,7 +4,7 @@ import { loadConfig } from '#lib/settings/load.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 

@@ -1,7 +1,7 @@
 import type { FoundLines, LogMatrix, LogStats } from '#lib/logs/service/logs.ts';
-import { labelsKey } from '#lib/model/labels.ts';
-import type { Labels } from '#lib/model/labels.ts';
-import { formatValue } from '#lib/model/format-value.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
 
 const nanoseconds = ({ us, ns }: { readonly us: number; readonly ns: number }): string =>
   `${us}${String(ns).padStart(3, '0')}`;

@@ -8,7 +8,7 @@ import { withForm } from '#lib/http/prometheus/route.ts';
 import { count, parseQuery, text } from '#lib/http/query.ts';
 import type { Parameters, Parsed } from '#lib/http/query.ts';
 import type { ParamsOf, Route } from '#lib/http/route.ts';
-import type { Labels } from '#lib/model/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 
 import { live } from '../services.ts';
 import { LINES, RANGE, rangeOf, SELECTOR, span, time, usualStep } from './params.ts';

@@ -1,5 +1,5 @@
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
-import { OPEN_ACCESS } from '#lib/model/access.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { ScrapeChanges } from '#lib/metrics/tsdb/appender.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 

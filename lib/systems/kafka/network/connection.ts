@@ -3,8 +3,8 @@ import { isIP } from 'node:net';
 
 import type { Connection, SASLMechanismValue } from '@platformatic/kafka';
 
-import { tlsOptions } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { tlsOptions } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 

@@ -7,7 +7,7 @@ import { serialize } from 'bson';
 import type { Document } from 'bson';
 
 import type { JsonValue } from '#lib/consensus/rules.ts';
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { decodeBson } from '../bson.ts';

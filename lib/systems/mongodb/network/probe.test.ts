@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import { serialize } from 'bson';
 import type { Document } from 'bson';
 
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from '#lib/systems/service/probers.ts';

@@ -3,8 +3,8 @@ import { Socket } from 'node:net';
 
 import type { Connection } from 'mysql2';
 
-import { tlsOptions } from '#lib/model/access.ts';
-import type { Access } from '#lib/model/access.ts';
+import { tlsOptions } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface MysqlPlace {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { createServer } from 'mysql2';
 import type { Connection } from 'mysql2';
 
-import type { ProbeAnswer } from '#lib/model/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from '#lib/systems/service/probers.ts';
 import type { Prober } from '#lib/systems/service/probers.ts';

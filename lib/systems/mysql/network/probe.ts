@@ -1,4 +1,4 @@
-import type { MysqlStatus, ProbeTarget } from '#lib/model/probe.ts';
+import type { MysqlStatus, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';

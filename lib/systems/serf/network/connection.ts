@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 
 import { decodeMultiStream, encode } from '@msgpack/msgpack';
 
-import type { Access } from '#lib/model/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface SerfPlace {

@@ -1,4 +1,4 @@
-import type { ProbeTarget } from '#lib/model/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';

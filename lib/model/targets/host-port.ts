@@ -1,0 +1,62 @@
+import { z } from 'zod';
+
+import { maskQuery } from '../rights/secret.ts';
+
+declare const checked: unique symbol;
+/** Created only by `parseHostPort`: `host:port`, or `host` alone for the scheme's default port. */
+export type HostPort = string & { readonly [checked]: true };
+
+export type ParsedHostPort =
+  | { readonly ok: true; readonly address: HostPort }
+  /** What is wrong with the text and how to fix it. Quotes the text, but no secrets in it. */
+  | { readonly ok: false; readonly error: string };
+
+const MAX_PORT = 65_535;
+const MAX_SHOWN = 100;
+/** Characters that end a host in a URL, or that URL parsers drop or decode. */
+const NOT_IN_HOST = /[\s/?#@\\%]/;
+
+const urlOf = (text: string): URL | null => URL.parse(`http://${text}`);
+
+const isHostPort = (text: string): text is HostPort =>
+  !NOT_IN_HOST.test(text) && !text.endsWith(':') && (urlOf(text)?.hostname ?? '') !== '';
+
+/** Parses an address. Hosts are names, IPv4 addresses, or IPv6 addresses in brackets. Ports are 1–65535. */
+export const parseHostPort = (text: string): ParsedHostPort => {
+  if (text.includes('@')) return { ok: false, error: 'an address contains credentials; write host:port' };
+  const port = /^(?:[^:]*|\[.*\]):(\d+)$/.exec(text)?.[1];
+  if (port !== undefined && (Number(port) < 1 || Number(port) > MAX_PORT))
+    return { ok: false, error: `${text}: port ${port} is not between 1 and ${MAX_PORT}; correct the port` };
+  if (isHostPort(text)) return { ok: true, address: text };
+  return {
+    ok: false,
+    error: `"${maskQuery(text).slice(0, MAX_SHOWN)}" is not an address; write host:port, for example 10.0.0.1:9100 or [::1]:9100`,
+  };
+};
+
+/** Like `parseHostPort`, but a port alone, such as `:9100`, is one of this machine, as in Prometheus. */
+export const parseScrapeAddress = (text: string): ParsedHostPort =>
+  parseHostPort(/^:\d+$/.test(text) ? `127.0.0.1${text}` : text);
+
+/** For addresses that this program generates. @throws if the address is invalid */
+export const toHostPort = (text: string): HostPort => {
+  const parsed = parseHostPort(text);
+  if (parsed.ok) return parsed.address;
+  throw new Error(parsed.error);
+};
+
+/** Schema for an address in external input. */
+export const hostPort = z.string().transform((text, context) => {
+  const parsed = parseHostPort(text);
+  if (parsed.ok) return parsed.address;
+  context.addIssue({ code: 'custom', message: parsed.error });
+  return z.NEVER;
+});
+
+/** The host as normalized by URLs, without brackets: `0x7f.1` is `127.0.0.1`. */
+export const hostOf = (address: HostPort): string =>
+  (urlOf(address)?.hostname ?? address).replace(/^\[|\]$/g, '');
+
+/** @param fallback the port to return if the address has none */
+export const portOf = (address: HostPort, fallback: number): number =>
+  Number(/:(\d+)$/.exec(address.replace(/^\[.*\]/, ''))?.[1] ?? fallback);

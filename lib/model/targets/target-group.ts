@@ -1,0 +1,14 @@
+import type { HostPort } from './host-port.ts';
+import type { Labels } from '../series/labels.ts';
+
+export interface TargetGroup {
+  readonly targets: readonly HostPort[];
+  readonly labels: Labels;
+}
+
+export interface MemberConfig {
+  readonly node: string;
+  readonly address: HostPort;
+  readonly zone: string | null;
+  readonly host: string | null;
+}

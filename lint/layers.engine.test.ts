@@ -37,30 +37,30 @@ const lint = (files: Readonly<Record<string, string>>): string => {
 };
 
 test('LAYERS lists every folder of lib', () => {
-  const known = [...LAYERS.map(({ folder }) => folder), 'view'];
+  const known = LAYERS.map(({ folder }) => folder);
   for (const name of readdirSync(path.join(root, 'lib')))
     assert.ok(known.includes(name), `lib/${name} has no line`);
 });
 
-for (const [place, { folder: own, isPure }] of LAYERS.entries())
+for (const [place, { folder: own, isPure }] of LAYERS.filter(({ folder }) => folder !== 'view').entries())
   test(`${own}: an import from below is reported, and so is one by a long relative path`, () => {
     const above = LAYERS[place - 1]?.folder;
-    const below = LAYERS[place + 1]?.folder;
+    const below = LAYERS[LAYERS.findIndex(({ folder }) => folder === own) + 1]?.folder;
     const files: Record<string, string> = {
       [`lib/${own}/deep/relative.ts`]: "import '../../model/node.ts';\n",
-      [`lib/${own}/fine.ts`]:
+      [`lib/${own}/service/fine.ts`]:
         above === undefined ? 'export const fine = 1;\n' : `import '#lib/${above}/x.ts';\n`,
     };
     if (below !== undefined) {
       files[`lib/${own}/downward.ts`] = `import '#lib/${below}/x.ts';\n`;
       files[`lib/${own}/type-only.ts`] = `import type { X } from '#lib/${below}/x.ts';\nexport type Y = X;\n`;
     }
-    if (own !== 'runtime/network') {
-      files[`lib/${own}/get.ts`] = "import { get } from 'node:http';\nget('http://a');\n";
-      files[`lib/${own}/socket.ts`] = "import { connect } from 'node:net';\nconnect(80);\n";
-      files[`lib/${own}/request.ts`] = "import { request } from 'undici';\nvoid request('http://a');\n";
-    }
+    files[`lib/${own}/network/fine.ts`] = "import { connect } from 'node:net';\nconnect(80);\n";
+    files[`lib/${own}/get.ts`] = "import { get } from 'node:http';\nget('http://a');\n";
+    files[`lib/${own}/socket.ts`] = "import { connect } from 'node:net';\nconnect(80);\n";
+    files[`lib/${own}/request.ts`] = "import { request } from 'undici';\nvoid request('http://a');\n";
     if (isPure) {
+      files[`lib/${own}/effect.ts`] = "import './service/fine.ts';\n";
       files[`lib/${own}/node.ts`] = "import 'node:fs';\n";
       files[`lib/${own}/clock.ts`] = 'export const now = () => Date.now();\n';
       files[`lib/${own}/chance.ts`] = 'export const chance = () => Math.random();\n';
@@ -88,7 +88,7 @@ test('reports domain imports in components, engine imports in pages, import cycl
 test('browser code imports the types of routes, but not the routes', () => {
   const report = lint({
     'lib/view/api.ts':
-      "import type { alertRoutes } from './routes/alerts.ts';\nexport type A = typeof alertRoutes;\n",
+      "import type { alertRoutes } from '#lib/engine/api/routes.ts';\nexport type A = typeof alertRoutes;\n",
     'components/address.ts': "import '#lib/view/api.ts';\n",
     'components/route.ts': "import '#lib/alerting/api/routes.ts';\n",
     'lib/view/client/route.ts': "import '#lib/alerting/api/routes.ts';\n",
@@ -97,7 +97,7 @@ test('browser code imports the types of routes, but not the routes', () => {
   assert.ok(report.includes('components/route.ts') && report.includes('lib/view/client/route.ts'), report);
   const withValue = lint({
     'lib/view/api.ts':
-      "import { alertRoutes } from './routes/alerts.ts';\nexport const first = alertRoutes[0];\n",
+      "import { alertRoutes } from '#lib/engine/api/routes.ts';\nexport const first = alertRoutes[0];\n",
   });
   assert.ok(withValue.includes('lib/view/api.ts'), withValue);
 });

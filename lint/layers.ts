@@ -1,99 +1,67 @@
-/** A folder of `lib/` and its import rules. The lint configuration and its test are both derived from `LAYERS`. */
+import type { OxlintOverride } from 'oxlint';
+
+/** A folder of `lib/`. The lint configuration and its test are both derived from `LAYERS`. */
 export interface Layer {
-  /** Path under `lib/`. A nested folder with its own entry follows that entry instead. */
   readonly folder: string;
-  /** No Node, clock, randomness or network access: time and responses are passed as arguments. */
+  /** Outside its `EFFECTS` folders, it has no Node, clock, randomness or network: they are passed as arguments. */
   readonly isPure: boolean;
 }
 
 const pure = (...folders: string[]): Layer[] => folders.map((folder) => ({ folder, isPure: true }));
 const effectful = (...folders: string[]): Layer[] => folders.map((folder) => ({ folder, isPure: false }));
 
-/**
- * A folder may import only the folders listed before it. The top-level folder of a feature holds its pure domain
- * logic; its `service` folder runs it: loops, storage, network.
- */
+/** A folder may import only the folders listed before it, types included. */
 export const LAYERS: readonly Layer[] = [
-  ...pure(
-    'model',
-    'messages',
-    'events',
-    'query',
-    'metrics',
-    'traces',
-    'logs',
-    'consensus',
-    'systems',
-    'detection',
-    'diagnosis',
-    'alerting',
-    'dashboards',
-    'infrastructure',
-  ),
-  ...effectful('runtime', 'runtime/network', 'storage', 'discovery', 'config'),
-  ...effectful('events/service', 'metrics/scrape', 'metrics/service', 'query/service', 'traces/service'),
-  ...effectful('logs/service', 'detection/service'),
-  ...effectful('infrastructure/service'),
-  ...effectful(
-    'diagnosis/service',
-    'alerting/service',
-    'targets',
-    'embeds',
-    'accounts',
-    'dashboards/service',
-    'engine',
-  ),
-  ...effectful('api'),
+  ...pure('model', 'messages'),
+  ...effectful('runtime', 'config', 'http', 'storage', 'accounts', 'discovery'),
+  ...pure('events', 'metrics', 'query', 'consensus'),
+  ...effectful('probes'),
+  ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
+  ...effectful('ingest'),
+  ...pure('traces', 'logs', 'dashboards'),
+  ...effectful('data-folder', 'status', 'embeds', 'settings', 'targets', 'engine', 'view', 'pages'),
 ];
 
-/** The only part of the API that browser code may import: schemas, and the types of all routes. */
-const BROWSER_API = [
-  'api/client.ts',
-  'api/schema.ts',
-  'api/schema-accounts.ts',
-  'api/schema-alerts.ts',
-  'api/schema-embed.ts',
-  'api/schema-incidents.ts',
-  'api/schema-infrastructure.ts',
-  'api/schema-logs.ts',
-  'api/schema-objectives.ts',
-  'api/schema-rules.ts',
-  'api/schema-search.ts',
-  'api/schema-settings.ts',
-  'api/schema-traces.ts',
-  'api/schema-watchdogs.ts',
-];
+/** Where a feature has its routes, configuration keys, connections, loops and files. */
+const EFFECTS = ['api', 'config', 'network', 'scrape', 'service', 'storage'];
 
-/** What components may import from `lib/`. */
-const UI_IMPORTS = [
-  'model',
-  'messages',
-  'view',
-  'consensus/role-history.ts',
-  'consensus/successions.ts',
-  'dashboards',
-  'diagnosis/places.ts',
-  'diagnosis/incident-events.ts',
-  ...BROWSER_API,
-];
-
-/** Exceptions to the no-Node rule of pure folders: stored data is compressed, and relabeling needs MD5. */
+/** Exceptions to the no-Node rule of pure folders: stored data is compressed, and labels are hashed. */
 const NODE_ALLOWED: Readonly<Record<string, readonly string[]>> = {
   metrics: ['node:zlib', 'node:crypto'],
   traces: ['node:zlib'],
 };
 
-type Rule = readonly ['error', ...unknown[]];
-export interface Override {
-  readonly files: readonly string[];
-  readonly excludeFiles: readonly string[];
-  readonly rules: Readonly<Record<string, Rule>>;
+/** What browsers may run. */
+const BROWSER = ['{model,messages,view}/**', '**/api/schema.ts', '{http,status}/*schema.ts'];
+/** What components may import besides. */
+const DRAWN = [
+  'consensus/{role-history,successions}.ts',
+  'dashboards/*.ts',
+  'diagnosis/{places,incident-events}.ts',
+];
+
+const TESTS = ['**/*.test.ts', '**/contract.ts'];
+
+interface Pattern {
+  readonly regex?: string;
+  readonly group?: string[];
+  readonly message: string;
+  readonly allowTypeImports?: boolean;
+  readonly importNames?: string[];
 }
 
-const allow = (paths: readonly string[]): string[] =>
-  paths.flatMap((path) => (path.endsWith('.ts') ? [`!#lib/${path}`] : [`!#lib/${path}`, `!#lib/${path}/**`]));
+const CONNECTOR =
+  'connections are opened by lib/runtime/network/connector.ts, which refuses blocked addresses';
+const SOCKETS: readonly Pattern[] = [
+  { group: ['undici', 'node:net', 'node:tls', 'node:dgram'], message: CONNECTOR, allowTypeImports: true },
+  {
+    group: ['node:http', 'node:https', 'node:http2'],
+    message: CONNECTOR,
+    importNames: ['request', 'get', 'connect'],
+  },
+];
 
-const PURE_RULES: Override['rules'] = {
+const PURE_RULES: OxlintOverride['rules'] = {
   'no-restricted-properties': [
     'error',
     { object: 'Date', property: 'now' },
@@ -103,131 +71,71 @@ const PURE_RULES: Override['rules'] = {
   'no-restricted-globals': ['error', 'fetch', 'process', 'setTimeout', 'setInterval', 'setImmediate'],
 };
 
-const TESTS = ['**/*.test.ts', '**/contract.ts'];
+/** A later override replaces the patterns of an earlier one. */
+const forbid = (files: string, patterns: readonly Pattern[]): OxlintOverride => ({
+  files: [files],
+  excludeFiles: TESTS,
+  rules: { 'no-restricted-imports': ['error', { patterns: [...patterns] }] },
+});
 
-/** Nested folders with their own entry. */
-const innerOf = (folder: string): string[] =>
-  LAYERS.flatMap((layer) => (layer.folder.startsWith(`${folder}/`) ? `lib/${layer.folder}/**` : []));
+const within = (layers: readonly Layer[]): string =>
+  `^#lib/(${layers.map(({ folder }) => folder).join('|')})/`;
 
-const overrideOf = ({ folder, isPure }: Layer, place: number): Override => {
-  const above = LAYERS.slice(0, place).map((layer) => layer.folder);
-  const below = LAYERS.slice(place + 1).map((layer) => layer.folder);
-  const groups: {
-    group: string[];
-    message: string;
-    allowTypeImports?: boolean;
-    importNames?: string[];
-  }[] = [
+const overridesOf = ({ folder, isPure }: Layer, place: number): OxlintOverride[] => {
+  const direction: Pattern[] = [
+    { regex: '^\\.\\./\\.\\./', message: 'across folders write #lib/…' },
     {
-      group: ['#lib/**', ...allow([folder, ...above]), ...below.flatMap((name) => [`#lib/${name}/**`])],
-      message: `lib/${folder} may import only what stands above it in lint/layers.ts`,
+      regex: within(LAYERS.slice(place + 1)),
+      message: `lib/${folder} may import only what stands before it in lint/layers.ts`,
     },
     {
-      group: ['#components/**', '#demo/**', '#bench/**', ...(folder === 'engine' ? ['!#demo/host.ts'] : [])],
+      group: [
+        '#components/**',
+        '#demo/**',
+        '#bench/**',
+        ...(['status', 'engine'].includes(folder) ? ['!#demo/host.ts'] : []),
+      ],
       message: 'lib imports lib only',
     },
   ];
-  if (folder !== 'runtime/network') {
-    const message =
-      'connections are opened by lib/runtime/network/connector.ts, which refuses blocked addresses';
-    groups.push(
-      { group: ['undici', 'node:net', 'node:tls', 'node:dgram'], message, allowTypeImports: true },
-      {
-        group: ['node:http', 'node:https', 'node:http2'],
-        message,
-        importNames: ['request', 'get', 'connect'],
-      },
-    );
-  }
-  if (isPure)
-    groups.push({
-      group: ['node:*', ...(NODE_ALLOWED[folder] ?? []).map((name) => `!${name}`)],
-      message: 'this folder is pure: no Node',
-    });
-  return {
-    files: [`lib/${folder}/**`],
-    excludeFiles: [...TESTS, ...innerOf(folder)],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        { patterns: [{ regex: '^\\.\\./\\.\\./', message: 'across folders write #lib/…' }, ...groups] },
-      ],
-      ...(isPure ? PURE_RULES : {}),
-    },
-  };
+  const all = [
+    forbid(`lib/${folder}/**`, [...direction, ...SOCKETS]),
+    forbid(`lib/${folder}/**/network/**`, direction),
+  ];
+  if (!isPure) return all;
+  const message = `this file is pure: effects belong in a folder named ${EFFECTS.join(', ')}`;
+  const { files, rules } = forbid(`lib/${folder}/**`, [
+    ...direction,
+    { group: ['node:*', 'undici', ...(NODE_ALLOWED[folder] ?? []).map((name) => `!${name}`)], message },
+    { regex: `${within(LAYERS.filter((layer) => !layer.isPure))}|^[#.].*/(${EFFECTS.join('|')})/`, message },
+  ]);
+  const excludeFiles = [...TESTS, ...EFFECTS.map((name) => `lib/${folder}/**/${name}/**`)];
+  return [...all, { files, excludeFiles, rules: { ...rules, ...PURE_RULES } }];
 };
 
-/** The lint overrides for all layers, `lib/view`, `components` and `app`. */
-export const layerOverrides = (): Override[] => [
-  ...LAYERS.map(overrideOf),
-  {
-    files: ['lib/view/api.ts'],
-    excludeFiles: [],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            { regex: '.', message: 'browsers run this file: it imports only types', allowTypeImports: true },
-          ],
-        },
-      ],
+const only = (allowed: readonly string[], message: string): Pattern => ({
+  group: ['node:*', '#demo/**', '#lib/**', ...allowed.map((path) => `!#lib/${path}`)],
+  message,
+});
+const UPWARD: Pattern = { regex: '^\\.\\./', message: 'across folders write #components/… or #app/…' };
+
+/** The lint overrides for all layers, `components` and `app`. */
+export const layerOverrides = (): OxlintOverride[] => [
+  ...LAYERS.flatMap(overridesOf),
+  forbid('lib/view/**', [
+    only(BROWSER, 'browsers know schemas, messages and formats only'),
+    { group: ['#components/**'], message: 'lib imports lib only' },
+  ]),
+  forbid('lib/view/api.ts', [
+    {
+      regex: '^#lib/engine/',
+      message: 'browsers run this file: it imports only types',
+      allowTypeImports: true,
     },
-  },
-  {
-    files: ['lib/view/**'],
-    excludeFiles: TESTS,
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            {
-              group: ['#lib/**', ...allow(['view', 'model', 'messages', ...BROWSER_API])],
-              message: 'what the browser runs knows DTOs, messages and formats only',
-            },
-            { group: ['node:*', '#demo/**', '#components/**'] },
-          ],
-        },
-      ],
-    },
-  },
-  {
-    files: ['components/**'],
-    excludeFiles: [],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            { regex: '^\\.\\./' },
-            {
-              group: ['#lib/**', ...allow(UI_IMPORTS)],
-              message: 'components know DTOs, words and formats only',
-            },
-            { group: ['node:*', '#demo/**'] },
-          ],
-        },
-      ],
-    },
-  },
-  {
-    files: ['app/**'],
-    excludeFiles: [],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            { regex: '^\\.\\./' },
-            {
-              group: ['#lib/**', ...allow(['api', 'messages', 'model'])],
-              message: 'app is thin: it asks lib/engine/api',
-            },
-            { group: ['node:*', '#demo/**'] },
-          ],
-        },
-      ],
-    },
-  },
+  ]),
+  forbid('components/**', [
+    UPWARD,
+    only([...BROWSER, ...DRAWN], 'components know schemas, messages and formats only'),
+  ]),
+  forbid('app/**', [UPWARD, only([...BROWSER, 'pages/**'], 'app is thin: it asks lib/pages')]),
 ];

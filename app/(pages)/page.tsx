@@ -1,7 +1,7 @@
 import { Overview } from '#components/overview/overview.tsx';
 import { FirstStart } from '#components/start/first-start.tsx';
+import { systemNames } from '#lib/pages/forms.ts';
 import { readFirst, readFirstServices, readPreferences } from '#lib/pages/page.ts';
-import { systemNames } from '#lib/targets/api/targets.ts';
 
 export const metadata = { title: 'Overview' };
 

@@ -1,5 +1,5 @@
 import { Receivers } from '#components/settings/receivers.tsx';
-import { receiverForms } from '#lib/alerting/receivers/api/receivers.ts';
+import { receiverForms } from '#lib/pages/forms.ts';
 
 export const metadata = { title: 'Notifications' };
 

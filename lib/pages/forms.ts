@@ -1,0 +1,3 @@
+/** What pages need for their forms. */
+export { receiverForms } from '#lib/alerting/receivers/api/receivers.ts';
+export { systemNames } from '#lib/targets/api/targets.ts';

@@ -87,6 +87,28 @@ const diagnosisDto = (
         isQuiet: diagnosis.isQuiet === true,
       };
 
+/**
+ * Counts the alerts that name a cluster or, if they name none, one of its members. Firing alerts with severity `info`
+ * count as warnings, so that none are left out.
+ */
+const firingOf = (
+  places: readonly AlertPlace[],
+  cluster: Pick<ClusterStatus, 'id' | 'members'>,
+): ClusterRowDto['summary']['firing'] => {
+  const counts = { critical: 0, warning: 0, pending: 0, suppressed: 0 };
+  const members = new Set<string | null>(places.length === 0 ? [] : cluster.members.map(({ node }) => node));
+  for (const place of places)
+    if (
+      place.cluster === null
+        ? members.has(place.node) || place.clusters?.includes(cluster.id)
+        : place.cluster === cluster.id
+    )
+      counts[
+        place.state !== 'firing' ? place.state : place.severity === 'critical' ? 'critical' : 'warning'
+      ] += 1;
+  return counts;
+};
+
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
   const { status } = cluster;
   const { at, places, strips } = shown;
@@ -294,26 +316,4 @@ export const nodeDto = (
     },
     heardBy,
   };
-};
-
-/**
- * Counts the alerts that name a cluster or, if they name none, one of its members. Firing alerts with severity `info`
- * count as warnings, so that none are left out.
- */
-export const firingOf = (
-  places: readonly AlertPlace[],
-  cluster: Pick<ClusterStatus, 'id' | 'members'>,
-): ClusterRowDto['summary']['firing'] => {
-  const counts = { critical: 0, warning: 0, pending: 0, suppressed: 0 };
-  const members = new Set<string | null>(places.length === 0 ? [] : cluster.members.map(({ node }) => node));
-  for (const place of places)
-    if (
-      place.cluster === null
-        ? members.has(place.node) || place.clusters?.includes(cluster.id)
-        : place.cluster === cluster.id
-    )
-      counts[
-        place.state !== 'firing' ? place.state : place.severity === 'critical' ? 'critical' : 'warning'
-      ] += 1;
-  return counts;
 };

@@ -22,6 +22,43 @@ export const TARGETS_QUERY = {
   scrapePool: text('only of this scrape job'),
 };
 
+export type ShownScrapeTarget = Unrecorded<ScrapeTargetStatus, 'scrapeIntervalMs' | 'scrapeTimeoutMs'> & {
+  /** How many samples the last scrape had; null: unknown. Absent for the current time. */
+  readonly samples?: number | null;
+};
+
+const scrapeTargetAt = ({ scrapeUrl, firstError, ...target }: PastScrapeTarget): ShownScrapeTarget => ({
+  ...target,
+  discoveredLabels: {},
+  scrapeUrl: scrapeUrl ?? '',
+  globalUrl: scrapeUrl ?? '',
+  lastError: firstError ?? '',
+  scrapeTimeoutMs: null,
+});
+
+/** The targets at a past time; null: now. */
+export const scrapeTargetsAt = async (
+  { scraping }: MetricServices,
+  at: Ms | null,
+): Promise<readonly ShownScrapeTarget[]> =>
+  at === null ? scraping.targets() : (await scraping.targetsAt(at)).map(scrapeTargetAt);
+
+/** Unknown values of a past time are empty. */
+const scrapeTargetDto = (target: ShownScrapeTarget): TargetsDto['data']['activeTargets'][number] => ({
+  discoveredLabels: { ...target.discoveredLabels },
+  labels: { ...target.labels },
+  scrapePool: target.scrapePool,
+  scrapeUrl: target.scrapeUrl,
+  globalUrl: target.globalUrl,
+  lastError: visible(target.lastError),
+  lastScrape: target.lastScrapeAt === null ? NEVER : iso(target.lastScrapeAt),
+  lastScrapeDuration: target.lastScrapeDurationMs / 1000,
+  lastScrapeSamples: target.samples,
+  health: target.health,
+  scrapeInterval: target.scrapeIntervalMs === null ? '' : formatDuration(target.scrapeIntervalMs),
+  scrapeTimeout: target.scrapeTimeoutMs === null ? '' : formatDuration(target.scrapeTimeoutMs),
+});
+
 /** Scrape targets. An unknown state matches none, as in Prometheus. Dropped targets of the past aren't known. */
 export const readTargets = async (query: Parsed<typeof TARGETS_QUERY>): Promise<TargetsDto> => {
   const { at, state, scrapePool } = query;
@@ -72,41 +109,4 @@ export const readRelabelSteps = async (pool: string, labels: Labels): Promise<Re
   };
 };
 
-export type ShownScrapeTarget = Unrecorded<ScrapeTargetStatus, 'scrapeIntervalMs' | 'scrapeTimeoutMs'> & {
-  /** How many samples the last scrape had; null: unknown. Absent for the current time. */
-  readonly samples?: number | null;
-};
-
-const scrapeTargetAt = ({ scrapeUrl, firstError, ...target }: PastScrapeTarget): ShownScrapeTarget => ({
-  ...target,
-  discoveredLabels: {},
-  scrapeUrl: scrapeUrl ?? '',
-  globalUrl: scrapeUrl ?? '',
-  lastError: firstError ?? '',
-  scrapeTimeoutMs: null,
-});
-
 const NEVER = '0001-01-01T00:00:00Z';
-
-/** Unknown values of a past time are empty. */
-export const scrapeTargetDto = (target: ShownScrapeTarget): TargetsDto['data']['activeTargets'][number] => ({
-  discoveredLabels: { ...target.discoveredLabels },
-  labels: { ...target.labels },
-  scrapePool: target.scrapePool,
-  scrapeUrl: target.scrapeUrl,
-  globalUrl: target.globalUrl,
-  lastError: visible(target.lastError),
-  lastScrape: target.lastScrapeAt === null ? NEVER : iso(target.lastScrapeAt),
-  lastScrapeDuration: target.lastScrapeDurationMs / 1000,
-  lastScrapeSamples: target.samples,
-  health: target.health,
-  scrapeInterval: target.scrapeIntervalMs === null ? '' : formatDuration(target.scrapeIntervalMs),
-  scrapeTimeout: target.scrapeTimeoutMs === null ? '' : formatDuration(target.scrapeTimeoutMs),
-});
-
-/** The targets at a past time; null: now. */
-export const scrapeTargetsAt = async (
-  { scraping }: MetricServices,
-  at: Ms | null,
-): Promise<readonly ShownScrapeTarget[]> =>
-  at === null ? scraping.targets() : (await scraping.targetsAt(at)).map(scrapeTargetAt);

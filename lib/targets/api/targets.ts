@@ -60,6 +60,8 @@ export const probeAddress = async (text: string, credentials?: Credentials): Pro
   };
 };
 
+export type ShownAddedTarget = AddedTarget & { readonly error?: string | null };
+
 const addedTargetDto = ({
   addedAt,
   targets,
@@ -78,6 +80,21 @@ const addedTargetDto = ({
   addedAt: iso(addedAt),
   targetCount: targets?.length ?? null,
 });
+
+/** Targets that were added in the UI, at a past time; null: now. */
+export const addedTargetsAt = async (
+  engine: TargetServices,
+  at: Ms | null,
+): Promise<readonly ShownAddedTarget[]> => {
+  if (at === null) return engine.targets.list();
+  const { events } = await eventsIn(engine, {
+    from: at + 1,
+    to: null,
+    kinds: ['target.changed'],
+    order: 'oldest',
+  });
+  return removedTargetAt(engine.targets.list(), events);
+};
 
 export const readAddedTargets = async (at: Ms | null): Promise<AddedTargetsDto> => {
   const targets = await addedTargetsAt(live(), at);
@@ -147,21 +164,4 @@ export const checkConfig = async (text: string): Promise<ConfigCheckDto> => {
     })),
     undiscovered: [...undiscovered],
   };
-};
-
-export type ShownAddedTarget = AddedTarget & { readonly error?: string | null };
-
-/** Targets that were added in the UI, at a past time; null: now. */
-export const addedTargetsAt = async (
-  engine: TargetServices,
-  at: Ms | null,
-): Promise<readonly ShownAddedTarget[]> => {
-  if (at === null) return engine.targets.list();
-  const { events } = await eventsIn(engine, {
-    from: at + 1,
-    to: null,
-    kinds: ['target.changed'],
-    order: 'oldest',
-  });
-  return removedTargetAt(engine.targets.list(), events);
 };

@@ -108,13 +108,9 @@ const keyOf = (endpoint: Endpoint | undefined): string =>
     ? ''
     : 'path' in endpoint
       ? endpoint.path
-      : 'mongodb' in endpoint
-        ? endpoint.mongodb
-        : 'mysql' in endpoint
-          ? endpoint.mysql
-          : 'serf' in endpoint
-            ? endpoint.serf
-            : '';
+      : 'request' in endpoint
+        ? endpoint.request
+        : '';
 
 const textOf = (system: System, { endpoint, body }: Answered, known: Fields): string => {
   const { parse = 'none' } = system.endpoints[endpoint] ?? {};

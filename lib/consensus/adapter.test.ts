@@ -41,7 +41,7 @@ test('only requests about the whole cluster may be put to another node', () => {
   const othersOf = (name: string): unknown => {
     const { target } =
       requestTo({ ...memberAt('10.0.0.1:9093'), others }, endpointOf('kafka', name)) ?? assert.fail();
-    return target.kind === 'kafka' ? target.others : null;
+    return target.kind === 'wire' ? target.others : null;
   };
   assert.deepEqual([othersOf('member'), othersOf('members'), othersOf('partitions')], [[], others, others]);
 });

@@ -1,17 +1,11 @@
+import type { LogUnit, Protocol } from '#lib/model/clusters/node.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { LogUnit, Protocol } from '#lib/model/clusters/node.ts';
-import type {
-  KafkaRequest,
-  MongoCommand,
-  MysqlStatus,
-  ProbeTarget,
-  SerfRequest,
-} from '#lib/model/targets/probe.ts';
-import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
-import type { Term } from '#lib/model/clusters/term.ts';
-import type { FieldValue } from '#lib/model/clusters/reading.ts';
+import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from './leadership-policy.ts';
@@ -81,30 +75,8 @@ export interface TextRequest {
   readonly isLast?: true;
 }
 
-/** A request over Kafka's protocol. */
-export interface KafkaCall {
-  readonly kafka: KafkaRequest;
-}
-
-/** A ping to a Ceph monitor, which answers with its status. */
-export interface CephCall {
-  readonly ceph: 'ping';
-}
-
-/** Queries for the status of a database server in its cluster, over MySQL's protocol. */
-export interface MysqlCall {
-  readonly mysql: MysqlStatus;
-}
-
-/** A command of MongoDB. */
-export interface MongoCall {
-  readonly mongodb: MongoCommand;
-}
-
-/** A request to a Serf agent. */
-export interface SerfCall {
-  readonly serf: SerfRequest;
-}
+/** A request over the system's own protocol, by the names that its prober knows. */
+export type WireCall = Pick<WireTarget, 'protocol' | 'request'>;
 
 /** Converts metrics to JSON, if they list thousands of things that belong together by several labels. */
 export interface MetricsReader {
@@ -112,15 +84,7 @@ export interface MetricsReader {
   readonly toJson: (samples: readonly MetricSample[]) => JsonValue;
 }
 
-export type Endpoint = (
-  | HttpRequest
-  | TextRequest
-  | KafkaCall
-  | CephCall
-  | MysqlCall
-  | MongoCall
-  | SerfCall
-) & {
+export type Endpoint = (HttpRequest | TextRequest | WireCall) & {
   /** Absent: the port of the member's address. */
   readonly port?: number;
   /** Replaces `port` if the member's address has one of these ports. */
@@ -204,38 +168,23 @@ export const requestTo = (
       target: endpoint.isLast === true ? { ...target, isLast: true } : target,
     };
   }
-  if ('ceph' in endpoint) return { url: `ceph://${place}`, target: { kind: 'ceph', host, port } };
-  const isTls = scheme === 'https';
-  if ('mysql' in endpoint)
+  if ('protocol' in endpoint) {
+    const { protocol, request, ofCluster } = endpoint;
     return {
-      url: `mysql://${place}`,
-      target: { kind: 'mysql', host, port, isTls, status: endpoint.mysql, access },
-    };
-  if ('kafka' in endpoint)
-    return {
-      url: `kafka://${place}/${endpoint.kafka}`,
+      // In a MySQL URL, a path would name a database.
+      url: `${protocol}://${place}${request === 'ping' || protocol === 'mysql' ? '' : `/${request}`}`,
       target: {
-        kind: 'kafka',
+        kind: 'wire',
+        protocol,
+        request,
         host,
         port,
-        isTls,
-        request: endpoint.kafka,
-        others: endpoint.ofCluster === true ? others : [],
+        isTls: scheme === 'https',
+        others: ofCluster === true ? others : [],
         access,
       },
     };
-  if ('mongodb' in endpoint) {
-    const { mongodb: command } = endpoint;
-    return {
-      url: `mongodb://${place}/${command}`,
-      target: { kind: 'mongodb', host, port, isTls: scheme === 'https', command, access },
-    };
   }
-  if ('serf' in endpoint)
-    return {
-      url: `serf://${place}/${endpoint.serf}`,
-      target: { kind: 'serf', host, port, request: endpoint.serf, access },
-    };
   const url = `${scheme}://${place}${endpoint.path}`;
   const { okStatus: status, body = null, headers, tokenPath } = endpoint;
   const target: ProbeTarget = {
@@ -265,8 +214,11 @@ export const sourcesOf = (adapter: Adapter, endpoint: string): readonly string[]
 
 /** Whether members report their status over TCP, not by HTTP, and a few bytes are enough to ask for it. */
 export const respondsToText = (adapter: Adapter): boolean => {
-  const endpoint = adapter.endpoints[statementEndpoint(adapter) ?? ''] ?? {};
-  return 'send' in endpoint || 'ceph' in endpoint || 'serf' in endpoint;
+  const endpoint = adapter.endpoints[statementEndpoint(adapter) ?? ''];
+  if (endpoint === undefined) return false;
+  return 'protocol' in endpoint
+    ? !['kafka', 'mongodb', 'mysql'].includes(endpoint.protocol)
+    : 'send' in endpoint;
 };
 
 /** Whether members of this system list the whole group. */

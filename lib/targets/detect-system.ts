@@ -26,8 +26,10 @@ export interface DetectedSystem {
   readonly members: readonly { readonly node: string; readonly address: string }[];
 }
 
-const speaks = (protocol: 'kafka' | 'mysql' | 'mongodb', system: System): boolean =>
-  protocol in (system.endpoints[statementEndpoint(system) ?? ''] ?? {});
+const speaks = (protocol: 'kafka' | 'mysql' | 'mongodb', system: System): boolean => {
+  const endpoint = system.endpoints[statementEndpoint(system) ?? ''] ?? {};
+  return 'protocol' in endpoint && endpoint.protocol === protocol;
+};
 
 /** Whether a library must be loaded to read a system. */
 const needsLibrary = (system: System): boolean => speaks('kafka', system) || speaks('mysql', system);

@@ -1,9 +1,9 @@
-import type { Access } from './access.ts';
-import type { Expiries } from './certificate.ts';
-import type { HttpCheck } from './http-check.ts';
-import type { HostPort } from './host-port.ts';
 import type { NodeId, ProbeOutcome } from '../clusters/node.ts';
 import type { Ms } from '../time.ts';
+import type { Access } from './access.ts';
+import type { Expiries } from './certificate.ts';
+import type { HostPort } from './host-port.ts';
+import type { HttpCheck } from './http-check.ts';
 
 /** The result of one probe, with all the evidence. */
 export interface ProbeAnswer {
@@ -59,62 +59,21 @@ export type ProbeTarget =
       /** Absent: without TLS. */
       readonly tls?: Access;
     }
-  /** Asks a Ceph monitor for its status. */
-  | { readonly kind: 'ceph'; readonly host: string; readonly port: number }
-  | {
-      readonly kind: 'mysql';
-      readonly host: string;
-      readonly port: number;
-      readonly isTls: boolean;
-      readonly status: MysqlStatus;
-      readonly access: Access;
-    }
-  | {
-      readonly kind: 'kafka';
-      readonly host: string;
-      readonly port: number;
-      readonly isTls: boolean;
-      readonly request: KafkaRequest;
-      /** Other nodes to ask if this one can't respond for the whole cluster. */
-      readonly others: readonly HostPort[];
-      readonly access: Access;
-    }
-  | {
-      readonly kind: 'mongodb';
-      readonly host: string;
-      readonly port: number;
-      readonly isTls: boolean;
-      readonly command: MongoCommand;
-      readonly access: Access;
-    }
-  | {
-      readonly kind: 'serf';
-      readonly host: string;
-      readonly port: number;
-      readonly request: SerfRequest;
-      readonly access: Access;
-    };
+  | WireTarget;
 
-/**
- * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
- * it only has to respond.
- */
-export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
-/** Asks a Serf agent for its own entry in the list of members, or for the whole list. */
-export type SerfRequest = 'self' | 'members';
-
-/** A command that only reads. Its reply is converted to JSON. */
-export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus';
-
-/**
- * A request over Kafka's protocol, whose response is converted to JSON:
- * - `member`: what a node knows itself, without asking others.
- * - `members`: the controllers and brokers of the cluster.
- * - `partitions`: the partitions of all topics; only brokers know them.
- * - `consumers`: consumer groups, and how far each has read. All brokers are asked.
- * - `elections`: partitions whose new leader wasn't in sync, as the active controller recorded them.
- */
-export type KafkaRequest = 'member' | 'members' | 'partitions' | 'consumers' | 'elections';
+/** A request over a system's own protocol. Its prober converts the response to JSON. */
+export interface WireTarget<Request extends string = string> {
+  readonly kind: 'wire';
+  /** Its name in `systems/service/probers.ts`. */
+  readonly protocol: string;
+  readonly request: Request;
+  readonly host: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  /** Other nodes to ask if this one can't respond for the whole cluster. */
+  readonly others: readonly HostPort[];
+  readonly access: Access;
+}
 
 /** An endpoint that is probed at its own interval. */
 export interface ProbeSpec {

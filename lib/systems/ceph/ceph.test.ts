@@ -94,7 +94,7 @@ const play = (scenario: string): readonly Moment[] => {
       quiet(tMs),
     );
   const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
-    assert.ok(target.kind === 'ceph' && target.port === 6789);
+    assert.ok(target.kind === 'wire' && target.port === 6789);
     const rank = Number(target.host.at(-1)) - 1;
     const poll = at(MEMBERS[rank] ?? assert.fail(), tMs);
     if (poll === undefined || poll.error === 'timeout') return null;

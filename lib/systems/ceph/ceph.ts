@@ -46,7 +46,9 @@ export const ceph: System = {
   name: 'Ceph',
   rules,
   protocol: 'paxos',
-  endpoints: { ping: { ceph: 'ping', parse: 'json', intervalMs: 1000, timeoutMs: 1000 } },
+  endpoints: {
+    ping: { protocol: 'ceph', request: 'ping', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+  },
   liveness: 'ping',
   fields: { ping },
   termKind: 'epoch',

@@ -47,7 +47,16 @@ const monitor = async (serve: (socket: Socket) => void) => {
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const prober = createProber(
-    { kind: 'ceph', host: '127.0.0.1', port },
+    {
+      kind: 'wire',
+      protocol: 'ceph',
+      request: 'ping',
+      isTls: false,
+      others: [],
+      access: { authorization: null, tls: null },
+      host: '127.0.0.1',
+      port,
+    },
     { clock, connector: createConnector(), onReset: () => undefined },
   );
   const close = (): void => {

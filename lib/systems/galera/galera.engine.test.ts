@@ -91,7 +91,7 @@ const play = (scenario: string): readonly Moment[] => {
     return MEMBERS.filter((each) => each === member || others.slice(0, size - 1).includes(each));
   };
   const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
-    assert.ok(target.kind === 'mysql' && target.port === 3306);
+    assert.ok(target.kind === 'wire' && target.port === 3306);
     const member = MEMBERS[Number(target.host.at(-1)) - 1] ?? assert.fail();
     const poll = at(member, tMs);
     if (poll.error === 'timeout') return null;

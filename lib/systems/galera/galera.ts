@@ -30,7 +30,9 @@ export const galera: System = {
   name: 'MariaDB Galera',
   rules,
   protocol: 'virtual-synchrony',
-  endpoints: { status: { mysql: 'galera', parse: 'json', intervalMs: 1000, timeoutMs: 1000 } },
+  endpoints: {
+    status: { protocol: 'mysql', request: 'galera', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+  },
   liveness: 'status',
   fields: { status },
   termKind: 'view',

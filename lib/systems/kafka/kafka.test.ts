@@ -118,7 +118,7 @@ const play = (scenario: string, allowed = (said: Said): Said => said): readonly 
   const recorded = recording(scenario);
   const { polls, partitions } = recorded;
   const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
-    assert.ok(target.kind === 'kafka');
+    assert.ok(target.kind === 'wire');
     const json = (value: object): Reply => ({
       afterMs: 5,
       outcome: 'ok',

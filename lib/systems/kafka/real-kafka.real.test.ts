@@ -127,7 +127,14 @@ test(
     const proberOf = (request: 'consumers' | 'elections') => {
       const [address = assert.fail()] = addresses;
       const target = {
-        ...{ kind: 'kafka' as const, host: hostOf(address), port: portOf(address, 0), isTls: false, request },
+        ...{
+          kind: 'wire' as const,
+          protocol: 'kafka',
+          host: hostOf(address),
+          port: portOf(address, 0),
+          isTls: false,
+          request,
+        },
         ...{ others: addresses, access: OPEN_ACCESS },
       };
       return createProber(target, { clock: systemClock, connector, onReset: () => undefined });

@@ -10,19 +10,21 @@ import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
-import type { KafkaRequest, ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from '../service/probers.ts';
 import type { Prober } from '../service/probers.ts';
 import { kafka } from './kafka.ts';
+import type { KafkaRequest } from './requests.ts';
 import { startKafkaNode } from './testdata/kafka-node.ts';
 import type { KafkaState } from './testdata/kafka-node.ts';
 
 const clock = { wall: () => Date.now(), mono: () => performance.now() };
 const proberOf = (port: number, request: KafkaRequest, others: readonly number[] = []): Prober => {
   const target = {
-    kind: 'kafka' as const,
+    kind: 'wire' as const,
+    protocol: 'kafka',
     host: '127.0.0.1',
     port,
     isTls: false,

@@ -1,11 +1,19 @@
 import type { Connection } from '@platformatic/kafka';
 
-import type { KafkaRequest } from '#lib/model/targets/probe.ts';
-
 import { createConsumerGroupList } from './consumer-groups.ts';
 import { createElectionList } from './elections.ts';
 import { createPartitionList } from './partitions.ts';
 import type { Call, Library } from './partitions.ts';
+
+/**
+ * A request over Kafka's protocol, whose response is converted to JSON:
+ * - `member`: what a node knows itself, without asking others.
+ * - `members`: the controllers and brokers of the cluster.
+ * - `partitions`: the partitions of all topics; only brokers know them.
+ * - `consumers`: consumer groups, and how far each has read. All brokers are asked.
+ * - `elections`: partitions whose new leader wasn't in sync, as the active controller recorded them.
+ */
+export type KafkaRequest = 'member' | 'members' | 'partitions' | 'consumers' | 'elections';
 
 /** Reads one node, whose responses become objects that the rules in `kafka.ts` read as JSON. */
 export interface KafkaReader {

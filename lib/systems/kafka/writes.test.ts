@@ -15,7 +15,7 @@ const verdict = (replicaSets: readonly string[] | null, ...killed: string[]): st
     endMs: 7000,
     killed: Object.fromEntries(killed.map((member) => [member, 0])),
     respond: (member, target) => {
-      assert.ok(target.kind === 'kafka');
+      assert.ok(target.kind === 'wire');
       if (replicaSets === null && target.request !== 'member') return { outcome: 'refused' };
       const role = member === 'n1' ? 'leader' : 'controller';
       const own = member > 'n3' ? { role: 'broker' } : { role, leaderId: 'n1', leaderEpoch: 1 };
@@ -61,7 +61,7 @@ test('a node that responds again isn’t in sync just because it is still listed
     endMs: 35_000,
     killed: [{ host: '10.77.0.3', at: 0 }],
     respond: (target, tMs) => {
-      assert.ok(target.kind === 'kafka');
+      assert.ok(target.kind === 'wire');
       const isDown = target.host === '10.77.0.3' && tMs >= 0 && tMs < 5000;
       const own = {
         role: target.host === '10.77.0.1' ? 'leader' : 'controller',

@@ -93,11 +93,17 @@ export const mongodb: System = {
   rules,
   protocol: 'raft',
   endpoints: {
-    hello: { mongodb: 'hello', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+    hello: { protocol: 'mongodb', request: 'hello', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
     // Arbiters have no users, so they reject every login.
-    config: { ...SELDOM, mongodb: 'replSetGetConfig', intervalMs: 30_000, optional: true },
-    hosts: { ...SELDOM, mongodb: 'hello' },
-    status: { ...SELDOM, mongodb: 'replSetGetStatus', needsLogin: true, optional: true },
+    config: {
+      ...SELDOM,
+      protocol: 'mongodb',
+      request: 'replSetGetConfig',
+      intervalMs: 30_000,
+      optional: true,
+    },
+    hosts: { ...SELDOM, protocol: 'mongodb', request: 'hello' },
+    status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
   },
   liveness: 'hello',
   fields: { hello, config, hosts, status },

@@ -40,9 +40,15 @@ export const mysqlGroupReplication: System = {
   rules,
   protocol: 'paxos',
   endpoints: {
-    status: { mysql: 'group-replication', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+    status: {
+      protocol: 'mysql',
+      request: 'group-replication',
+      parse: 'json',
+      intervalMs: 1000,
+      timeoutMs: 1000,
+    },
     // While a server changes its group, it doesn't return its status for up to a minute.
-    ping: { mysql: 'ping', parse: 'none', intervalMs: 1000, timeoutMs: 1000 },
+    ping: { protocol: 'mysql', request: 'ping', parse: 'none', intervalMs: 1000, timeoutMs: 1000 },
   },
   liveness: 'ping',
   fields: { status },

@@ -1,7 +1,8 @@
 import ipaddr from 'ipaddr.js';
 import { z } from 'zod';
 
-import type { SerfRequest } from '#lib/model/targets/probe.ts';
+/** Asks a Serf agent for its own entry in the list of members, or for the whole list. */
+export type SerfRequest = 'self' | 'members';
 
 const bytes = z.instanceof(Uint8Array);
 const text = bytes.transform((value) => new TextDecoder().decode(value));

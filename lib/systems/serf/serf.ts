@@ -36,8 +36,8 @@ export const serf: System = {
   name: 'Serf',
   protocol: 'gossip',
   endpoints: {
-    self: { serf: 'self', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
-    members: { serf: 'members', parse: 'json', intervalMs: 5000, timeoutMs: 1000 },
+    self: { protocol: 'serf', request: 'self', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+    members: { protocol: 'serf', request: 'members', parse: 'json', intervalMs: 5000, timeoutMs: 1000 },
   },
   liveness: 'self',
   fields: { self, members },

@@ -1,14 +1,11 @@
-import type { Socket } from 'node:net';
-
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
 import { withBackOff, withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';
 import type { TlsPlace } from '#lib/probes/probe-layers.ts';
-import { classify, Landing, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
+import { createTcpProber } from '#lib/probes/tcp-probe.ts';
 import { createTokenProber } from '#lib/probes/token-probe.ts';
-import { withPlace } from '#lib/runtime/network/with-place.ts';
 
 import { PING, readPong } from '../ceph/ping.ts';
 import { createKafkaProber } from '../kafka/network/probe.ts';
@@ -18,49 +15,15 @@ import { createSerfProber } from '../serf/network/probe.ts';
 
 export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 
-const createTcpProber = (target: Extract<ProbeTarget, { kind: 'tcp' }>, options: ProberOptions): Prober => {
-  const where = `${target.host}:${target.port}`;
-  let held: Socket | null = null;
-  let inFlight = 0;
-  let closed = false;
-  const hold = (socket: Socket): void => {
-    held = socket;
-    socket.resume();
-    socket.on('error', () => undefined); // 'close' follows and handles it
-    socket.once('close', () => {
-      if (held !== socket) return;
-      held = null;
-      if (inFlight === 0 && !closed) options.onReset();
-    });
+/** The systems' own protocols. */
+const WIRE_PROBERS: Readonly<Record<string, (target: WireTarget<never>, options: ProberOptions) => Prober>> =
+  {
+    ceph: (target, options) => createExchangeProber(target, { send: PING, readReply: readPong }, options),
+    kafka: createKafkaProber,
+    mongodb: createMongoProber,
+    mysql: createMysqlProber,
+    serf: createSerfProber,
   };
-  return {
-    probe: (_fresh, done) => {
-      inFlight += 1;
-      const landing = new Landing(options.clock, (answer) => {
-        inFlight -= 1;
-        done(answer);
-      });
-      const socket = options.connector.tcp(target.host, target.port);
-      socket.once('error', (error) => landing.land(classify(error), withPlace(where, messageOf(error))));
-      socket.once('connect', () => {
-        landing.land('ok', null);
-        if (held === null && !closed && target.isBrief !== true) hold(socket);
-        else socket.destroy();
-      });
-      return {
-        expire: () => {
-          const text = `no connection to ${where} after ${landing.elapsedText()}`;
-          landing.land('timeout', text, { accepted: false });
-          if (held !== socket) socket.destroy();
-        },
-      };
-    },
-    close: () => {
-      closed = true;
-      held?.destroy();
-    },
-  };
-};
 
 const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prober => {
   if (target.kind === 'http') {
@@ -70,12 +33,11 @@ const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prob
     const prober = createHttpProber(target, options);
     return check === undefined ? prober : withConditions(prober, url, check);
   }
-  if (target.kind === 'kafka') return createKafkaProber(target, options);
-  if (target.kind === 'mysql') return createMysqlProber(target, options);
-  if (target.kind === 'mongodb') return createMongoProber(target, options);
-  if (target.kind === 'serf') return createSerfProber(target, options);
-  if (target.kind === 'ceph')
-    return createExchangeProber(target, { send: PING, readReply: readPong }, options);
+  if (target.kind === 'wire') {
+    const create = WIRE_PROBERS[target.protocol];
+    if (create === undefined) throw new Error(`there is no prober for the protocol ${target.protocol}`);
+    return create(target as WireTarget<never>, options); // a system names only requests of its own protocol
+  }
   const { send, first, isLast } = target;
   if (send === undefined) return createTcpProber(target, options);
   const prober = createExchangeProber(target, { send, isLast }, options);
@@ -87,8 +49,8 @@ const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prob
 const tlsPlaceOf = (target: ProbeTarget): TlsPlace | null => {
   if (target.kind === 'tcp') return target.tls === undefined ? null : { ...target, access: target.tls };
   // Kafka's other sessions remember how far they have read.
-  if (target.kind === 'kafka' && target.request !== 'member') return null;
-  if (target.kind !== 'http') return 'isTls' in target && target.isTls ? target : null;
+  if (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member') return null;
+  if (target.kind === 'wire') return target.isTls ? target : null;
   if (!target.url.startsWith('https:')) return null;
   const { hostname: host, port } = new URL(target.url);
   return { host, port: Number(port || 443), access: target.access, reconnectMs: target.reconnectMs };

@@ -1,6 +1,6 @@
 import { hostOf, parseHostPort, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
@@ -8,9 +8,10 @@ import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { createKafkaReader } from '../requests.ts';
+import type { KafkaRequest } from '../requests.ts';
 import { causesOf, connectKafka } from './connection.ts';
 
-type KafkaTarget = Extract<ProbeTarget, { kind: 'kafka' }>;
+type KafkaTarget = WireTarget<KafkaRequest>;
 
 /** Status of a response that rejects our credentials. */
 const UNAUTHORIZED = 401;

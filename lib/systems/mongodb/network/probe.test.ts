@@ -49,7 +49,16 @@ const serve = async (answer: (command: Command, socket: Socket) => Document | Bu
 const proberOf = (port: number, command: 'hello' | 'replSetGetStatus', user = '') => {
   const authorization = user === '' ? null : `Basic ${Buffer.from(user).toString('base64')}`;
   const prober = createProber(
-    { kind: 'mongodb', host: '127.0.0.1', port, isTls: false, command, access: { authorization, tls: null } },
+    {
+      kind: 'wire',
+      protocol: 'mongodb',
+      others: [],
+      host: '127.0.0.1',
+      port,
+      isTls: false,
+      request: command,
+      access: { authorization, tls: null },
+    },
     { clock: systemClock, connector: createConnector(), onReset: () => undefined },
   );
   after(() => prober.close());

@@ -1,10 +1,13 @@
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { SessionKind } from '#lib/probes/session-probe.ts';
 
 import { connectMongo, MongoError } from './connection.ts';
+
+/** A command that only reads. Its reply is converted to JSON. */
+export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus';
 
 const UNAUTHORIZED = 401;
 
@@ -19,11 +22,8 @@ const describe: SessionKind['describe'] = (error) => {
 };
 
 /** Sends a command of MongoDB. */
-export const createMongoProber = (
-  target: Extract<ProbeTarget, { kind: 'mongodb' }>,
-  options: ProberOptions,
-): Prober => {
-  const { command } = target;
+export const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOptions): Prober => {
+  const { request: command } = target;
   // Needs no login, and so shows that a member is alive whatever our password is.
   const access = command === 'hello' ? { ...target.access, authorization: null } : target.access;
   return createSessionProber(

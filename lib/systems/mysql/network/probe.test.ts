@@ -80,8 +80,10 @@ const database = async (status: Readonly<Record<string, string>>, onReset = (): 
   const proberFor = (user: string): Prober =>
     createProber(
       {
-        kind: 'mysql',
-        status: 'galera',
+        kind: 'wire',
+        protocol: 'mysql',
+        others: [],
+        request: 'galera',
         host: '127.0.0.1',
         port,
         isTls: false,

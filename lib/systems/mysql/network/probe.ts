@@ -1,4 +1,4 @@
-import type { MysqlStatus, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
@@ -9,6 +9,12 @@ import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/g
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
 import { connectMysql } from './connection.ts';
 import type { MysqlConnection } from './connection.ts';
+
+/**
+ * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
+ * it only has to respond.
+ */
+export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
 
 /**
  * Codes by which a server, or the library on its behalf, refuses a login or a query. They show that it is alive, even if it
@@ -53,16 +59,13 @@ const READERS: Readonly<
 };
 
 /** Queries a database server for its status in a cluster. */
-export const createMysqlProber = (
-  target: Extract<ProbeTarget, { kind: 'mysql' }>,
-  options: ProberOptions,
-): Prober =>
+export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptions): Prober =>
   createSessionProber(
     target,
     {
       open: async ({ signal }) => {
         const { rows, onClose } = await connectMysql(target, options.connector, signal);
-        return { read: await READERS[target.status](rows, options.clock), onClose };
+        return { read: await READERS[target.request](rows, options.clock), onClose };
       },
       describe,
     },

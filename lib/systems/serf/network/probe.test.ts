@@ -49,7 +49,16 @@ const serve = async (answer: (command: string, parameters: unknown) => readonly 
 
 const proberOf = (port: number, request: 'self' | 'members', authorization: string | null = null) => {
   const prober = createProber(
-    { kind: 'serf', host: '127.0.0.1', port, request, access: { authorization, tls: null } },
+    {
+      kind: 'wire',
+      protocol: 'serf',
+      isTls: false,
+      others: [],
+      host: '127.0.0.1',
+      port,
+      request,
+      access: { authorization, tls: null },
+    },
     { clock: systemClock, connector: createConnector(), onReset: () => undefined },
   );
   after(() => prober.close());

@@ -1,16 +1,14 @@
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 
 import { createAgentReader } from '../agent.ts';
+import type { SerfRequest } from '../agent.ts';
 import { connectSerf, SerfError } from './connection.ts';
 
 /** Asks a Serf agent. One that rejects our token is alive, so that is part of its response. */
-export const createSerfProber = (
-  target: Extract<ProbeTarget, { kind: 'serf' }>,
-  options: ProberOptions,
-): Prober =>
+export const createSerfProber = (target: WireTarget<SerfRequest>, options: ProberOptions): Prober =>
   createSessionProber(
     target,
     {

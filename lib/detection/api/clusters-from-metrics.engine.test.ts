@@ -42,8 +42,11 @@ scrape_configs: [{ job_name: scraped, static_configs: ${scraped} }, { job_name: 
   });
   t.after(quorate.stop);
   await Promise.all([becomes('scraped', 'healthy'), becomes('probed', 'healthy')]);
-  const { clusters } = await read(ClustersSchema, 'GET /api/clusters');
-  assert.deepEqual(clusters.map(({ id }) => id).sort(), ['probed', 'scraped']);
+  await eventually('the job of a probed cluster is no second one', async () => {
+    const { clusters } = await read(ClustersSchema, 'GET /api/clusters');
+    assert.deepEqual(clusters.map(({ id }) => id).sort(), ['probed', 'scraped']);
+    return true;
+  });
   const { found } = await read(AddressReportSchema, 'POST /api/targets/probe', {
     body: { url: `${await member('c1')}/metrics` },
   });

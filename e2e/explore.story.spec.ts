@@ -9,6 +9,8 @@ test('by keyboard, a metric is found and charted, its values are read at a time,
   await page.keyboard.press('g');
   await page.keyboard.press('e');
   await expect(page).toHaveURL(/\/explore$/);
+  // Over six hours, the series of a cluster that has just started appear only with the next step.
+  await openPage(page, `${page.url()}?range=15m`);
   await page.getByRole('button', { name: 'Metrics' }).press('Enter');
   const search = page.getByRole('searchbox', { name: 'Search metrics' });
   await expect(search).toBeFocused();

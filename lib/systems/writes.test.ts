@@ -26,8 +26,8 @@ const verdicts = (id: string, members: number, killed: readonly number[], respon
       const request =
         'url' in target
           ? new URL(target.url).pathname
-          : 'command' in target
-            ? target.command
+          : 'request' in target
+            ? target.request
             : 'send' in target
               ? target.send
               : '';

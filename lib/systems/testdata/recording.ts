@@ -100,17 +100,7 @@ const SLOW_MS = 150;
 const keyOf = (target: ProbeTarget): string =>
   target.kind === 'http'
     ? target.url
-    : [
-        target.host,
-        target.port,
-        'command' in target
-          ? target.command
-          : 'request' in target
-            ? target.request
-            : 'status' in target
-              ? target.status
-              : '',
-      ].join(' ');
+    : [target.host, target.port, target.kind === 'wire' ? target.request : ''].join(' ');
 
 /** Shows the recorded responses to Quorate, and returns what it makes of them every 50 ms. */
 export const replayRecording = (system: System, recording: Recording): readonly Moment[] => {

@@ -6,8 +6,9 @@ import { pathToFileURL } from 'node:url';
 
 import { expect, test } from '@playwright/test';
 
-import type { ClustersDto } from '#lib/status/schema.ts';
+import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { noEtcd, startEtcd } from './etcd-cluster.ts';
 import { eventually, startProduct } from './product.ts';
@@ -79,11 +80,15 @@ for (const [name, sourceOf] of Object.entries({
     try {
       product = await start({ demo: true });
       for (const id of ['orders', 'kv']) await healthy(product, id);
-      for (const address of ['/clusters/orders', '/embed/cluster?cluster=orders']) {
+      const embed = await product.change<NewSnippetDto>('POST /api/embeds', {
+        panel: 'cluster',
+        cluster: 'orders',
+      });
+      for (const address of ['/clusters/orders', embed.path]) {
         await page.goto(`${product.url}${address}`);
         await expect(page.getByText(/is the leader|is healthy/).first()).toBeVisible();
       }
-      const image = await fetch(`${product.url}/embed/cluster/image?cluster=orders`);
+      const image = await fetch(`${product.url}${embed.path.replace('?', '/image?')}`);
       expect(image.headers.get('content-type')).toBe('image/png');
       const { events } = await product.get<EventsDto>('/api/events?cluster=orders');
       expect(events).not.toEqual([]);

@@ -98,6 +98,8 @@ export interface HttpRequest {
   readonly url: string;
   /** The value of the `Authorization` header; absent: from the configuration. */
   readonly authorization?: string;
+  /** Other headers with credentials, in lower case. A redirect to another origin doesn't get them. */
+  readonly credentials?: Readonly<Record<string, string>>;
   /** Sent as JSON. */
   readonly body: object;
   /** Replaces address or body when the request is sent, for services that want the current time or a signature of it. */

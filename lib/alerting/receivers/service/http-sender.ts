@@ -118,6 +118,7 @@ export const createHttpSender = (connector: Connector, pushKeys: PushKeys | null
     };
     const credentials = {
       ...(await untilAborted(connector.headers(access), signal)),
+      ...request.credentials,
       ...(request.authorization === undefined ? {} : { authorization: request.authorization }),
     };
     const first = new URL(timed.url);

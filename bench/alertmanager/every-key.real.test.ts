@@ -63,7 +63,7 @@ const take = async ({ requests, mails }: Destinations, count: number): Promise<o
     ...requests.splice(0).map(({ line, headers, body, ...way }) => ({
       line: line.replace(/alerts\/[^/]+\//, 'alerts/ALIAS/'),
       ...way,
-      headers: [headers.authorization, headers['x-team']],
+      headers: [headers.authorization, headers['x-team'], headers['x-user-id'], headers['x-auth-token']],
       chat: /"chat_id":"?(\d+)/.exec(body)?.[1],
       written: writtenIn(body),
     })),
@@ -79,7 +79,8 @@ test('the file has every setting of its types whose destination can be a local s
   const missing = RECEIVER_TYPES.flatMap(({ config, settings }) =>
     Object.keys(settings.shape).filter((name) => receiver[config.key]?.every((entry) => !(name in entry))),
   );
-  assert.deepEqual(missing, ['service_key']); // Alertmanager has a fixed address for it, as for Pushover
+  // Alertmanager has a fixed address for the first, as for Pushover, and lacks the second for Webex.
+  assert.deepEqual(missing, ['service_key', 'bot_token']);
 });
 
 test(

@@ -20,6 +20,12 @@ global:
   telegram_api_url: $HTTPS/telegram/global
   telegram_bot_token: '1:global' # new
   mattermost_webhook_url: $HTTPS/mattermost/global # new
+  webex_api_url: $HTTP/webex/global
+  victorops_api_url: $HTTPS/victorops/global/
+  victorops_api_key_file: $FOLDER/secret
+  rocketchat_api_url: $HTTPS/rocketchat/global # new
+  rocketchat_token_id: everybody # new
+  rocketchat_token_file: $FOLDER/secret # new
   http_config:
     tls_config: &trust { ca_file: $FOLDER/cert.pem }
     proxy_url: $PROXY
@@ -197,3 +203,39 @@ receivers:
         attachments: [{ title: *text, text: *text }] # new
         props: { card: *text } # new
         priority: { priority: urgent, requested_ack: true, persistent_notifications: true } # new
+    webex_configs:
+      - { room_id: for-dba, http_config: &bot { authorization: { credentials: abc } } }
+      - { room_id: for-dba, api_url: $HTTP/webex/own, message: *text, http_config: *bot }
+      - { room_id: *text, http_config: *bot } # new
+    victorops_configs:
+      - routing_key: *text
+      - routing_key: own
+        api_key: key
+        api_url: $HTTPS/victorops/own
+        message_type: WARNING
+        entity_display_name: *text
+        state_message: *text
+        monitoring_tool: *text
+        custom_fields: { team: *text }
+    rocketchat_configs: # new
+      - channel: *text # new
+      - api_url: $HTTPS/rocketchat/own # new
+        token_id: ann # new
+        token: own # new
+        channel: *text # new
+        message_text: *text # new
+        emoji: *text # new
+        icon_url: *text # new
+        color: *text # new
+        title: *text # new
+        title_link: *text # new
+        text: *text # new
+        image_url: *text # new
+        thumb_url: *text # new
+        short_fields: true # new
+        fields: [{ title: *text, value: *text }] # new
+        actions: [{ type: button, text: *text, url: *text, msg: *text }] # new
+    incidentio_configs: # new
+      - { url: $HTTPS/incidentio/token, alert_source_token: own, metadata: { team: *text } } # new
+      - { url: $HTTP/incidentio/authorization, http_config: *bot, max_alerts: 1, timeout: 30s } # new
+    msteams_configs: [{ webhook_url: $HTTPS/connector, title: *text, summary: *text, text: *text }] # new

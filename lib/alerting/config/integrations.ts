@@ -38,7 +38,7 @@ const GLOBALS: ReadonlySet<string> = new Set([
 ]);
 
 /** Alertmanager's defaults for services that Quorate doesn't have. */
-const FOREIGN_GLOBAL = /^(?:jira|rocketchat|slack_app|victorops|webex|wechat)_/;
+const FOREIGN_GLOBAL = /^(?:jira|slack_app|wechat)_/;
 
 /** Reads `global` and `templates`, and warns about keys that no receiver type uses. */
 export const notifyDefaults = ({ global, templates }: NotifyKeys, reading: NotifyReading): NotifyDefaults => {

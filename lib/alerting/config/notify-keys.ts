@@ -20,16 +20,7 @@ const inertKeys = <const Names extends readonly string[]>(names: Names) =>
   >;
 
 /** Alertmanager's types of receivers that Quorate doesn't have. */
-export const UNSUPPORTED_TYPES = [
-  'incidentio_configs',
-  'jira_configs',
-  'msteams_configs',
-  'rocketchat_configs',
-  'sns_configs',
-  'victorops_configs',
-  'webex_configs',
-  'wechat_configs',
-] as const;
+export const UNSUPPORTED_TYPES = ['jira_configs', 'sns_configs', 'wechat_configs'] as const;
 
 const texts = z.record(z.string(), z.string());
 

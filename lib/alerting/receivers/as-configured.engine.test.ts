@@ -10,7 +10,7 @@ import type { WebhookPayload } from '../notify/payload.ts';
 import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
 import { previewOf } from './service/receiver-preview.ts';
 import { startDestinations } from './testdata/destinations.ts';
-import { firing, flood, startVendor } from './testdata/vendor.ts';
+import { firing, flood, resolved, startVendor } from './testdata/vendor.ts';
 
 const { http, https, requests, mails, mailServer, stop } = await startDestinations();
 const sender = createNotificationSender();
@@ -213,4 +213,43 @@ test('a preview shows no secret of the file', () => {
     ['ntfy', { url: `${http}/ops?auth=hush` }],
   ] as const)
     assert.doesNotMatch(JSON.stringify(previewOf('ops', integrationOf(type, entry), 0, http)), /hush/);
+});
+
+test('VictorOps: an unknown message type pages, and the end recovers the same entity', async () => {
+  const entry = { api_url: http, api_key: 'k', routing_key: `${SEVERITY}/a`, message_type: 'RECOVERY' };
+  const { request, body } = await send('victorops', entry);
+  assert.match(String(request?.line), /\/k\/critical%2Fa$/);
+  assert.equal(body.message_type, 'CRITICAL');
+  const warning = { ...entry, message_type: 'WARNING' };
+  assert.equal((await send('victorops', warning)).body.message_type, 'WARNING');
+  assert.partialDeepStrictEqual((await send('victorops', warning, resolved)).body, {
+    message_type: 'RECOVERY',
+    entity_id: body.entity_id,
+  });
+});
+
+test('Webex: a long text is cut between characters', async () => {
+  const { request, body } = await send('webex', {
+    api_url: http,
+    room_id: 'r',
+    bot_token: 't',
+    message: '满'.repeat(3000),
+  });
+  assert.deepEqual([request?.headers.authorization, body.markdown], ['Bearer t', `${'满'.repeat(2478)}…`]);
+});
+
+test('Rocket.Chat and Teams connectors can refuse a message with status 200', async (t) => {
+  const chat = await startVendor(t, { status: 200, body: '{"success":false}' });
+  const entry = { api_url: chat.url, token_id: 'u', token: 't', channel: '#a' };
+  const { posted, headers } = await chat.send('rocketchat', entry);
+  assert.partialDeepStrictEqual(headers, { 'x-user-id': 'u', 'x-auth-token': 't' });
+  assert.match(String(posted.error), /rejected the message/);
+  assert.equal((await send('rocketchat', { ...entry, api_url: http })).posted.error, null);
+  const teams = await startVendor(t, {
+    status: 200,
+    body: 'Microsoft Teams endpoint returned HTTP error 429',
+  });
+  assert.partialDeepStrictEqual((await send('msteams', { webhook_url: teams.url })).posted, {
+    isTemporary: true,
+  });
 });

@@ -57,13 +57,20 @@ const SHARED = {
 
 /** The templates of receivers, by the shared one that they stand for. */
 const ALIASES = {
-  __alertmanager: ['slack.default.username', 'pagerduty.default.client', 'mattermost.default.username'],
+  __alertmanager: [
+    'slack.default.username',
+    'pagerduty.default.client',
+    'mattermost.default.username',
+    'victorops.default.monitoring_tool',
+    'rocketchat.default.alias',
+  ],
   __alertmanagerURL: [
     'slack.default.titlelink',
     'pagerduty.default.clientURL',
     'opsgenie.default.source',
     'pushover.default.url',
     'mattermost.default.titlelink',
+    'rocketchat.default.titlelink',
   ],
   __description: ['slack.default.pretext', 'slack.default.text', 'slack.default.footer'],
   __subject: [
@@ -77,11 +84,18 @@ const ALIASES = {
     'msteams.default.title',
     'msteams.default.summary',
     'mattermost.default.title',
+    'victorops.default.entity_display_name',
+    'rocketchat.default.title',
   ],
   __text_alert_list: ['pagerduty.default.instances'],
   __text_alerts: ['telegram.default.message', 'discord.default.message'],
   __markdown_alerts: ['msteamsv2.default.text', 'msteams.default.text', 'mattermost.default.text'],
-  __annotated_alerts: ['opsgenie.default.description', 'pushover.default.message'],
+  __annotated_alerts: [
+    'opsgenie.default.description',
+    'pushover.default.message',
+    'victorops.default.state_message',
+    'webex.default.message',
+  ],
   __status_color: ['slack.default.color', 'mattermost.default.color'],
   __linked_subject: ['slack.default.fallback', 'mattermost.default.fallback'],
   __nothing: [
@@ -89,6 +103,9 @@ const ALIASES = {
     'slack.default.iconemoji',
     'slack.default.iconurl',
     'discord.default.content',
+    'rocketchat.default.emoji',
+    'rocketchat.default.iconurl',
+    'rocketchat.default.text',
   ],
 };
 

@@ -29,6 +29,11 @@ const SETTINGS: Readonly<Record<string, object>> = {
   feishu: { url: 'http://h.example/' },
   alertmanager: { url: 'http://h.example/' },
   webpush: { endpoint: 'http://h.example/', p256dh: 'k'.repeat(87), auth: 'a'.repeat(22) },
+  webex: { api_url: 'http://h.example/', room_id: 'r' },
+  victorops: { api_url: 'http://h.example/', api_key: 'k', routing_key: 'r' },
+  rocketchat: { api_url: 'http://h.example/', token_id: 'u', token: 't', channel: '#a' },
+  incidentio: { url: 'http://h.example/' },
+  teamsconnector: { webhook_url: 'http://h.example/' },
 };
 
 const requestOf = (kind: string, message: WebhookPayload): object => {
@@ -68,6 +73,10 @@ const LIMITS: readonly (readonly [kind: string, name: string | null, size: numbe
   ['dingtalk', null, 20_000, true],
   ['mattermost', 'text', 16_383, false],
   ['webpush', null, 3993, true],
+  ['webex', 'markdown', 7439, true],
+  ['victorops', 'state_message', 20_480, false],
+  ['incidentio', null, 524_288, true],
+  ['teamsconnector', null, 28_000, true],
 ];
 
 const alertOf = (name: string, summary: string, generatorURL: string): WebhookPayload['alerts'][number] => ({

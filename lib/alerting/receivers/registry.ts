@@ -5,6 +5,7 @@ import { email } from './email.ts';
 import { feishu } from './feishu.ts';
 import { googleChat } from './google-chat.ts';
 import { gotify } from './gotify.ts';
+import { incidentIo } from './incident-io.ts';
 import { mattermost } from './mattermost.ts';
 import { msTeams } from './ms-teams.ts';
 import { ntfy } from './ntfy.ts';
@@ -12,9 +13,13 @@ import { opsgenie } from './opsgenie.ts';
 import { pagerDuty } from './pagerduty.ts';
 import { pushover } from './pushover.ts';
 import type { ReceiverType } from './receiver-type.ts';
+import { rocketChat } from './rocket-chat.ts';
 import { slack } from './slack.ts';
+import { teamsConnector } from './teams-connector.ts';
 import { telegram } from './telegram.ts';
+import { victorOps } from './victorops.ts';
 import { webPush } from './web-push.ts';
+import { webex } from './webex.ts';
 import { webhook } from './webhook.ts';
 import { wecom } from './wecom.ts';
 
@@ -25,7 +30,7 @@ import { wecom } from './wecom.ts';
 export const RECEIVER_TYPES = [
   ...([webhook, slack, discord, msTeams, telegram, pagerDuty, ntfy] as const),
   ...([email, opsgenie, pushover, mattermost, googleChat, gotify, wecom, dingtalk, feishu] as const),
-  ...([alertmanager, webPush] as const),
+  ...([alertmanager, webPush, webex, victorOps, rocketChat, incidentIo, teamsConnector] as const),
 ] as const;
 
 /** @throws if there is no such type */

@@ -34,7 +34,7 @@ interface Mail {
 
 /** Has what Slack, Telegram and a token server respond. */
 const ANSWER = JSON.stringify({
-  ok: true,
+  ok: true, success: true,
   result: { message_id: 1, chat: { id: 1 } },
   access_token: 'issued',
   token_type: 'Bearer',

@@ -14,6 +14,7 @@ import { groupKey, sharedLabels } from './grouping.ts';
 import { groupedBy, groupOfRow, Groups, totalsOf } from './groups.ts';
 import { histogramText } from './histogram-buckets.ts';
 import { byValue } from './label-functions.ts';
+import { offsetOf } from './label-hash.ts';
 import { computedLabels, isNameDropped, keyOf, setLabel } from './label-set.ts';
 import { isQuantile, quantileOf } from './quantile.ts';
 import { type Row, vectorAt } from './row.ts';
@@ -164,18 +165,6 @@ function* countValues(input: AggregateInput): Task<VectorSample[]> {
 }
 
 /**
- * Maps a label set to a fixed position in `[0, 1)` (FNV-1a, then mixed). Prometheus uses another hash, so it
- * selects other series.
- */
-const placeIn = (key: string): number => {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < key.length; i += 1) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return ((hash ^ (hash >>> 16)) >>> 0) / 2 ** 32;
-};
-
-/**
  * Selects a share of the series by their labels. A negative ratio selects the series that `1 + ratio` leaves out.
  */
 function* limitRatio(input: AggregateInput): Task<VectorSample[]> {
@@ -186,8 +175,8 @@ function* limitRatio(input: AggregateInput): Task<VectorSample[]> {
     input.notes.warn(invalidRatio(parameter, ratio), input.node.param?.place ?? input.node.place);
   const kept: VectorSample[] = [];
   for (const sample of input.vector) {
-    if (input.work.touch()) yield;
-    const place = placeIn(keyOf(sample.labels));
+    if (input.work.touch(keyOf(sample.labels).length)) yield; // hashing takes time for each byte
+    const place = offsetOf(sample.labels);
     if (ratio >= 0 ? place < ratio : place >= 1 + ratio) kept.push(sample);
   }
   return kept;

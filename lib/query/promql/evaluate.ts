@@ -12,6 +12,7 @@ import type { Emit, Evaluation } from './evaluation.ts';
 import { smoothedHistogram } from './extended-histograms.ts';
 import { smoothedValue } from './extended-range.ts';
 import { multiplied } from './histogram-math.ts';
+import { METRIC_NAME } from './label-set.ts';
 import { chain } from './operations.ts';
 import { Matrix, RowWriter } from './row.ts';
 import { enteredSince } from './samples-read.ts';
@@ -149,11 +150,13 @@ export class Evaluator implements Evaluation {
 
     const smooth = (series: FetchedSeries): void => {
       const window = new Window(series, 'smoothed');
+      const warn = (text: (name: string) => string): void =>
+        this.notes.warn(text(series.labels[METRIC_NAME] ?? ''), selector.place);
       for (const [step, to] of ends.entries()) {
         const span = { from: to, to };
         window.moveTo(span, reachOf(selector, span, lookbackMs), closedWindows);
         const value =
-          window.histograms.length > 0 ? smoothedHistogram(window, to) : smoothedValue(window, to);
+          window.histograms.length > 0 ? smoothedHistogram(window, to, warn) : smoothedValue(window, to);
         if (value === null) continue;
         if (withTimes) {
           const sampled = [...window.instants, ...window.histograms.map(({ at }) => at)];

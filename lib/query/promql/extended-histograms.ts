@@ -1,6 +1,7 @@
 import type { Histogram } from '#lib/model/series/histogram.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { mixedBuckets, mixedTypes } from './annotations.ts';
 import { indexOrLast } from './extended-range.ts';
 import { combined, divided, isReset, multiplied, type Term } from './histogram-math.ts';
 import type { RateKind } from './rate.ts';
@@ -77,14 +78,25 @@ export const extendedHistogramChange = (window: Window, kind: RateKind): Extende
   return { change: { ...scaled, isGauge: true }, read, ends: [start, end] };
 };
 
-/** The histogram of a `smoothed` selector: interpolated, or the last one. Null if there is none. */
-export const smoothedHistogram = ({ histograms, values }: Window, at: Ms): Histogram | null => {
-  if (values.length > 0) return null; // nothing is between a number and a histogram
+/**
+ * The histogram of a `smoothed` selector: interpolated, or the last one. Null if there is none.
+ * @param warn gets the reason why samples can't be interpolated, as a text for the name of the metric
+ */
+export const smoothedHistogram = (
+  { histograms, values }: Window,
+  at: Ms,
+  warn: (text: (name: string) => string) => void,
+): Histogram | null => {
+  if (values.length > 0) {
+    warn(mixedTypes);
+    return null;
+  }
   const next = histograms.findIndex((point) => point.at >= at);
   const [before, after] = [histograms.at(next < 0 ? -1 : next - 1), histograms[next]];
   if (after?.at === at) return after.histogram;
   if (next === 0 || before === undefined) return null;
   if (after === undefined) return before.histogram;
   const isMixed = (before.histogram.bounds === null) !== (after.histogram.bounds === null);
+  if (isMixed) warn(mixedBuckets);
   return isMixed ? null : interpolate(before, after, at, !after.histogram.isGauge);
 };

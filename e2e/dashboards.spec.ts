@@ -37,7 +37,9 @@ test('by keyboard, a Grafana dashboard is imported, filtered, extended from Expl
   await openPage(page, `${sample.url}/explore?expr=up`);
   await page.getByRole('button', { name: 'Add to dashboard' }).press('Enter');
   await page.getByLabel('Title').fill('Targets over time');
-  await page.getByRole('dialog').getByRole('button', { name: 'Add to dashboard' }).press('Enter');
+  const add = page.getByRole('dialog').getByRole('button', { name: 'Add to dashboard' });
+  await expect(add).toBeEnabled(); // once the dashboards are loaded
+  await add.press('Enter');
   await expect(page.getByText('Added to Scrapes')).toBeVisible();
 
   await page.keyboard.press('g');

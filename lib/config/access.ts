@@ -95,6 +95,8 @@ export interface AccessReader {
   within(file: string, report: AccessReader['report']): AccessReader;
   /** The same reader, with its own decision about missing files. */
   tolerating(onMissing: OnMissing): AccessReader;
+  /** The same reader, whose problems go elsewhere. */
+  reportingTo(report: AccessReader['report']): AccessReader;
   readonly files: readonly string[];
   /** Relative file names start here. */
   readonly folder: string;
@@ -182,6 +184,7 @@ export const createAccessReader = (
     files,
     folder,
     within: (other, reportThere) => createAccessReader(other, reportThere, onMissing, files),
+    reportingTo: (other) => createAccessReader(file, other, onMissing, files),
     tolerating: (decide) => createAccessReader(file, report, decide, files),
     report,
     file: (name, at) => readAt(name, at, name),

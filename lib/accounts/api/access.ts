@@ -9,6 +9,8 @@ import { currentResponse } from '#lib/http/server.ts';
 import { servicesOrNull } from '#lib/http/services.ts';
 import type { Permission, Principal } from '#lib/model/rights/principal.ts';
 
+import { anonymous } from '../principal.ts';
+import { authenticate } from './authenticate.ts';
 import type { AccountServices } from './services.ts';
 
 type Params = Readonly<Record<string, string>>;
@@ -33,7 +35,7 @@ const isAbout = (
 };
 
 /** Why a request may not use a route; null: it may. */
-export const refusalOf = (
+const refusalOf = (
   principal: Principal | null,
   route: Description,
   params: Params,
@@ -68,6 +70,16 @@ export const refusalOf = (
       ? 'only people with an account can do this'
       : `${principal.kind === 'token' ? 'the API token' : 'the account'} "${principal.name}" ${NEEDED[needed]}`,
   );
+};
+
+/** Decides whether a request may use a route. @returns who sends it, or why it is refused */
+export const admit = (
+  request: Pick<Request, 'url'> & { readonly headers: Pick<Headers, 'get'> },
+  route: Description,
+  params: Params = {},
+): Principal | Problem => {
+  const sender = authenticate(request);
+  return refusalOf(sender, route, params, request) ?? sender ?? anonymous(false);
 };
 
 /** Runs a handler for a principal. Its stream ends when the session or token does. */

@@ -3,9 +3,9 @@ import 'server-only';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
-import { refusalOf } from '#lib/accounts/api/access.ts';
-import { authenticate } from '#lib/accounts/api/authenticate.ts';
+import { admit } from '#lib/accounts/api/access.ts';
 import { guard } from '#lib/http/guard.ts';
+import { Problem } from '#lib/http/problem.ts';
 import { replyOf } from '#lib/http/prometheus/envelope.ts';
 import { isForm, withFormFirst } from '#lib/http/prometheus/params.ts';
 import { hasBeenReady } from '#lib/http/prometheus/unready.ts';
@@ -30,8 +30,8 @@ const isAllowed = (request: ReturnType<typeof outlineOf>, route: Description): b
   const engine = engineOrNull();
   if (engine === null || !hasBeenReady() || request.headers.has('origin')) return false;
   if (guard(request, engine.externalUrl(), engine.accounts.settings()) !== null) return false;
-  const sender = authenticate(request);
-  return sender?.cluster === null && refusalOf(sender, route, {}, request) === null;
+  const sender = admit(request, route);
+  return !(sender instanceof Problem) && sender.cluster === null;
 };
 
 const isPostUpTo = ({ method, headers }: IncomingMessage, maxBytes: number): boolean =>

@@ -1,10 +1,8 @@
 import 'server-only';
 
-import { refusalOf, runAs } from '#lib/accounts/api/access.ts';
+import { admit, runAs } from '#lib/accounts/api/access.ts';
 import { audited, isAudited } from '#lib/accounts/api/audit.ts';
 import type { OwnApi } from '#lib/accounts/api/audit.ts';
-import { authenticate } from '#lib/accounts/api/authenticate.ts';
-import { anonymous } from '#lib/accounts/principal.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { respond } from '#lib/http/route.ts';
@@ -52,10 +50,9 @@ const EVENT_STREAM = { 'content-type': 'text/event-stream; charset=utf-8' };
 
 /** Runs an operation if the sender may use it. HEAD doesn't open a stream that nobody would read. */
 const runFor = async (operation: Route, params: Params, request: Request): Promise<Response> => {
-  const sender = authenticate(request);
-  const refusal = refusalOf(sender, operation, params, request);
-  if (refusal !== null) {
-    const { status, body } = problemOf(refusal);
+  const sender = admit(request, operation, params);
+  if (sender instanceof Problem) {
+    const { status, body } = problemOf(sender);
     const headers = {
       'cache-control': 'no-store',
       ...(status === 401 ? { 'www-authenticate': 'Bearer' } : retryHeaders(status)),
@@ -65,7 +62,7 @@ const runFor = async (operation: Route, params: Params, request: Request): Promi
   if (request.method === 'HEAD' && operation.answer === 'text/event-stream')
     return new Response(null, { headers: EVENT_STREAM });
   const run = (): Promise<Response> => operation.run(request, params);
-  return runAs(sender ?? anonymous(false), operation, () =>
+  return runAs(sender, operation, () =>
     isAudited(operation) ? audited(own, operation, request, run) : run(),
   );
 };

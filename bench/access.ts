@@ -1,12 +1,9 @@
-import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { globSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-
-import { z } from 'zod';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
@@ -17,6 +14,7 @@ import type { Send } from '#lib/engine/testdata/two-clusters.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import type { Role, Scope } from '#lib/model/rights/role.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import { eventually, freePort, startProduct } from '../e2e/product.ts';
 
@@ -52,41 +50,52 @@ const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
 /** Stores accounts and tokens before Quorate starts, because no request can create one that has expired. */
 const createSenders = async (): Promise<Sender[]> => {
-  const accounts = openAccounts(dataDir, Date.now, () => ({
-    isRequired: true,
-    isAnonymousReader: false,
-    tokens: [],
-  }));
-  const session = (name: string, role: Role, editorOf: string[] = []) => ({
-    cookie: `${cookie}=${accounts.sessions.open(accounts.users.create(name, role, editorOf), { browser: '', address: '' })}`,
+  const objects = await openObjects(dataDir);
+  let agoMs = 0;
+  const accounts = openAccounts(
+    objects,
+    () => Date.now() - agoMs,
+    () => ({
+      isRequired: true,
+      isAnonymousReader: false,
+      tokens: [],
+    }),
+  );
+  const session = async (name: string, role: Role, editorOf: string[] = []) => ({
+    cookie: `${cookie}=${accounts.sessions.open(await accounts.users.create(name, role, editorOf), { browser: '', address: '' })}`,
   });
   let count = 0;
-  const token = (scope: Scope, more: { cluster?: string; editorOf?: string[]; expiresAt?: number } = {}) =>
+  const token = async (
+    scope: Scope,
+    more: { cluster?: string; editorOf?: string[]; expiresAt?: number } = {},
+  ) =>
     bearer(
-      accounts.tokens.create({
-        name: `token ${(count += 1)}`,
-        scope,
-        cluster: null,
-        expiresAt: null,
-        createdBy: '',
-        ...more,
-      }).secret,
+      (
+        await accounts.tokens.create({
+          name: `token ${(count += 1)}`,
+          scope,
+          cluster: null,
+          expiresAt: null,
+          createdBy: '',
+          ...more,
+        })
+      ).secret,
     );
-  const revokedSession = session('revoked', 'administrator');
-  accounts.sessions.revoke(accounts.sessions.list()[0]?.id ?? '');
-  const revokedToken = token('administer');
-  accounts.tokens.revoke(accounts.tokens.list()[0]?.id ?? '');
-  const embeds = openEmbeds(dataDir, Date.now);
-  const panel = (name: string, cluster: string, expiresAt: number | null = null) => {
-    const created = embeds.create(
+  const revokedSession = await session('revoked', 'administrator');
+  await accounts.sessions.revoke(accounts.sessions.list()[0]?.id ?? '');
+  const revokedToken = await token('administer');
+  await accounts.tokens.revoke(accounts.tokens.list()[0]?.id ?? '');
+  const embeds = openEmbeds(objects, Date.now);
+  const panel = async (name: string, cluster: string, expiresAt: number | null = null) => {
+    const created = await embeds.create(
       { panel: name, cluster, node: null, query: null, at: null, range: null },
       expiresAt,
     );
     return { token: created.token, headers: bearer(created.token) };
   };
-  const revokedPanel = panel('cluster', 'orders');
-  embeds.revoke(embeds.list()[0]?.id ?? '');
-  const expiredSession = session('expired', 'administrator');
+  const revokedPanel = await panel('cluster', 'orders');
+  await embeds.revoke(embeds.list()[0]?.id ?? '');
+  const expiredSession = { cookie: '' };
   const row = (
     column: string,
     meaning: string,
@@ -96,60 +105,72 @@ const createSenders = async (): Promise<Sender[]> => {
   const senders: Sender[] = [
     row('none', 'no account and no token', [], {}),
     row('anon', 'the same, with `anonymous_reading`', READER, {}),
-    row('view', 'viewer', [...READER, 'user'], session('viewer', 'viewer')),
+    row('view', 'viewer', [...READER, 'user'], await session('viewer', 'viewer')),
     row(
       'ed o',
       'viewer, and editor of `orders`',
       [...READER, 'user', 'edit orders'],
-      session('o', 'viewer', ['orders']),
+      await session('o', 'viewer', ['orders']),
     ),
-    row('ed b', 'viewer, and editor of `billing`', [...READER, 'user'], session('b', 'viewer', ['billing'])),
-    row('edit', 'editor', [...EDITOR, 'user'], session('editor', 'editor')),
-    row('admin', 'administrator', [...ADMINISTRATOR, 'user'], session('administrator', 'administrator')),
+    row(
+      'ed b',
+      'viewer, and editor of `billing`',
+      [...READER, 'user'],
+      await session('b', 'viewer', ['billing']),
+    ),
+    row('edit', 'editor', [...EDITOR, 'user'], await session('editor', 'editor')),
+    row(
+      'admin',
+      'administrator',
+      [...ADMINISTRATOR, 'user'],
+      await session('administrator', 'administrator'),
+    ),
     row('S exp', 'an administrator’s session that has expired', [], expiredSession),
     row('S rev', 'an administrator’s session that was ended', [], revokedSession),
-    row('T read', 'API token to read', READER, token('read')),
-    row('T rd o', 'API token to read only `orders`', ['read orders'], token('read', { cluster: 'orders' })),
+    row('T read', 'API token to read', READER, await token('read')),
+    row(
+      'T rd o',
+      'API token to read only `orders`',
+      ['read orders'],
+      await token('read', { cluster: 'orders' }),
+    ),
     row(
       'T ed o',
       'API token to read, and editor of `orders`',
       [...READER, 'edit orders'],
-      token('read', { editorOf: ['orders'] }),
+      await token('read', { editorOf: ['orders'] }),
     ),
     row(
       'T ed b',
       'API token to read, and editor of `billing`',
       READER,
-      token('read', { editorOf: ['billing'] }),
+      await token('read', { editorOf: ['billing'] }),
     ),
-    row('T ingest', 'API token to send data', ['ingest'], token('ingest')),
-    row('T write', 'API token to read and write', EDITOR, token('write')),
-    row('T admin', 'API token for everything', ADMINISTRATOR, token('administer')),
-    row('T exp', 'the same, expired', [], token('administer', { expiresAt: Date.now() - 1 })),
+    row('T ingest', 'API token to send data', ['ingest'], await token('ingest')),
+    row('T write', 'API token to read and write', EDITOR, await token('write')),
+    row('T admin', 'API token for everything', ADMINISTRATOR, await token('administer')),
+    row('T exp', 'the same, expired', [], await token('administer', { expiresAt: Date.now() - 1 })),
     row('T rev', 'the same, revoked', [], revokedToken),
     {
       ...row('P own', 'token of the requested panel, `cluster` of `orders`', ['embed'], {}),
-      ...panel('cluster', 'orders'),
+      ...(await panel('cluster', 'orders')),
     },
-    { ...row('P panel', 'token of another panel of `orders`', [], {}), ...panel('uptime', 'orders') },
-    { ...row('P var', 'token of the same panel of `billing`', [], {}), ...panel('cluster', 'billing') },
+    { ...row('P panel', 'token of another panel of `orders`', [], {}), ...(await panel('uptime', 'orders')) },
+    {
+      ...row('P var', 'token of the same panel of `billing`', [], {}),
+      ...(await panel('cluster', 'billing')),
+    },
     {
       ...row('P exp', 'token of the requested panel, expired', [], {}),
-      ...panel('cluster', 'orders', Date.now() - 1),
+      ...(await panel('cluster', 'orders', Date.now() - 1)),
     },
     { ...row('P rev', 'token of the requested panel, revoked', [], {}), ...revokedPanel },
     row('job', 'token of a push job for heartbeats', ['push'], bearer(PUSH_TOKEN)),
   ];
-  // The store drops an expired session with its next change, so this one is made older in the file.
-  const file = path.join(dataDir, 'accounts.json');
-  const stored = z
-    .looseObject({ sessions: z.array(z.looseObject({ hash: z.string(), expiresAt: z.number() })) })
-    .parse(JSON.parse(await readFile(file, 'utf8')));
-  const hash = createHash('sha256')
-    .update(expiredSession.cookie.slice(cookie.length + 1))
-    .digest('hex');
-  for (const each of stored.sessions) if (each.hash === hash) each.expiresAt -= YEAR_MS;
-  await writeFile(file, JSON.stringify(stored));
+  // Last, because the store drops an expired session with its next change.
+  agoMs = YEAR_MS;
+  Object.assign(expiredSession, await session('expired', 'administrator'));
+  await objects.flush();
   return senders;
 };
 

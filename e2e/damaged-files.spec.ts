@@ -14,17 +14,9 @@ import { watchNode } from './watched-node.ts';
 
 /** Every kind of file. Those of a row belong to different stores, so they share a start. */
 const ROWS = [
-  ['state.db', 'blk-*.db', 'logs/*.journal', 'traces/*.spans', 'watched.json', 'web-push.json', 'lock.db'],
-  ['head.db', 'logs/*.segment', 'traces/*.journal', 'embeds.json', 'response-links.json', 'damages.json'],
-  [
-    'index.db',
-    'audit.db',
-    'traces/*.index',
-    'accounts.json',
-    'dashboards.json',
-    'saved-views.json',
-    'aliases.json',
-  ],
+  ['state.db', 'blk-*.db', 'logs/*.journal', 'traces/*.spans', 'lock.db'],
+  ['head.db', 'logs/*.segment', 'traces/*.journal', 'damages.json'],
+  ['index.db', 'audit.db', 'traces/*.index', 'objects.db'],
   ['folder.json', 'quorate.pid'],
 ];
 const WITHOUT_DATA = ['lock.db', 'quorate.pid'];
@@ -79,8 +71,10 @@ const survives = async (row: readonly string[], damage: (file: string) => void):
       expect(readFileSync(`${file}.damaged`).equals(bytes), file).toBe(true);
 
     const login = await product.change('POST /api/session', ADMIN).then(() => 'in', String);
-    expect(login).toMatch(row.includes('accounts.json') ? /wrong-password/ : /^in$/);
+    const loss = (await troubles()).find(({ subject }) => subject === at('objects.db'))?.reason ?? '';
+    expect(login).toMatch(/missing|Nothing could|\buser\b/.test(loss) ? /wrong-password/ : /^in$/);
     await expect(product.change('POST /api/dashboards', { name: 'x' })).rejects.toThrow('401');
+    if (loss === '') expect(JSON.stringify(await product.get('/api/targets'))).toContain('"added"');
     const old = JSON.stringify(await product.get('/api/v1/query?query=count_over_time(old[2h])'));
     if (!row.includes('blk-*.db')) expect(old).toContain(`"${OLD_SAMPLES}"`);
     expect(

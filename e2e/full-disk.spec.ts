@@ -14,7 +14,7 @@ import { startProduct } from './product.ts';
 import { startSite } from './servers.ts';
 import { mountSmallDisk } from './small-disk.ts';
 import type { SmallDisk } from './small-disk.ts';
-import { ADMIN, OLD_SAMPLES, useFolder } from './used-folder.ts';
+import { ADMIN, OLD_SAMPLES, toFormerFormat, useFolder } from './used-folder.ts';
 import { watchNode } from './watched-node.ts';
 
 const withDisk = async (use: (disk: SmallDisk) => Promise<void>): Promise<void> => {
@@ -80,6 +80,11 @@ test('starts on a full or read-only disk, alerts, serves what is stored, and cat
       copyUsed(disk);
       await disk.fill();
     },
+    upgrade: async (disk) => {
+      copyUsed(disk);
+      await toFormerFormat(disk.folder);
+      await disk.fill();
+    },
     damaged: async (disk) => {
       copyUsed(disk);
       for (const name of ['state.db', 'head.db']) DAMAGES.cut?.(path.join(disk.folder, name));
@@ -101,6 +106,7 @@ test('starts on a full or read-only disk, alerts, serves what is stored, and cat
           await watched.expectPage();
           if (name !== 'new') {
             await watched.product.change('POST /api/session', ADMIN);
+            expect(await text('/api/targets'), name).toContain('"added"');
             expect(await text('/api/v1/query?query=count_over_time(old[2h])'), name).toContain(
               `"${OLD_SAMPLES}"`,
             );

@@ -1,12 +1,14 @@
-import { globSync } from 'node:fs';
+import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
 import { openAccounts } from '#lib/accounts/accounts.ts';
-import { openPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { writeJsonFile } from '#lib/runtime/json-file.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openObjects } from '#lib/storage/objects.ts';
+import { openAliases } from '#lib/traces/service/aliases.ts';
+import { SqliteObjects } from '#lib/storage/state/sqlite-objects.ts';
 
 import { eventually, startProduct } from './product.ts';
 import type { Product } from './product.ts';
@@ -53,18 +55,32 @@ const pushSpans = (product: Product, count: number): Promise<unknown> =>
     })),
   );
 
+/** Moves the users and targets of a used folder back into the files of format 1. */
+export const toFormerFormat = async (folder: string): Promise<void> => {
+  const rows = await new SqliteObjects(folder).load();
+  const all = (of: string): unknown[] =>
+    rows.filter(({ kind }) => kind === of).map(({ value }): unknown => JSON.parse(value));
+  const files = {
+    'accounts.json': { users: all('user'), sessions: [], tokens: [], invitations: [] },
+    'watched.json': all('target'),
+  };
+  for (const [name, content] of Object.entries(files)) writeJsonFile(path.join(folder, name), content);
+  writeJsonFile(path.join(folder, 'folder.json'), { format: 1, files: Object.keys(files) });
+  rmSync(path.join(folder, 'objects.db'));
+};
+
 /** Fills a data folder with every kind of file. @param address a target to add, as `host:port` */
 export const useFolder = async (folder: string, address: string): Promise<void> => {
   await (await openStateWriter(folder)).close();
   await writeBlock(folder);
-  await openPushKeys(folder).publicKey();
-  const { users } = openAccounts(folder, Date.now, () => ({
+  const objects = await openObjects(folder);
+  const { users } = openAccounts(objects, Date.now, () => ({
     isRequired: true,
     isAnonymousReader: false,
     tokens: [],
   }));
-  await users.setPassword(users.create(ADMIN.name, 'administrator').id, ADMIN.password, null);
-  writeJsonFile(path.join(folder, 'aliases.json'), { shop: address });
+  await users.setPassword((await users.create(ADMIN.name, 'administrator')).id, ADMIN.password, null);
+  await openAliases(objects).assign('shop', address);
   writeJsonFile(path.join(folder, 'damages.json'), []);
   const product = await startProduct({ dataDir: folder });
   const has = (pattern: string): boolean => globSync(pattern, { cwd: folder }).length > 0;

@@ -6,6 +6,8 @@ import { createPushListeners, LOCAL_SENDERS } from '#lib/ingest/network/push-lis
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';
+import { openObjects } from '#lib/storage/objects.ts';
+import { openAliases } from '#lib/traces/service/aliases.ts';
 
 /**
  * Receives spans as `listen_push` does, in a process of its own, so that its CPU time can be measured: `receiver.ts
@@ -16,7 +18,7 @@ const traces = createTraces({
   folder,
   clock: systemClock,
   limits: () => ({ retentionMs: 7 * 86_400_000, maxBytes: 1e12, maxPerSecond: null }),
-  senders: createSenders(folder, systemClock),
+  senders: createSenders(openAliases(await openObjects(folder)), systemClock),
 });
 void traces.run(new AbortController().signal);
 const listeners = createPushListeners(createPushReceiver(traces.routes).receive, LOCAL_SENDERS);

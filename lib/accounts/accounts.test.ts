@@ -3,9 +3,11 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
+import { openObjects } from '#lib/storage/objects.ts';
 import { openAccounts } from './accounts.ts';
 import type { AccountSettings } from './accounts.ts';
 
@@ -14,7 +16,7 @@ const CLIENT = { browser: 'test', address: '192.0.2.1' };
 const DAY_MS = 86_400_000;
 
 /** Accounts in a new folder, with a clock that the test sets. */
-const open = (t: TestContext) => {
+const open = async (t: TestContext) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-accounts-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const clock = { now: Date.parse('2026-01-31T12:00:00Z') };
@@ -23,13 +25,13 @@ const open = (t: TestContext) => {
     isAnonymousReader: false,
     tokens: [],
   };
-  const start = () =>
+  const start = async () =>
     openAccounts(
-      folder,
+      await openObjects(folder),
       () => clock.now,
       () => settings,
     );
-  return { folder, clock, settings, start, accounts: start() };
+  return { folder, clock, settings, start, accounts: await start() };
 };
 
 const codeOf = async (work: () => unknown): Promise<unknown> => {
@@ -41,11 +43,11 @@ const codeOf = async (work: () => unknown): Promise<unknown> => {
   return null;
 };
 
-const administrator = async ({ accounts }: ReturnType<typeof open>) =>
+const administrator = async ({ accounts }: Awaited<ReturnType<typeof open>>) =>
   accounts.users.accept(accounts.users.firstInvitation() ?? '', 'Anna', PASSWORD);
 
 test('the first link makes an administrator once, also after a restart', async (t) => {
-  const opened = open(t);
+  const opened = await open(t);
   const { accounts } = opened;
   const secret = accounts.users.firstInvitation() ?? '';
   assert.equal(accounts.users.firstInvitation(), secret);
@@ -56,7 +58,7 @@ test('the first link makes an administrator once, also after a restart', async (
   ]);
   assert.deepEqual(both.sort(), ['invalid-token', null], 'only one of two at the same time');
   assert.equal(accounts.users.firstInvitation(), null);
-  const restarted = opened.start();
+  const restarted = await opened.start();
   assert.equal(restarted.users.firstInvitation(), null);
   assert.deepEqual(
     restarted.users.list().map(({ role }) => role),
@@ -65,11 +67,11 @@ test('the first link makes an administrator once, also after a restart', async (
 });
 
 test('a session ends by logging out, with its account, with its password and after 30 days', async (t) => {
-  const opened = open(t);
+  const opened = await open(t);
   const { accounts, clock } = opened;
   const anna = await administrator(opened);
-  const { id } = accounts.users.create('Ben', 'viewer');
-  await accounts.users.accept(accounts.users.invite(id), 'ignored', PASSWORD);
+  const { id } = await accounts.users.create('Ben', 'viewer');
+  await accounts.users.accept(await accounts.users.invite(id), 'ignored', PASSWORD);
   const nameOf = (session: string) => accounts.authenticate({ session, authorization: null })?.name;
   const logIn = () => accounts.sessions.logIn(' ben ', PASSWORD, CLIENT);
 
@@ -77,18 +79,18 @@ test('a session ends by logging out, with its account, with its password and aft
   assert.equal(nameOf(first), 'Ben');
   const [{ id: session } = { id: '' }] = accounts.sessions.list();
   const ended = accounts.ended(session);
-  accounts.sessions.revoke(session);
+  await accounts.sessions.revoke(session);
   assert.deepEqual([nameOf(first), ended.aborted], ['anonymous', true]);
 
   const second = await logIn();
-  const link = accounts.users.invite(id);
+  const link = await accounts.users.invite(id);
   await accounts.users.setPassword(id, `${PASSWORD} 2`, null);
   assert.equal(await codeOf(() => accounts.users.accept(link, '', PASSWORD)), 'invalid-token');
   assert.equal(nameOf(second), 'anonymous');
   assert.equal(await codeOf(logIn), 'wrong-password');
 
   const third = await accounts.sessions.logIn('Ben', `${PASSWORD} 2`, CLIENT);
-  accounts.users.remove(id);
+  await accounts.users.remove(id);
   assert.equal(nameOf(third), 'anonymous');
 
   const last = accounts.sessions.open(anna, CLIENT);
@@ -99,28 +101,28 @@ test('a session ends by logging out, with its account, with its password and aft
 });
 
 test('roles take effect at once, and the last administrator stays', async (t) => {
-  const opened = open(t);
+  const opened = await open(t);
   const { accounts } = opened;
   const anna = await administrator(opened);
   const permissions = (session: string) =>
     accounts.authenticate({ session, authorization: null })?.permissions.join(' ');
-  const { id } = accounts.users.create('Ben', 'administrator');
+  const { id } = await accounts.users.create('Ben', 'administrator');
   assert.equal(
     await codeOf(() => accounts.users.setRole(anna.id, 'viewer')),
     'conflict',
     'Ben has no password yet',
   );
   assert.equal(await codeOf(() => accounts.users.remove(anna.id)), 'conflict');
-  const ben = await accounts.users.accept(accounts.users.invite(id), '', PASSWORD);
+  const ben = await accounts.users.accept(await accounts.users.invite(id), '', PASSWORD);
   const session = accounts.sessions.open(ben, CLIENT);
   assert.equal(permissions(session), 'read ingest write administer');
-  accounts.users.setRole(id, 'editor');
+  await accounts.users.setRole(id, 'editor');
   assert.equal(permissions(session), 'read ingest write');
   assert.equal(await codeOf(() => accounts.users.create('BEN', 'viewer')), 'conflict');
 });
 
 test('after ten wrong passwords from an address, it must wait, whatever name it tries', async (t) => {
-  const opened = open(t);
+  const opened = await open(t);
   const { accounts, clock } = opened;
   await administrator(opened);
   const attempt = (name: string, password: string, address = CLIENT.address) =>
@@ -140,10 +142,10 @@ test('after ten wrong passwords from an address, it must wait, whatever name it 
 });
 
 test('an API token works as bearer token and as basic-auth password until it expires or is revoked', async (t) => {
-  const { accounts, clock } = open(t);
+  const { accounts, clock } = await open(t);
   const create = (name: string, scope: 'read' | 'ingest') =>
     accounts.tokens.create({ name, scope, expiresAt: clock.now + DAY_MS, cluster: null, createdBy: 'Anna' });
-  const { token, secret } = create('grafana', 'read');
+  const { token, secret } = await create('grafana', 'read');
   const permissions = (authorization: string) =>
     accounts.authenticate({ session: null, authorization })?.permissions.join(' ');
   for (const authorization of [`Bearer ${secret}`, `bearer ${secret}`, `Basic ${btoa(`any:${secret}`)}`])
@@ -157,18 +159,18 @@ test('an API token works as bearer token and as basic-auth password until it exp
     'Digest a',
   ])
     assert.equal(permissions(authorization), undefined, authorization);
-  assert.equal(permissions(`Bearer ${create('agent', 'ingest').secret}`), 'ingest');
+  assert.equal(permissions(`Bearer ${(await create('agent', 'ingest')).secret}`), 'ingest');
   assert.equal(await codeOf(() => create('grafana', 'read')), 'conflict');
   const ended = accounts.ended(token.id);
-  accounts.tokens.revoke(token.id);
+  await accounts.tokens.revoke(token.id);
   assert.deepEqual([permissions(`Bearer ${secret}`), ended.aborted], [undefined, true]);
-  const late = create('late', 'read').secret;
+  const late = (await create('late', 'read')).secret;
   clock.now += DAY_MS;
   assert.equal(permissions(`Bearer ${late}`), undefined);
 });
 
-test('tokens of the configuration work, too, and end with it', (t) => {
-  const { accounts, settings } = open(t);
+test('tokens of the configuration work, too, and end with it', async (t) => {
+  const { accounts, settings } = await open(t);
   const permissions = () =>
     accounts.authenticate({ session: null, authorization: 'Bearer given' })?.permissions.join(' ');
   assert.equal(permissions(), undefined);
@@ -180,24 +182,44 @@ test('tokens of the configuration work, too, and end with it', (t) => {
 });
 
 test('no secret is stored, and a damaged file leads back to the first link', async (t) => {
-  const opened = open(t);
+  const opened = await open(t);
   const { accounts, folder } = opened;
   const anna = await administrator(opened);
-  const { secret } = accounts.tokens.create({
+  const { secret } = await accounts.tokens.create({
     name: 'a',
     scope: 'read',
     expiresAt: null,
     cluster: null,
     createdBy: 'Anna',
   });
-  const secrets = [PASSWORD, secret, accounts.sessions.open(anna, CLIENT), accounts.users.invite(anna.id)];
-  const text = readFileSync(path.join(folder, 'accounts.json'), 'utf8');
+  const secrets = [
+    PASSWORD,
+    secret,
+    accounts.sessions.open(anna, CLIENT),
+    await accounts.users.invite(anna.id),
+  ];
+  const text = readFileSync(path.join(folder, 'objects.db'), 'utf8');
   for (const each of secrets) assert.ok(!text.includes(each));
   assert.match(text, /\$argon2id\$v=19\$m=19456,t=2,p=1\$/);
 });
 
-test('without accounts everybody may do everything; with them, reading can be open to all', (t) => {
-  const { accounts, settings } = open(t);
+test('without its user’s row, a session or link lets nobody in, and the other accounts stay', async (t) => {
+  const opened = await open(t);
+  const { users, sessions } = opened.accounts;
+  const anna = await administrator(opened);
+  const [session, link] = [sessions.open(anna, CLIENT), await users.invite(anna.id)];
+  const ben = await users.create('Ben', 'viewer');
+  using db = new DatabaseSync(path.join(opened.folder, 'objects.db'));
+  db.exec("DELETE FROM user WHERE value ->> 'role' = 'administrator'"); // as in docs/accounts.md
+  const restarted = await opened.start();
+  assert.deepEqual(restarted.authenticate({ session, authorization: null })?.permissions, []);
+  assert.equal(await codeOf(() => restarted.users.invitation(link)), 'invalid-token');
+  assert.deepEqual(restarted.users.list(), [ben]);
+  assert.notEqual(restarted.users.firstInvitation(), null);
+});
+
+test('without accounts everybody may do everything; with them, reading can be open to all', async (t) => {
+  const { accounts, settings } = await open(t);
   const permissions = () =>
     accounts.authenticate({ session: 'x', authorization: null })?.permissions.join(' ');
   assert.equal(permissions(), '');

@@ -1,12 +1,13 @@
 import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
 import type { LoginSettings, Principal } from '#lib/model/rights/principal.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 import type { GivenToken } from './config/keys.ts';
 import { createPasskeys } from './passkeys.ts';
 import { anonymous, SCOPE_PERMISSIONS } from './principal.ts';
 import { createSessions } from './sessions.ts';
-import { hashSecret, newSecret, openStore } from './store.ts';
+import { hashSecret, newSecret, Store } from './store.ts';
 import { createTokens } from './tokens.ts';
 import { createUsers } from './users.ts';
 
@@ -38,8 +39,8 @@ const tokenIn = (authorization: string): string => {
 };
 
 /** The users, sessions and API tokens of a data folder. */
-export const openAccounts = (folder: string, now: () => Ms, settings: () => AccountSettings) => {
-  const store = openStore(folder, now);
+export const openAccounts = (objects: Objects, now: () => Ms, settings: () => AccountSettings) => {
+  const store = new Store(objects, now);
   const users = createUsers(store, now);
   /** The sample cluster's, valid until Quorate stops. */
   const ownToken = newSecret();
@@ -86,7 +87,7 @@ export const openAccounts = (folder: string, now: () => Ms, settings: () => Acco
     passkeys: createPasskeys(store, now),
     ownToken,
     /** Aborted when a session or token is revoked or has expired. */
-    ended: store.ended,
+    ended: (id: string): AbortSignal => store.ended(id),
     /**
      * Who makes a request.
      * @returns null if it has an API token that isn't valid. An expired session makes it anonymous

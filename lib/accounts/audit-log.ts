@@ -1,18 +1,11 @@
-import { existsSync } from 'node:fs';
-import path from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
-
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Principal } from '#lib/model/rights/principal.ts';
 import { CHANGE_ACTIONS } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { isCorrupt } from '#lib/runtime/sqlite-errors.ts';
-import { openForReading, withDatabase } from '#lib/storage/sqlite/reading.ts';
-import { removeDatabase, repair } from '#lib/storage/sqlite/repair.ts';
+import type { AuditStore } from '#lib/storage/state/object-store.ts';
 
-const FILE = 'audit.db';
 const MAX_ENTRIES = 100_000;
 /** Longer texts are cut. */
 const MAX_TEXT = 65_536;
@@ -45,93 +38,52 @@ const row = z.object({
 });
 export type StoredChange = Readonly<z.output<typeof row>>;
 
-const TABLE = `CREATE TABLE IF NOT EXISTS change (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, actor TEXT NOT NULL, by TEXT NOT NULL,
-  action TEXT NOT NULL, kind TEXT NOT NULL, subject TEXT NOT NULL, before TEXT, after TEXT
-) STRICT`;
-const INSERT =
-  'INSERT INTO change (at, actor, by, action, kind, subject, before, after) VALUES (?, ?, ?, ?, ?, ?, ?, ?)';
-const SELECT = 'SELECT * FROM change WHERE id < ? ORDER BY id DESC LIMIT ?';
 /** How many changes are kept while the disk fails. */
 const MAX_WAITING = 1000;
 
-const open = (file: string, isSuspect: boolean): DatabaseSync => {
-  repair(file, {}, isSuspect);
-  const isNew = !existsSync(file);
-  const db = new DatabaseSync(file);
-  try {
-    db.exec(`PRAGMA journal_mode=wal; PRAGMA synchronous=full; ${TABLE}`);
-    return db;
-  } catch (cause) {
-    db.close();
-    if (isNew) removeDatabase(file); // half made, it would be taken for damaged
-    throw cause;
-  }
-};
-
 const cut = (text: string | null): string | null => text?.slice(0, MAX_TEXT) ?? null;
 
-/** The audit log of a data folder: the newest 100,000 changes. It opens whatever the state of the disk. */
-export const openAuditLog = (folder: string) => {
-  const file = path.join(folder, FILE);
-  const waiting: Change[] = [];
-  let db: DatabaseSync | null = null;
-  let isSuspect = false;
-  /** The next use opens the file again. */
-  const giveUp = (cause: unknown): void => {
-    db?.close();
-    db = null;
-    isSuspect = isCorrupt(cause);
-  };
+/** The newest 100,000 changes. It opens whatever the state of the store. */
+export const openAuditLog = (store: AuditStore) => {
+  let waiting: readonly Change[] = [];
   /** Stores what waits. @returns why it can't; null: it did */
-  const flush = (): string | null => {
+  const append = async (): Promise<string | null> => {
+    const changes = waiting;
+    waiting = [];
     try {
-      db ??= open(file, isSuspect);
-      for (const { at, actor, by, action, kind, subject, before, after } of waiting.slice()) {
-        const added = db.prepare(INSERT).run(at, actor, by, action, kind, subject, cut(before), cut(after));
-        waiting.shift();
-        db.prepare('DELETE FROM change WHERE id <= ?').run(Number(added.lastInsertRowid) - MAX_ENTRIES);
-      }
+      await store.append(changes, MAX_ENTRIES);
       return null;
     } catch (cause) {
-      giveUp(cause);
+      waiting = [...changes, ...waiting].slice(-MAX_WAITING);
       return messageOf(cause);
     }
   };
-  flush();
+  let last = append();
+  const flush = (): Promise<string | null> => (last = last.then(append));
+  const flushOrLog = async ({ actor, action, kind, subject }: Change): Promise<void> => {
+    const error = await flush();
+    if (error !== null)
+      console.error(
+        `quorate: ${actor} ${action} ${kind} ${subject}, which the audit log can’t record yet: ${error}`,
+      );
+  };
   return {
     /** A change that can't be recorded has happened nevertheless, so it is logged, and waits for the disk. */
     record: (change: Change): void => {
-      if (waiting.push(change) > MAX_WAITING) waiting.shift();
-      const error = flush();
-      const { actor, action, kind, subject } = change;
-      if (error !== null)
-        console.error(
-          `quorate: ${actor} ${action} ${kind} ${subject}, which the audit log can’t record yet: ${error}`,
-        );
+      waiting = [...waiting, { ...change, before: cut(change.before), after: cut(change.after) }];
+      void flushOrLog(change);
     },
     /**
      * The newest changes first.
      * @param before only older ones than the one with this ID; null: all
      */
-    read: (limit: number, before: number | null): readonly StoredChange[] => {
-      const select = (from: DatabaseSync): StoredChange[] =>
-        from
-          .prepare(SELECT)
-          .all(before ?? Number.MAX_SAFE_INTEGER, limit)
-          .map((each) => row.parse(each));
-      flush();
-      try {
-        if (db !== null) return select(db);
-        return existsSync(file) ? withDatabase(openForReading(file), select) : [];
-      } catch (cause) {
-        giveUp(cause);
-        throw cause;
-      }
+    read: async (limit: number, before: number | null): Promise<readonly StoredChange[]> => {
+      await flush();
+      return row.array().parse(await store.read(limit, before));
     },
-    close: (): void => {
-      flush();
-      giveUp(null);
+    close: async (): Promise<void> => {
+      await flush();
+      await store.close();
     },
   };
 };

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { openObjects } from '#lib/storage/objects.ts';
 import { openAccounts } from './accounts.ts';
 
 const ORIGIN = 'https://quorate.example';
@@ -83,12 +84,12 @@ const createAuthenticator = (origin: string) => {
 test('a passkey logs in its user, at its own origin, once for each challenge', async (t) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-passkeys-'));
   t.after(() => rmSync(folder, { recursive: true }));
-  const { users, passkeys } = openAccounts(folder, Date.now, () => ({
+  const { users, passkeys } = openAccounts(await openObjects(folder), Date.now, () => ({
     isRequired: true,
     isAnonymousReader: false,
     tokens: [],
   }));
-  const { id } = users.create('Anna', 'viewer');
+  const { id } = await users.create('Anna', 'viewer');
   const authenticator = createAuthenticator(ORIGIN);
   const { challenge } = await passkeys.startRegistration(users.get(id), ORIGIN);
   const created = authenticator.create(challenge);
@@ -111,6 +112,6 @@ test('a passkey logs in its user, at its own origin, once for each challenge', a
   await assert.rejects(logIn(ORIGIN, createAuthenticator(ORIGIN)), /isn’t valid/, 'unknown');
   await assert.rejects(logIn(ORIGIN, authenticator, FLAGS.userPresent), /isn’t valid/, 'without a PIN');
 
-  passkeys.remove(users.get(id), users.get(id).passkeys[0]?.id ?? '');
+  await passkeys.remove(users.get(id), users.get(id).passkeys[0]?.id ?? '');
   await assert.rejects(logIn(), /isn’t valid/);
 });

@@ -40,13 +40,11 @@ export const createPasskeys = (store: Store, now: () => Ms) => {
       challenges.delete(challenge);
       return issued !== undefined && issued.user === user && issued.until > now();
     };
-  const replace = (user: User, passkeys: readonly Passkey[], isLogin = false): void =>
-    store.change(
-      {
-        users: store.read().users.map((each) => (each.id === user.id ? { ...each, passkeys } : each)),
-      },
-      { isLogin },
-    );
+  const usersWith = ({ id }: User, edit: (passkeys: readonly Passkey[]) => readonly Passkey[]): User[] =>
+    store.read().users.map((each) => (each.id === id ? { ...each, passkeys: edit(each.passkeys) } : each));
+  const add = store.transaction((user: User, passkey: Passkey): void =>
+    store.change({ users: usersWith(user, (all) => [...all, passkey]) }),
+  );
   return {
     /** What the browser needs to create a passkey. */
     startRegistration: async (
@@ -98,16 +96,13 @@ export const createPasskeys = (store: Store, now: () => Ms) => {
         browser,
         createdAt: now(),
       };
-      replace(user, [...user.passkeys, passkey]);
+      await add(user, passkey);
     },
-    remove: (user: User, id: string): void => {
+    remove: store.transaction((user: User, id: string): void => {
       if (!user.passkeys.some((passkey) => passkey.id === id))
         throw refusal('not-found', `no passkey has the id "${id}"`);
-      replace(
-        user,
-        user.passkeys.filter((passkey) => passkey.id !== id),
-      );
-    },
+      store.change({ users: usersWith(user, (all) => all.filter((passkey) => passkey.id !== id)) });
+    }),
     /** What the browser needs to log in. The user chooses the account there. */
     startLogin: async (origin: string): Promise<PublicKeyCredentialRequestOptionsJSON> => {
       const options = await (
@@ -141,11 +136,11 @@ export const createPasskeys = (store: Store, now: () => Ms) => {
         .catch(() => ({ verified: false, authenticationInfo: undefined }));
       if (!verified || authenticationInfo === undefined) throw invalid();
       const { newCounter: counter } = authenticationInfo;
-      replace(
-        user,
-        user.passkeys.map((each) => (each === passkey ? { ...each, counter } : each)),
-        true,
-      );
+      store.changeNow({
+        users: usersWith(user, (all) =>
+          all.map((each) => (each.id === passkey.id ? { ...each, counter } : each)),
+        ),
+      });
       return user;
     },
   };

@@ -60,7 +60,7 @@ export const createSessions = (store: Store, now: () => Ms) => {
     const { sessions } = store.read();
     const own = sessions.filter((each) => each.user === user.id);
     const ended = new Set(own.slice(0, Math.max(0, own.length + 1 - MAX_SESSIONS)));
-    store.change({ sessions: [...sessions.filter((each) => !ended.has(each)), session] }, { isLogin: true });
+    store.changeNow({ sessions: [...sessions.filter((each) => !ended.has(each)), session] });
     return secret;
   };
   return {
@@ -79,7 +79,8 @@ export const createSessions = (store: Store, now: () => Ms) => {
       if (!(await verify(user, user.name, password, address)))
         throw refusal('wrong-password', 'the current password is wrong');
     },
-    revoke: (id: string): void =>
+    revoke: store.transaction((id: string): void =>
       store.change({ sessions: store.read().sessions.filter((session) => session.id !== id) }),
+    ),
   };
 };

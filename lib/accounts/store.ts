@@ -1,11 +1,11 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
-import path from 'node:path';
 
 import { z } from 'zod';
 
 import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Collection } from '#lib/storage/collection.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 const passkeyRecord = z.object({
   id: z.string(),
@@ -74,8 +74,6 @@ const accountsFile = z.object({
 });
 type Content = Readonly<z.output<typeof accountsFile>>;
 
-const FILE = 'accounts.json';
-const OWNER_ONLY = 0o600;
 const SECRET_BYTES = 32;
 const USE_MS: Ms = 60_000;
 /** Minimum interval between saves that only record uses. */
@@ -86,76 +84,99 @@ export const newSecret = (): string => randomBytes(SECRET_BYTES).toString('base6
 export const hashSecret = (secret: string): string => createHash('sha256').update(secret).digest('hex');
 export const newId = (): string => randomUUID().slice(0, 8);
 
-/**
- * The accounts in a data folder. They have their own file and live on the main thread, so that users can log in while
- * all other threads are down.
- */
-export const openStore = (folder: string, now: () => Ms) => {
-  const file = path.join(folder, FILE);
-  // A part of the file could lack the very record that restricts somebody.
-  let content: Content = readJsonFile(file, accountsFile, { isAllOrNothing: true }) ?? {
-    users: [],
-    sessions: [],
-    tokens: [],
-    invitations: [],
-  };
-  let usesSavedAt = 0;
-  /** Aborted when a session or token ends. */
-  const endings = new Map<string, AbortController>();
-  const isCurrent = ({ expiresAt }: { readonly expiresAt: Ms | null }): boolean =>
-    expiresAt === null || expiresAt > now();
-  const endOthers = (): void => {
-    const valid = new Set([...content.sessions, ...content.tokens].filter(isCurrent).map(({ id }) => id));
-    for (const [id, ending] of endings)
-      if (!valid.has(id)) {
-        ending.abort();
-        endings.delete(id);
-      }
-  };
-  return {
-    read: (): Content => content,
-    isCurrent,
-    /**
-     * Stores a change, without what has expired. Sessions and tokens that are gone end their streams.
-     * @param isLogin it takes effect even if the disk fails, which is when people must get in
-     */
-    change: (change: Partial<Content>, { isLogin = false } = {}): void => {
-      const next = { ...content, ...change };
-      const kept = {
-        ...next,
-        sessions: next.sessions.filter(isCurrent),
-        invitations: next.invitations.filter(isCurrent),
-      };
-      try {
-        writeJsonFile(file, kept, OWNER_ONLY);
-      } catch (cause) {
-        if (!isLogin) throw cause;
-      }
-      content = kept;
-      endOthers();
-    },
-    /** Records a use, to the minute. The file is written once an hour at most. */
-    used: ({ id, lastUsedAt }: Session | Token): void => {
-      const at = now();
-      if (lastUsedAt !== null && at - lastUsedAt < USE_MS) return;
-      const touch = <T extends { readonly id: string }>(records: readonly T[]): readonly T[] =>
-        records.map((record) => (record.id === id ? { ...record, lastUsedAt: at } : record));
-      content = { ...content, sessions: touch(content.sessions), tokens: touch(content.tokens) };
-      if (at - usesSavedAt < SAVE_USES_MS) return;
-      usesSavedAt = at;
-      endOthers();
-      try {
-        writeJsonFile(file, content, OWNER_ONLY);
-      } catch {
-        // A full disk must not lock users out. Disk monitoring reports the error.
-      }
-    },
-    /** Aborted when a session or token is revoked or has expired. */
-    ended: (id: string): AbortSignal => {
-      const ending = endings.get(id) ?? new AbortController();
-      endings.set(id, ending);
-      return ending.signal;
-    },
-  };
-};
-export type Store = ReturnType<typeof openStore>;
+/** The stored accounts. They live on the main thread, so that users can log in while all other threads are down. */
+export class Store {
+  readonly #objects: Objects;
+  readonly #now: () => Ms;
+  readonly #users: Collection<User>;
+  readonly #sessions: Collection<Session>;
+  readonly #tokens: Collection<Token>;
+  readonly #invitations: Collection<z.output<typeof invitationRecord>>;
+  readonly #endings = new Map<string, AbortController>();
+  #usesSavedAt: Ms = 0;
+
+  constructor(objects: Objects, now: () => Ms) {
+    this.#objects = objects;
+    this.#now = now;
+    this.#users = objects.collection<User>({ name: 'user', schema: userRecord, idOf: ({ id }) => id });
+    this.#sessions = objects.collection<Session>({
+      name: 'session',
+      schema: sessionRecord,
+      idOf: ({ id }) => id,
+    });
+    this.#tokens = objects.collection<Token>({ name: 'token', schema: tokenRecord, idOf: ({ id }) => id });
+    this.#invitations = objects.collection({
+      name: 'invitation',
+      schema: invitationRecord,
+      idOf: ({ hash }) => hash,
+    });
+    // A part of the file could lack the very field that restricts somebody.
+    objects.importFile('accounts.json', accountsFile, (content) => this.change(content), {
+      isAllOrNothing: true,
+    });
+  }
+
+  read(): Content {
+    return {
+      users: this.#users.all(),
+      sessions: this.#sessions.all(),
+      tokens: this.#tokens.all(),
+      invitations: this.#invitations.all(),
+    };
+  }
+
+  /** Whether a session, token or invitation hasn't expired, and hasn't lost its user. */
+  readonly isCurrent = ({ expiresAt, user }: { expiresAt: Ms | null; user?: string }): boolean =>
+    (expiresAt === null || expiresAt > this.#now()) &&
+    (user === undefined || this.#users.get(user) !== undefined);
+
+  /** Makes each call of a function a transaction. Sessions and tokens that are gone afterwards end their streams. */
+  transaction<Args extends unknown[], T>(work: (...args: Args) => T): (...args: Args) => Promise<T> {
+    return (...args) => this.#objects.change(() => work(...args)).finally(() => this.#endStreams());
+  }
+
+  /** Replaces lists within a transaction, and drops the sessions and invitations that have expired. */
+  change(change: Partial<Content>): void {
+    const { users, sessions, tokens, invitations } = { ...this.read(), ...change };
+    this.#users.replace(users);
+    this.#sessions.replace(sessions.filter(({ expiresAt }) => expiresAt > this.#now()));
+    this.#tokens.replace(tokens);
+    this.#invitations.replace(invitations.filter(({ expiresAt }) => expiresAt > this.#now()));
+  }
+
+  /** The same for a login. It takes effect even if the disk fails, which is when people must get in. */
+  changeNow(change: Partial<Content>): void {
+    this.#objects.changeNow(() => this.change(change));
+    this.#endStreams();
+  }
+
+  /** Records a use, to the minute. Uses alone are stored once an hour at most. */
+  used(record: Session | Token): void {
+    const at = this.#now();
+    if (record.lastUsedAt !== null && at - record.lastUsedAt < USE_MS) return;
+    const used = { ...record, lastUsedAt: at };
+    const isLazy = at - this.#usesSavedAt < SAVE_USES_MS;
+    this.#objects.changeNow(() => ('user' in used ? this.#sessions.put(used) : this.#tokens.put(used)), {
+      isLazy,
+    });
+    if (isLazy) return;
+    this.#usesSavedAt = at;
+    this.#endStreams();
+  }
+
+  /** Aborted when a session or token is revoked or has expired. */
+  ended(id: string): AbortSignal {
+    const ending = this.#endings.get(id) ?? new AbortController();
+    this.#endings.set(id, ending);
+    return ending.signal;
+  }
+
+  #endStreams(): void {
+    for (const [id, ending] of this.#endings) {
+      const record = this.#sessions.get(id) ?? this.#tokens.get(id);
+      if (record !== undefined && this.isCurrent(record)) continue;
+      ending.abort();
+      this.#endings.delete(id);
+    }
+  }
+}

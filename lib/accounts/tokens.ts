@@ -25,7 +25,7 @@ export interface NewToken {
 export const createTokens = (store: Store, now: () => Ms) => ({
   /** Also those that have expired, so that users find out why a program is rejected. */
   list: (): readonly Token[] => store.read().tokens,
-  create: (given: NewToken): { readonly token: Token; readonly secret: string } => {
+  create: store.transaction((given: NewToken): { readonly token: Token; readonly secret: string } => {
     const { tokens } = store.read();
     if (tokens.length >= MAX_TOKENS)
       throw refusal('too-large', `there are ${MAX_TOKENS} tokens already; delete those that nobody uses`);
@@ -42,10 +42,10 @@ export const createTokens = (store: Store, now: () => Ms) => ({
     };
     store.change({ tokens: [...tokens, token] });
     return { token, secret };
-  },
-  revoke: (id: string): void => {
+  }),
+  revoke: store.transaction((id: string): void => {
     const { tokens } = store.read();
     if (!tokens.some((token) => token.id === id)) throw refusal('not-found', `no token has the id "${id}"`);
     store.change({ tokens: tokens.filter((token) => token.id !== id) });
-  },
+  }),
 });

@@ -69,6 +69,22 @@ export const createUsers = (store: Store, now: () => Ms) => {
       throw refusal('invalid-token', 'this link is no longer valid; ask an administrator for a new one');
     return known(invitation.user);
   };
+  const changePassword = (id: string, passwordHash: string, keep: string | null): User => {
+    const changed = { ...known(id), passwordHash };
+    store.change({
+      users: replace(changed),
+      sessions: store.read().sessions.filter((session) => session.user !== id || session.id === keep),
+      invitations: store.read().invitations.filter(({ user }) => user !== id),
+    });
+    return changed;
+  };
+  const setHash = store.transaction(changePassword);
+  const acceptHashed = store.transaction((secret: string, name: string, passwordHash: string): User => {
+    const user = invited(secret); // again, because the link may have been used meanwhile
+    return user === null
+      ? add({ name, role: 'administrator', passwordHash })
+      : changePassword(user.id, passwordHash, null);
+  });
   return {
     list: (): readonly User[] => store.read().users,
     get: known,
@@ -78,17 +94,18 @@ export const createUsers = (store: Store, now: () => Ms) => {
       return (first ??= newSecret());
     },
     /** @param editorOf the clusters in which a viewer is an editor */
-    create: (name: string, role: Role, editorOf: readonly string[] = []): User =>
+    create: store.transaction((name: string, role: Role, editorOf: readonly string[] = []): User =>
       add({ name, role, editorOf }),
+    ),
     /** Replaces the role, and the clusters in which a viewer is an editor. */
-    setRole: (id: string, role: Role, editorOf: readonly string[] = []): User => {
+    setRole: store.transaction((id: string, role: Role, editorOf: readonly string[] = []): User => {
       const changed = { ...known(id), role, editorOf };
       const users = replace(changed);
       assertAdministrator(users);
       store.change({ users });
       return changed;
-    },
-    remove: (id: string): void => {
+    }),
+    remove: store.transaction((id: string): void => {
       known(id);
       const users = store.read().users.filter((user) => user.id !== id);
       assertAdministrator(users);
@@ -98,16 +115,16 @@ export const createUsers = (store: Store, now: () => Ms) => {
         sessions: sessions.filter(({ user }) => user !== id),
         invitations: invitations.filter(({ user }) => user !== id),
       });
-    },
+    }),
     /** Creates the secret of a link to choose a password. It replaces earlier links of this account. */
-    invite: (id: string): string => {
+    invite: store.transaction((id: string): string => {
       known(id);
       const secret = newSecret();
       const others = store.read().invitations.filter(({ user }) => user !== id);
       const invitation = { hash: hashSecret(secret), user: id, expiresAt: now() + INVITATION_MS };
       store.change({ invitations: [...others, invitation] });
       return secret;
-    },
+    }),
     /** @throws if the link isn't valid */
     invitation: (secret: string): Invitation => {
       const user = invited(secret);
@@ -116,26 +133,15 @@ export const createUsers = (store: Store, now: () => Ms) => {
     /** Sets the password of an invited user, and ends the user's other sessions. */
     accept: async (secret: string, name: string, password: string): Promise<User> => {
       if (invited(secret) === null) assertFree(name);
-      const passwordHash = await hashPassword(password);
-      const user = invited(secret); // again, because the link may have been used meanwhile
-      if (user === null) {
-        const administrator = add({ name, role: 'administrator', passwordHash });
-        first = null;
-        return administrator;
-      }
-      const changed = { ...user, passwordHash };
-      store.change({
-        users: replace(changed),
-        sessions: store.read().sessions.filter((session) => session.user !== user.id),
-        invitations: store.read().invitations.filter((invitation) => invitation.user !== user.id),
-      });
-      return changed;
+      const user = await acceptHashed(secret, name, await hashPassword(password));
+      if (secret === first) first = null;
+      return user;
     },
     /**
      * The account of a user whom the OpenID provider knows. The first login creates it. Names don't identify users: an
      * account with the same name may be somebody else's.
      */
-    external: ({ identity, name, role, editorOf, isRoleGiven }: ExternalUser): User => {
+    external: store.transaction(({ identity, name, role, editorOf, isRoleGiven }: ExternalUser): User => {
       const { users } = store.read();
       const user = users.find(
         (each) => each.identity?.subject === identity.subject && each.identity.issuer === identity.issuer,
@@ -153,18 +159,13 @@ export const createUsers = (store: Store, now: () => Ms) => {
       const changed = { ...user, role, editorOf };
       store.change({ users: replace(changed) });
       return changed;
-    },
+    }),
     /**
      * Sets the password, and ends the user's other sessions and any link to choose one.
      * @param keep the session that stays, which changes the password
      */
     setPassword: async (id: string, password: string, keep: string | null): Promise<void> => {
-      const passwordHash = await hashPassword(password);
-      store.change({
-        users: replace({ ...known(id), passwordHash }),
-        sessions: store.read().sessions.filter((session) => session.user !== id || session.id === keep),
-        invitations: store.read().invitations.filter(({ user }) => user !== id),
-      });
+      await setHash(id, await hashPassword(password), keep);
     },
   };
 };

@@ -13,7 +13,6 @@ import {
   FORMAT,
   isBackedUp,
   JOURNALLED_FOLDERS,
-  JSON_FILES,
   LOCAL_FILES,
 } from '#lib/storage/contents.ts';
 import { sizeOf } from '#lib/storage/files.ts';
@@ -27,9 +26,7 @@ const folderFile = z.object({
 });
 type Content = z.output<typeof folderFile>;
 
-const LASTING = ['head.db', ...DATABASES, ...JSON_FILES, ...LOCAL_FILES].filter(
-  (name) => name !== FOLDER_FILE,
-);
+const LASTING = ['head.db', ...DATABASES, ...LOCAL_FILES].filter((name) => name !== FOLDER_FILE);
 const MISSING = 'It was missing.';
 
 const journalledFiles = (folder: string): string[] =>

@@ -6,6 +6,7 @@ import { after, test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { openObjects } from '#lib/storage/objects.ts';
 import { openEmbeds } from './embeds.ts';
 import type { EmbedContent } from './embeds.ts';
 
@@ -27,19 +28,21 @@ const CHART: EmbedContent = {
   range: '6h',
 };
 
-test('a snippet stops working when it expires, also after a restart', () => {
+test('a snippet stops working when it expires, also after a restart', async () => {
   const folder = newFolder();
   const content = { panel: 'overview', cluster: null, node: null, query: null, at: null, range: null };
-  const { token } = openEmbeds(folder, () => 0).create(content, 1000);
+  const { token } = await openEmbeds(await openObjects(folder), () => 0).create(content, 1000);
   assert.deepEqual(
-    [999, 1000].map((now) => openEmbeds(folder, () => now).verify(token, content)),
+    await Promise.all(
+      [999, 1000].map(async (now) => openEmbeds(await openObjects(folder), () => now).verify(token, content)),
+    ),
     [true, false],
   );
 });
 
-test('accepts a token only for the content it was created for', () => {
-  const embeds = openEmbeds(newFolder(), () => 0);
-  const { token } = embeds.create(CHART);
+test('accepts a token only for the content it was created for', async () => {
+  const embeds = openEmbeds(await openObjects(newFolder()), () => 0);
+  const { token } = await embeds.create(CHART);
   assert.equal(embeds.verify(token, CHART), true);
   const text = fc.option(fc.string(), { nil: null });
   const content = fc.record({
@@ -60,17 +63,17 @@ test('accepts a token only for the content it was created for', () => {
   );
 });
 
-test('detects text that moved from one parameter to the next', () => {
-  const embeds = openEmbeds(newFolder(), () => 0);
-  const { token } = embeds.create({ ...CHART, cluster: 'a', node: 'b,c' });
+test('detects text that moved from one parameter to the next', async () => {
+  const embeds = openEmbeds(await openObjects(newFolder()), () => 0);
+  const { token } = await embeds.create({ ...CHART, cluster: 'a', node: 'b,c' });
   assert.equal(embeds.verify(token, { ...CHART, cluster: 'a,b', node: 'c' }), false);
 });
 
-test('rejects every other token: missing, truncated, or from another snippet or monitor', () => {
-  const embeds = openEmbeds(newFolder(), () => 0);
-  const { embed, token } = embeds.create(CHART);
-  const other = embeds.create({ ...CHART, query: 'down' });
-  const foreign = openEmbeds(newFolder(), () => 0).create(CHART);
+test('rejects every other token: missing, truncated, or from another snippet or monitor', async () => {
+  const embeds = openEmbeds(await openObjects(newFolder()), () => 0);
+  const { embed, token } = await embeds.create(CHART);
+  const other = await embeds.create({ ...CHART, query: 'down' });
+  const foreign = await openEmbeds(await openObjects(newFolder()), () => 0).create(CHART);
   const spliced = `${embed.id}.${other.token.split('.')[1]}`;
   for (const wrong of [
     '',
@@ -85,14 +88,14 @@ test('rejects every other token: missing, truncated, or from another snippet or 
     assert.equal(embeds.verify(wrong, CHART), false, wrong);
 });
 
-test('keeps snippets and their revocation across a restart', () => {
+test('keeps snippets and their revocation across a restart', async () => {
   const folder = newFolder();
-  const first = openEmbeds(folder, () => 5000);
-  const kept = first.create(CHART);
-  const revoked = first.create(CHART);
-  assert.equal(first.revoke(revoked.embed.id), true);
-  assert.equal(first.revoke(revoked.embed.id), false);
-  for (const embeds of [first, openEmbeds(folder, () => 6000)]) {
+  const first = openEmbeds(await openObjects(folder), () => 5000);
+  const kept = await first.create(CHART);
+  const revoked = await first.create(CHART);
+  assert.equal(await first.revoke(revoked.embed.id), true);
+  assert.equal(await first.revoke(revoked.embed.id), false);
+  for (const embeds of [first, openEmbeds(await openObjects(folder), () => 6000)]) {
     assert.equal(embeds.verify(kept.token, CHART), true);
     assert.equal(embeds.verify(revoked.token, CHART), false);
     assert.deepEqual(
@@ -102,82 +105,86 @@ test('keeps snippets and their revocation across a restart', () => {
   }
 });
 
-test('makes the file with the signing key readable only by its owner, and stores no token in it', () => {
+test('makes the file with the signing key readable only by its owner, and stores no token in it', async () => {
   const folder = newFolder();
-  const file = path.join(folder, 'embeds.json');
-  const embeds = openEmbeds(folder, () => 0);
+  const file = path.join(folder, 'objects.db');
+  const embeds = openEmbeds(await openObjects(folder), () => 0);
   assert.throws(() => statSync(file), /ENOENT/, 'nothing is written before the first snippet');
-  const { token } = embeds.create(CHART);
+  const { token } = await embeds.create(CHART);
   assert.equal(statSync(file).mode & 0o777, 0o600);
   assert.equal(readFileSync(file, 'utf8').includes(token.split('.')[1] ?? ''), false);
 });
 
-test('reports the last use immediately, and to the hour after a restart', () => {
+test('reports the last use immediately, and to the hour after a restart', async () => {
   const folder = newFolder();
   let at = HOUR_MS;
-  const embeds = openEmbeds(folder, () => at);
-  const { token } = embeds.create(CHART);
+  const objects = await openObjects(folder);
+  const embeds = openEmbeds(objects, () => at);
+  const { token } = await embeds.create(CHART);
   assert.equal(embeds.list()[0]?.lastUsedAt, null);
   const uses = [at + HOUR_MS, at + HOUR_MS + 1000, at + 2 * HOUR_MS];
   for (const use of uses) {
     at = use;
     embeds.verify(token, CHART);
     assert.equal(embeds.list()[0]?.lastUsedAt, use);
+    await objects.flush();
   }
-  assert.equal(openEmbeds(folder, () => at).list()[0]?.lastUsedAt, uses[2]);
+  assert.equal(openEmbeds(await openObjects(folder), () => at).list()[0]?.lastUsedAt, uses[2]);
 });
 
-test('sets a damaged file aside, rejects its snippets and can create new ones', () => {
-  const folder = newFolder();
-  const file = path.join(folder, 'embeds.json');
-  const { token } = openEmbeds(folder, () => 0).create(CHART);
+test('sets a damaged file aside, rejects its snippets and can create new ones', async () => {
+  const { token } = await openEmbeds(await openObjects(newFolder()), () => 0).create(CHART);
   for (const damage of ['{', '{"signingKey":"","embeds":[]}']) {
+    const folder = newFolder();
+    const file = path.join(folder, 'embeds.json');
     writeFileSync(file, damage);
-    const embeds = openEmbeds(folder, () => 0);
+    const embeds = openEmbeds(await openObjects(folder), () => 0);
     assert.equal(embeds.verify(token, CHART), false);
     assert.equal(readFileSync(`${file}.damaged`, 'utf8'), damage);
-    rmSync(`${file}.damaged`);
-    assert.equal(embeds.verify(embeds.create(CHART).token, CHART), true);
+    assert.equal(embeds.verify((await embeds.create(CHART)).token, CHART), true);
   }
 });
 
-test('neither creates nor revokes a snippet if the change can’t be saved', () => {
+test('neither creates nor revokes a snippet if the change can’t be saved', async () => {
   const folder = newFolder();
-  const embeds = openEmbeds(folder, () => 0);
-  const { embed, token } = embeds.create(CHART);
+  const embeds = openEmbeds(await openObjects(folder), () => 0);
+  const { embed, token } = await embeds.create(CHART);
   rmSync(folder, { recursive: true });
-  assert.throws(() => embeds.create(CHART));
-  assert.throws(() => embeds.revoke(embed.id));
+  await assert.rejects(() => embeds.create(CHART));
+  await assert.rejects(() => embeds.revoke(embed.id));
   assert.equal(embeds.verify(token, CHART), true);
   assert.equal(embeds.list().length, 1);
   folders.splice(folders.indexOf(folder), 1);
 });
 
-test('there can be 1000 snippets, and a new one takes the place of one that was revoked', () => {
+test('there can be 1000 snippets, and a new one takes the place of one that was revoked', async () => {
   const folder = newFolder();
-  const { embed } = openEmbeds(folder, () => 0).create(CHART);
+  const { embed } = await openEmbeds(await openObjects(newFolder()), () => 0).create(CHART);
   const file = path.join(folder, 'embeds.json');
-  const { signingKey } = JSON.parse(readFileSync(file, 'utf8')) as { signingKey: string }; // as written above
+  const signingKey = Buffer.alloc(32).toString('base64url');
   const stored = Array.from({ length: 1000 }, (_, i) => ({ ...embed, id: `id-${i}` }));
   writeFileSync(file, JSON.stringify({ signingKey, embeds: stored }));
-  const embeds = openEmbeds(folder, () => 0);
-  assert.throws(() => embeds.create(CHART), { code: 'conflict', message: /1000 snippets already; revoke/ });
-  assert.equal(embeds.revoke('id-7'), true);
-  assert.equal(embeds.verify(embeds.create(CHART).token, CHART), true);
+  const embeds = openEmbeds(await openObjects(folder), () => 0);
+  await assert.rejects(() => embeds.create(CHART), {
+    code: 'conflict',
+    message: /1000 snippets already; revoke/,
+  });
+  assert.equal(await embeds.revoke('id-7'), true);
+  assert.equal(embeds.verify((await embeds.create(CHART)).token, CHART), true);
   assert.equal(embeds.list().length, 1000);
 });
 
-test('after any uses, revocations and restarts, exactly the tokens of the remaining snippets are valid', () => {
+test('after any uses, revocations and restarts, exactly the tokens of the remaining snippets are valid', async () => {
   const step = fc.oneof(
     fc.constant('create' as const),
     fc.constant('restart' as const),
     fc.nat(4).map((index) => ({ revoke: index })),
     fc.nat(4).map((index) => ({ use: index })),
   );
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 15 }), (steps) => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 15 }), async (steps) => {
       const folder = newFolder();
-      let embeds = openEmbeds(folder, () => 0);
+      let embeds = openEmbeds(await openObjects(folder), () => 0);
       const made: {
         readonly id: string;
         readonly token: string;
@@ -187,15 +194,15 @@ test('after any uses, revocations and restarts, exactly the tokens of the remain
       const check = ({ token, query, isRevoked }: (typeof made)[number]): void =>
         assert.equal(embeds.verify(token, { ...CHART, query }), !isRevoked);
       for (const each of steps)
-        if (each === 'restart') embeds = openEmbeds(folder, () => 0);
+        if (each === 'restart') embeds = openEmbeds(await openObjects(folder), () => 0);
         else if (each === 'create') {
           const query = `up == ${made.length}`;
-          const { embed, token } = embeds.create({ ...CHART, query });
+          const { embed, token } = await embeds.create({ ...CHART, query });
           made.push({ id: embed.id, token, query, isRevoked: false });
         } else if ('use' in each) made.slice(each.use, each.use + 1).forEach(check);
         else
           for (const one of made.slice(each.revoke, each.revoke + 1)) {
-            assert.equal(embeds.revoke(one.id), !one.isRevoked);
+            assert.equal(await embeds.revoke(one.id), !one.isRevoked);
             one.isRevoked = true;
           }
       made.forEach(check);

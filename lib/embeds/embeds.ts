@@ -1,11 +1,10 @@
 import { createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
-import path from 'node:path';
 
 import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 const contentFields = {
   panel: z.string(),
@@ -42,8 +41,6 @@ class TooManyEmbeds extends Error {
   readonly code = 'conflict';
 }
 
-const FILE = 'embeds.json';
-const OWNER_ONLY = 0o600;
 const MAX_EMBEDS = 1000;
 /** Minimum interval between saves that only record uses. */
 const SAVE_USES_MS = 3_600_000;
@@ -62,63 +59,64 @@ const isEqual = (a: string, b: string): boolean => {
 };
 
 /**
- * The snippets that other sites may embed, each signed for its content. Opens the snippets in a data folder. They
- * have their own file and live on the main thread, so that tokens can be verified while all other threads are down.
+ * The snippets that other sites may embed, each signed for its content. They live
+ * on the main thread, so that tokens can be verified while all other threads are down.
  */
-export const openEmbeds = (folder: string, now: () => Ms) => {
-  const file = path.join(folder, FILE);
-  const stored = readJsonFile(file, embedFile);
-  const signingKey = stored?.signingKey ?? randomBytes(KEY_BYTES).toString('base64url');
-  let embeds: readonly Embed[] = stored?.embeds ?? [];
+export const openEmbeds = (objects: Objects, now: () => Ms) => {
+  const keys = objects.collection({
+    name: 'embed_key',
+    schema: embedFile.shape.signingKey,
+    idOf: () => 'key',
+  });
+  const embeds = objects.collection<Embed>({ name: 'embed', schema: embedRecord, idOf: ({ id }) => id });
+  objects.importFile('embeds.json', embedFile, (content) => {
+    keys.put(content.signingKey);
+    embeds.put(...content.embeds);
+  });
+  const signingKey = keys.get('key') ?? randomBytes(KEY_BYTES).toString('base64url');
   let usesSavedAt = 0;
-  const save = (next: readonly Embed[]): void => {
-    writeJsonFile(file, { signingKey, embeds: next }, OWNER_ONLY);
-    embeds = next;
-  };
+  /** A full disk must not blank a panel. */
   const recordUse = (used: Embed): void => {
     const at = now();
-    embeds = embeds.map((embed) => (embed === used ? { ...embed, lastUsedAt: at } : embed));
-    if (at - usesSavedAt < SAVE_USES_MS) return;
-    usesSavedAt = at;
-    try {
-      save(embeds);
-    } catch {
-      // A full disk must not blank a panel. Disk monitoring reports the error.
-    }
+    const isLazy = at - usesSavedAt < SAVE_USES_MS;
+    if (!isLazy) usesSavedAt = at;
+    objects.changeNow(() => embeds.put({ ...used, lastUsedAt: at }), { isLazy });
   };
   return {
     /** Oldest first. Also those that have expired, so that users find out why a panel is gone. */
-    list: (): readonly Embed[] => embeds,
+    list: (): readonly Embed[] => embeds.all(),
     /**
      * @param expiresAt null: never
      * @throws TooManyEmbeds
      */
-    create: (
-      content: EmbedContent,
-      expiresAt: Ms | null = null,
-    ): { readonly embed: Embed; readonly token: string } => {
-      if (embeds.length >= MAX_EMBEDS)
-        throw new TooManyEmbeds(`there are ${MAX_EMBEDS} snippets already; revoke those that nobody uses`);
-      const id = randomUUID().slice(0, 8);
-      const embed = { ...content, id, createdAt: now(), expiresAt, lastUsedAt: null };
-      save([...embeds, embed]);
-      return { embed, token: tokenOf(signingKey, id, content) };
-    },
+    create: objects.transaction(
+      (
+        content: EmbedContent,
+        expiresAt: Ms | null = null,
+      ): { readonly embed: Embed; readonly token: string } => {
+        if (embeds.all().length >= MAX_EMBEDS)
+          throw new TooManyEmbeds(`there are ${MAX_EMBEDS} snippets already; revoke those that nobody uses`);
+        const id = randomUUID().slice(0, 8);
+        const embed = { ...content, id, createdAt: now(), expiresAt, lastUsedAt: null };
+        keys.put(signingKey);
+        embeds.put(embed);
+        return { embed, token: tokenOf(signingKey, id, content) };
+      },
+    ),
     /** Whether a token was created for exactly this content, and has neither expired nor been revoked. */
     verify: (token: string, content: EmbedContent): boolean => {
-      const embed = embeds.find(({ id }) => token.startsWith(`${id}.`));
+      const embed = embeds.all().find(({ id }) => token.startsWith(`${id}.`));
       if (embed === undefined || !isEqual(token, tokenOf(signingKey, embed.id, content))) return false;
       if (embed.expiresAt !== null && embed.expiresAt <= now()) return false;
       recordUse(embed);
       return true;
     },
     /** @returns false if there is no such snippet */
-    revoke: (id: string): boolean => {
-      const next = embeds.filter((embed) => embed.id !== id);
-      if (next.length === embeds.length) return false;
-      save(next);
+    revoke: objects.transaction((id: string): boolean => {
+      if (embeds.get(id) === undefined) return false;
+      embeds.remove(id);
       return true;
-    },
+    }),
   };
 };
 

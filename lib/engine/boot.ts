@@ -32,6 +32,8 @@ import type { Config } from '#lib/settings/config.ts';
 import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
 import { configStatusOf } from '#lib/settings/status.ts';
+import { openObjects } from '#lib/storage/objects.ts';
+import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
 import { createTargetCommands } from '#lib/targets/commands.ts';
 import { checkConfig } from '#lib/targets/config-check.ts';
@@ -41,6 +43,7 @@ import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
 
+const MAINTAIN_MS = 2000;
 const STOP_ALL_MS = 2500;
 /** Requests leave the CPU to the threads that probe, scrape and write if it doesn't suffice for all. */
 const PAGES_NICE = 5;
@@ -140,12 +143,15 @@ export const startEngine = async (
   sampleUrl = async (): Promise<string> => ownOrigin(LISTEN),
 ): Promise<RunningEngine> => {
   const dataFolder = openDataFolder(folder, systemClock);
+  const objects = await openObjects(folder, dataFolder.claim);
+  const maintenance = setInterval(() => void objects.maintain(), MAINTAIN_MS).unref();
   const stopping = new AbortController();
   const monitor = first.config.self.name ?? hostname();
   const metrics = createThreadMetrics();
   const threads = createThreads({
     folder,
     dataFolder,
+    objects,
     monitor,
     ownUrl: ownOrigin(LISTEN),
     config: () => current(),
@@ -194,7 +200,7 @@ export const startEngine = async (
     },
     record,
   });
-  const accounts = openAccounts(folder, systemClock.wall, () =>
+  const accounts = openAccounts(objects, systemClock.wall, () =>
     accountSettings(configManager.current(), START),
   );
   const logLink = createAnnouncement(accounts, LISTEN);
@@ -207,8 +213,8 @@ export const startEngine = async (
     onChange: async () => configure(),
     record,
   });
-  const added = openAddedTargets(folder, systemClock.wall);
-  const embeds = openEmbeds(folder, systemClock.wall);
+  const added = openAddedTargets(objects, systemClock.wall);
+  const embeds = openEmbeds(objects, systemClock.wall);
   /** The configuration from the file and the sample cluster. Targets added in the UI can't reuse its names. */
   const given = (): Config => {
     const config = sample.config();
@@ -246,7 +252,7 @@ export const startEngine = async (
   });
 
   const ruleSandbox = createRuleSandbox(requestMs, REQUEST_WAIT_MS);
-  const audit = openAuditLog(folder);
+  const audit = openAuditLog(new SqliteAudit(folder));
   const restart = Promise.withResolvers<void>();
   setEngine({
     ...services,
@@ -266,8 +272,8 @@ export const startEngine = async (
     audit,
     backups: createBackups(folder, () => services.admin.snapshot(false, stopping.signal), restart.resolve),
     oidc: createOidc(connector.agent(), () => configManager.current().auth.oidc, systemClock.wall),
-    dashboards: openDashboards(folder, systemClock.wall),
-    savedViews: openSavedViews(folder),
+    dashboards: openDashboards(objects, systemClock.wall),
+    savedViews: openSavedViews(objects),
     monitorName: monitor,
     version: VERSION,
     metrics: () =>
@@ -285,7 +291,8 @@ export const startEngine = async (
     stop: async () => {
       stopping.abort(); // ends all live streams
       await Promise.all([sample.shutDown(), ruleSandbox.stop(), threads.stop()]);
-      audit.close();
+      clearInterval(maintenance);
+      await Promise.all([objects.maintain(), audit.close()]);
       dataFolder.close();
     },
   };

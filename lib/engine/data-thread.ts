@@ -10,6 +10,7 @@ runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
   createData(options, {
     clock: systemClock,
     troubles: () => main().troubles(),
+    flushKeys: () => main().flushKeys(),
     random: Math.random,
     hasMainRun: followLoop(loopCounters, 'main'),
   }),

@@ -29,8 +29,9 @@ import { createRemotes } from '#lib/query/service/remotes.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';
 import { repairAlertLog } from '#lib/alerting/rules/service/repair-alert-log.ts';
 import { runSelfAlerts } from '#lib/alerting/self/service/self-alerts.ts';
-import { openPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
-import { openResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
+import { createPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
+import type { PushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
+import { createResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
 import { createRuleMetrics } from '#lib/alerting/rules/service/rule-metrics.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Samples, SelectSeries } from '#lib/metrics/service/samples.ts';
@@ -56,11 +57,14 @@ export interface DataOptions {
   readonly found: readonly (readonly [string, readonly DiscoveredGroup[]])[];
   /** The URL of this monitor, for links in notifications. */
   readonly ownUrl: string;
+  readonly keys: { readonly links: string; readonly push: PushKeyPair };
 }
 
 /** What the main thread serves to `data`. */
 export interface MainForData {
   troubles(): readonly Trouble[];
+  /** Rejects unless the keys are stored. */
+  flushKeys(): Promise<void>;
 }
 
 /** A quarter of this thread's heap, at about 1 KB per series. */
@@ -85,16 +89,17 @@ interface Surroundings {
   readonly clock: Clock;
   readonly random: () => number;
   readonly troubles: () => Promise<readonly Trouble[]>;
+  readonly flushKeys: MainForData['flushKeys'];
   /** Whether the event loop of the main thread has run since the last call. */
   readonly hasMainRun: () => boolean;
 }
 
-/** What sends and signs messages, with the keys in a data folder. */
-const openSenders = (folder: string, connector: Connector) => {
-  const pushKeys = openPushKeys(folder);
+/** What sends and signs messages. */
+const openSenders = ({ keys }: DataOptions, { flushKeys }: Surroundings, connector: Connector) => {
+  const pushKeys = createPushKeys(keys.push, flushKeys);
   return {
     sender: createNotificationSender(connector, pushKeys),
-    links: openResponseLinks(folder),
+    links: createResponseLinks(keys.links),
     pushKeys,
     connector,
   };
@@ -159,7 +164,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     clock,
     random,
     log,
-    ...openSenders(options.folder, connector),
+    ...openSenders(options, around, connector),
     canary,
     queryable: samples.selection,
     select,

@@ -35,7 +35,7 @@ const startMonitor = async (context: TestContext, settings: object): Promise<Tel
   const folder = await mkdtemp(path.join(tmpdir(), 'other-stores-'));
   const clock = { ...systemClock, wall: () => RANGE.to };
   const { services, run } = createTelemetry(
-    { folder, config: loaded.config, start: { listen: '127.0.0.1:9320', isInsecure: false } },
+    { folder, config: loaded.config, aliases: [], start: { listen: '127.0.0.1:9320', isInsecure: false } },
     clock,
     () => assert.fail('nobody needs a token'),
   );

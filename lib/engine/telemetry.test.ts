@@ -34,7 +34,7 @@ test('received spans and log lines also go to the servers of the configuration',
   );
   assert.ok(loaded.ok);
   const { services, run } = createTelemetry(
-    { folder, config: loaded.config, start: { listen: '127.0.0.1:9320', isInsecure: false } },
+    { folder, config: loaded.config, aliases: [], start: { listen: '127.0.0.1:9320', isInsecure: false } },
     systemClock,
     () => assert.fail('nobody needs a token'),
   );

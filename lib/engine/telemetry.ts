@@ -24,6 +24,7 @@ import { withTracesElsewhere } from '#lib/traces/service/stored-elsewhere.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';
 import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
+import type { Alias, Aliases } from '#lib/traces/service/aliases.ts';
 
 import type { TelemetryServices } from './services.ts';
 
@@ -31,22 +32,27 @@ export interface TelemetryOptions {
   readonly folder: string;
   readonly config: Config;
   readonly start: Start;
+  readonly aliases: readonly Alias[];
 }
 
-/** What the main thread, which has the API tokens, answers about those who send to `listen_push`. */
-export interface SenderCheck {
+/** What the main thread, which has the API tokens and the aliases, serves to `telemetry`. */
+export interface MainForTelemetry {
   /** Why a sender with this `Authorization` header may not send data; null: it may. */
   refusalOf(authorization: string | null): SenderRefusal | null;
+  readonly assignAlias: Aliases['assign'];
 }
 
 /** Thread `telemetry`: receives, stores, finds and forwards traces and logs. */
 export const createTelemetry = (
   options: TelemetryOptions,
   clock: Clock,
-  main: () => Remote<SenderCheck>,
+  main: () => Remote<MainForTelemetry>,
 ): ThreadContent & { readonly services: TelemetryServices } => {
   const { folder } = options;
-  const senders = createSenders(folder, clock);
+  const senders = createSenders(
+    { list: () => options.aliases, assign: (name, node) => main().assignAlias(name, node) },
+    clock,
+  );
   let { config } = options;
   const connector = createConnector(config.unblockedAddresses);
   const forwarding = { folder: path.join(folder, 'forward'), clock, connector, pause };

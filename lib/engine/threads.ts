@@ -14,24 +14,29 @@ import { busyLoop } from '#lib/runtime/thread.ts';
 import type { FolderOwner } from '#lib/data-folder/database-keeper.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
 import type { StoreOptions } from '#lib/data-folder/store.ts';
+import { openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
+import { openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
+import type { Objects } from '#lib/storage/objects.ts';
+import { openAliases } from '#lib/traces/service/aliases.ts';
 
 import type { DataOptions, MainForData } from './data.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
-import type { SenderCheck, TelemetryOptions } from './telemetry.ts';
+import type { MainForTelemetry, TelemetryOptions } from './telemetry.ts';
 import type { WatchOptions } from './watch.ts';
 import { takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {
   readonly folder: string;
   readonly dataFolder: DataFolder;
+  readonly objects: Objects;
   readonly monitor: string;
   readonly ownUrl: string;
   /** The current configuration, also for threads that are started again. */
   readonly config: () => Config;
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
-  readonly senderCheck: SenderCheck;
+  readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
   readonly signal: AbortSignal;
 }
 
@@ -53,7 +58,7 @@ export interface Threads {
 const STOP_MS = { watch: 900, data: 800, history: 800, telemetry: 800, store: 500 } as const;
 
 export const createThreads = (options: ThreadsOptions): Threads => {
-  const { folder, monitor, ownUrl, config, discovered, signal } = options;
+  const { folder, objects, monitor, ownUrl, config, discovered, signal } = options;
   const loopCounters = createLoopCounters();
   const ownVitals = startLoopHeartbeat(loopCounters, 'main', signal);
   const bootId = randomUUID().slice(0, 8);
@@ -80,7 +85,13 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       ended.resolve();
     },
   };
-  const forData: MainForData = { troubles: () => options.dataFolder.troubles.list() };
+  const forData: MainForData = {
+    troubles: () => options.dataFolder.troubles.list(),
+    flushKeys: () => objects.flush(),
+  };
+  const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
+  const aliases = openAliases(objects);
+  const forTelemetry: MainForTelemetry = { ...options.senderCheck, assignAlias: aliases.assign };
   const dataOptions = (): DataOptions => ({
     folder,
     monitor,
@@ -88,8 +99,14 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     config: config(),
     found: discovered().scrapes,
     ownUrl,
+    keys,
   });
-  const telemetryOptions = (): TelemetryOptions => ({ folder, config: config(), start: options.start });
+  const telemetryOptions = (): TelemetryOptions => ({
+    folder,
+    config: config(),
+    start: options.start,
+    aliases: aliases.list(),
+  });
   const watchOptions = (): WatchOptions => ({
     monitor,
     boot: life(),
@@ -131,7 +148,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     },
     startTelemetry: async () => {
       telemetry = start(
-        { name: 'telemetry', options: telemetryOptions, main: options.senderCheck, isOptional: true },
+        { name: 'telemetry', options: telemetryOptions, main: forTelemetry, isOptional: true },
         ['data', 'watch'],
       );
       threads.set('telemetry', await telemetry);

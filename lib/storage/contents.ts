@@ -2,9 +2,10 @@ import { randomBytes } from 'node:crypto';
 
 /** What a backup has of a data folder. Users may keep other files there, which are neither copied nor replaced. */
 
+export const OBJECTS_FILE = 'objects.db';
 /** The databases besides those of the samples. */
-export const DATABASES = ['state.db', 'audit.db'];
-/** Each is replaced as a whole when it changes. */
+export const DATABASES = ['state.db', 'audit.db', OBJECTS_FILE];
+/** What format 1 had instead of `objects.db`. Folders and backups have them until a start imports them. */
 export const JSON_FILES = [
   'accounts.json',
   'aliases.json',
@@ -48,6 +49,6 @@ export const newName = (): string =>
   `${new Date().toISOString().replace(/\.\d+|[-:]/g, '')}-${randomBytes(8).toString('hex')}`;
 
 /** The version of everything in a data folder. Raise it with any change that an earlier release would misread. */
-export const FORMAT = 1;
+export const FORMAT = 2;
 /** Has the format. Folders without it are from before there was one. */
 export const FOLDER_FILE = 'folder.json';

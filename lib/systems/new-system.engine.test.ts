@@ -11,6 +11,7 @@ import { after, test } from 'node:test';
 
 import type { AddedTargetsDto, AddressReportDto } from '#lib/targets/api/schema.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import type { System } from './system.ts';
 
@@ -99,7 +100,7 @@ test('a new entry in the registry is detected, added, monitored and listed, with
   after(() => rmSync(folder, { recursive: true }));
   const empty = loadConfig('', 'q.yml');
   assert.ok(empty.ok);
-  const added = openAddedTargets(folder, () => 0);
+  const added = openAddedTargets(await openObjects(folder), () => 0);
   const targets = createTargetCommands({
     added,
     connector: createConnector(),

@@ -7,6 +7,7 @@ import { after, test } from 'node:test';
 import fc from 'fast-check';
 
 import { loadConfig } from '#lib/settings/load.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 import { openAddedTargets } from './added-targets.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watched-'));
@@ -27,12 +28,12 @@ const exporter = {
   actor: null,
 } as const;
 
-test('added targets extend the configuration file, survive a restart, and can be removed', () => {
-  const first = openAddedTargets(folder, () => 5000);
-  const added = first.add(exporter, config);
-  first.add({ ...exporter, address: '10.0.0.8:9100' }, config);
-  first.add({ ...exporter, kind: 'tcp', address: '10.0.0.9:6379', name: 'cache' }, config);
-  const reopened = openAddedTargets(folder, () => 6000);
+test('added targets extend the configuration file, survive a restart, and can be removed', async () => {
+  const first = openAddedTargets(await openObjects(folder), () => 5000);
+  const added = await first.add(exporter, config);
+  await first.add({ ...exporter, address: '10.0.0.8:9100' }, config);
+  await first.add({ ...exporter, kind: 'tcp', address: '10.0.0.9:6379', name: 'cache' }, config);
+  const reopened = openAddedTargets(await openObjects(folder), () => 6000);
   const beside = reopened.beside(config);
   assert.deepEqual(
     beside.clusters.map((cluster) => cluster.name),
@@ -41,32 +42,34 @@ test('added targets extend the configuration file, survive a restart, and can be
   assert.deepEqual(beside.scrapes[0]?.groups[0]?.targets, ['10.0.0.7:9100', '10.0.0.8:9100']);
   assert.deepEqual(beside.heartbeats[0]?.pull, { kind: 'tcp' });
   assert.equal(reopened.list()[0]?.addedAt, 5000);
-  assert.equal(reopened.remove(added.id)?.address, '10.0.0.7:9100');
-  assert.equal(reopened.remove(added.id), null);
-  assert.deepEqual(openAddedTargets(folder, () => 0).beside(config).scrapes[0]?.groups[0]?.targets, [
-    '10.0.0.8:9100',
-  ]);
+  assert.equal((await reopened.remove(added.id))?.address, '10.0.0.7:9100');
+  assert.equal(await reopened.remove(added.id), null);
+  assert.deepEqual(
+    openAddedTargets(await openObjects(folder), () => 0).beside(config).scrapes[0]?.groups[0]?.targets,
+    ['10.0.0.8:9100'],
+  );
 });
 
-test('rejects duplicates and names that are taken, and changes nothing', () => {
-  const targets = openAddedTargets(folder, () => 0);
+test('rejects duplicates and names that are taken, and changes nothing', async () => {
+  const targets = openAddedTargets(await openObjects(folder), () => 0);
   const before = targets.list();
-  assert.throws(
+  await assert.rejects(
     () => targets.add({ ...exporter, name: 'orders' }, config),
     /configuration file already has a "orders"/,
   );
-  assert.throws(
+  await assert.rejects(
     () => targets.add({ ...exporter, address: '10.0.0.8:9100' }, config),
     /is already monitored as "node"/,
   );
-  assert.throws(
+  await assert.rejects(
     () => targets.add({ ...exporter, path: '/other', address: '10.0.0.1:1' }, config),
     /watches something else/,
   );
   assert.deepEqual(targets.list(), before);
 });
 
-test('reports and skips an invalid stored target, monitors the others, and can remove it', () => {
+test('reports and skips an invalid stored target, monitors the others, and can remove it', async () => {
+  const former = mkdtempSync(path.join(folder, 'former-'));
   const stored = (id: string, address: string) => ({
     id,
     kind: 'tcp',
@@ -78,10 +81,10 @@ test('reports and skips an invalid stored target, monitors the others, and can r
     actor: null,
   });
   writeFileSync(
-    path.join(folder, 'watched.json'),
+    path.join(former, 'watched.json'),
     JSON.stringify([stored('typo', '127.0.0.1:99999'), stored('cache', '10.0.0.9:6379')]),
   );
-  const targets = openAddedTargets(folder, () => 0);
+  const targets = openAddedTargets(await openObjects(former), () => 0);
   assert.deepEqual(
     targets.beside(config).heartbeats.map((job) => job.name),
     ['cache'],
@@ -89,33 +92,35 @@ test('reports and skips an invalid stored target, monitors the others, and can r
   const [typo, cache] = targets.list();
   assert.match(typo?.error ?? '', /^127\.0\.0\.1:99999: port 99999 is not between 1 and 65535/);
   assert.equal(cache?.error, null);
-  assert.throws(
+  await assert.rejects(
     () => targets.add({ ...exporter, address: '10.0.0.1:0', name: 'zero' }, config),
     /port 0 is not between/,
   );
-  assert.equal(targets.remove('typo')?.address, '127.0.0.1:99999');
+  assert.equal((await targets.remove('typo'))?.address, '127.0.0.1:99999');
   assert.equal(targets.list().length, 1);
 });
 
-test('a stored target with very many labels is read in linear time', { timeout: 30_000 }, () => {
+test('a stored target with very many labels is read in linear time', { timeout: 30_000 }, async () => {
+  const former = mkdtempSync(path.join(folder, 'former-'));
   const prometheus = { ...exporter, kind: 'prometheus', id: 'prom', addedAt: 1 };
   const listed = { pool: 'p', scheme: 'http', address: 'a:1', path: '/', params: {}, intervalMs: 1000 };
   const labels = Object.fromEntries(Array.from({ length: 300_000 }, (_, i) => [`l${i}`, '']));
   const targets = [{ ...listed, timeoutMs: 1000, labels }];
-  writeFileSync(path.join(folder, 'watched.json'), JSON.stringify([{ ...prometheus, targets }]));
-  const [job] = openAddedTargets(folder, () => 0).beside(config).scrapes;
+  writeFileSync(path.join(former, 'watched.json'), JSON.stringify([{ ...prometheus, targets }]));
+  const [job] = openAddedTargets(await openObjects(former), () => 0).beside(config).scrapes;
   assert.equal(Object.keys(job?.groups[0]?.labels ?? {}).length, 300_000);
 });
 
-test('keeps a damaged file under another name instead of overwriting it', () => {
-  const name = path.join(folder, 'watched.json');
+test('keeps a damaged file under another name instead of overwriting it', async () => {
+  const former = mkdtempSync(path.join(folder, 'former-'));
+  const name = path.join(former, 'watched.json');
   writeFileSync(name, '{ torn');
-  assert.deepEqual(openAddedTargets(folder, () => 0).list(), []);
+  assert.deepEqual(openAddedTargets(await openObjects(former), () => 0).list(), []);
   assert.equal(readFileSync(`${name}.damaged`, 'utf8'), '{ torn');
 });
 
-test('members that are added under one name are one cluster; of some systems, each names the others', () => {
-  const targets = openAddedTargets(mkdtempSync(path.join(folder, 'clusters-')), () => 0);
+test('members that are added under one name are one cluster; of some systems, each names the others', async () => {
+  const targets = openAddedTargets(await openObjects(mkdtempSync(path.join(folder, 'clusters-'))), () => 0);
   const member = { ...exporter, path: '/' };
   for (const [kind, name, address] of [
     ['raft', 'kv', '10.0.1.1:80'],
@@ -123,7 +128,7 @@ test('members that are added under one name are one cluster; of some systems, ea
     ['etcd', 'store', '10.0.2.1:2379'],
     ['etcd', 'store', '10.0.2.2:2379'],
   ] as const)
-    targets.add({ ...member, kind, name, address }, config);
+    await targets.add({ ...member, kind, name, address }, config);
   assert.deepEqual(
     targets
       .beside(config)
@@ -149,7 +154,7 @@ const target = fc.record({
 });
 type Given = typeof target extends fc.Arbitrary<infer Type> ? Type : never;
 
-test('after any changes and restarts, exactly the accepted targets are monitored', () => {
+test('after any changes and restarts, exactly the accepted targets are monitored', async () => {
   /** A name belongs to one kind of target at one path; each address is in it once. */
   const isAccepted = (known: readonly Given[], added: Given): boolean =>
     added.name !== 'orders' &&
@@ -164,23 +169,23 @@ test('after any changes and restarts, exactly the accepted targets are monitored
     fc.record({ remove: fc.nat(3) }),
     fc.constant({ restart: true }),
   );
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
       const place = mkdtempSync(path.join(folder, 'any-'));
-      let targets = openAddedTargets(place, () => 0);
+      let targets = openAddedTargets(await openObjects(place), () => 0);
       let known: readonly Given[] = [];
       for (const each of steps)
-        if ('restart' in each) targets = openAddedTargets(place, () => 0);
+        if ('restart' in each) targets = openAddedTargets(await openObjects(place), () => 0);
         else if ('remove' in each) {
           const id = targets.list()[each.remove]?.id ?? 'nobody';
-          assert.equal(targets.remove(id) === null, each.remove >= known.length);
+          assert.equal((await targets.remove(id)) === null, each.remove >= known.length);
           known = known.filter((_target, i) => i !== each.remove);
         } else {
           const add = () => targets.add({ ...exporter, ...each.add }, config);
           if (isAccepted(known, each.add)) {
-            add();
+            await add();
             known = [...known, each.add];
-          } else assert.throws(add, { code: 'conflict' });
+          } else await assert.rejects(add, { code: 'conflict' });
         }
       assert.deepEqual(
         targets

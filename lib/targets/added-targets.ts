@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 
@@ -8,7 +7,7 @@ import { maskQuery, SECRET } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { loadSettings } from '#lib/settings/load.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 import { listsMembers } from '#lib/consensus/adapter.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { systemOf } from '#lib/systems/registry.ts';
@@ -71,7 +70,8 @@ export class TargetRejected extends Error {
 
 const UNREAD =
   'its list of targets can’t be read, so the last one is used; check that it runs, and its credentials';
-const FILE = 'watched.json';
+/** Stands for the file in the problems of a configuration. */
+const SOURCE = 'added targets';
 
 /** The targets in the format of `quorate.yml`. */
 const asFile = (targets: readonly AddedTarget[]): object => {
@@ -144,7 +144,7 @@ interface OwnConfig {
 /** Converts the targets to a configuration. An invalid target doesn't affect the others. */
 const configOf = (targets: readonly AddedTarget[]): OwnConfig => {
   const load = (some: readonly AddedTarget[]) =>
-    loadSettings(asFile(some.filter(({ isPaused }) => isPaused !== true)), FILE);
+    loadSettings(asFile(some.filter(({ isPaused }) => isPaused !== true)), SOURCE);
   const whole = load(targets);
   if (whole.ok) return { config: whole.config, errors: new Map() };
   const errors = new Map<string, string>();
@@ -222,23 +222,28 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
   };
 };
 
-/** The targets added in the UI, stored in one small file that is available before any thread starts. */
-export const openAddedTargets = (folder: string, now: () => Ms) => {
-  const file = path.join(folder, FILE);
-  let targets: readonly AddedTarget[] = readJsonFile(file, addedTarget.array()) ?? [];
+/** The targets added in the UI. They are available before any thread starts. */
+export const openAddedTargets = (objects: Objects, now: () => Ms) => {
+  const stored = objects.collection<AddedTarget>({
+    name: 'target',
+    schema: addedTarget,
+    idOf: ({ id }) => id,
+  });
+  objects.importFile('watched.json', z.array(addedTarget), (all) => stored.put(...all));
+  let cached = { of: stored.all(), own: configOf(stored.all()) };
   /** Cached, since every request needs it. */
-  let own = configOf(targets);
+  const own = (): OwnConfig => {
+    if (cached.of !== stored.all()) cached = { of: stored.all(), own: configOf(stored.all()) };
+    return cached.own;
+  };
   const unread = new Set<string>();
   /** @throws TargetRejected if the target with this id is invalid */
   const save = (next: readonly AddedTarget[], id: string | null): void => {
-    const config = configOf(next);
-    const error = id === null ? undefined : config.errors.get(id);
+    const error = id === null ? undefined : configOf(next).errors.get(id);
     if (error !== undefined) throw new TargetRejected(error);
-    writeJsonFile(file, next, 0o600);
-    targets = next;
-    own = config;
+    stored.replace(next);
   };
-  const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config, among = targets): void => {
+  const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config, among = stored.all()): void => {
     refuseUnusedSettings(target);
     const names = [...to.clusters, ...to.heartbeats, ...to.scrapes].map((each) => each.name);
     const others = among.filter((each) => each.name === target.name);
@@ -251,12 +256,14 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
   };
   return {
     list: (): readonly ListedTarget[] =>
-      targets.map((target) => ({ ...target, error: unread.has(target.id) ? UNREAD : errorOf(target, own) })),
+      stored
+        .all()
+        .map((target) => ({ ...target, error: unread.has(target.id) ? UNREAD : errorOf(target, own()) })),
     /** Notes whether a Prometheus server listed its targets when it was last asked. */
     noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
-    add: (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
-      const { intervalMs = targets.find(({ name }) => name === target.name)?.intervalMs } = target;
+    add: objects.transaction((target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
+      const { intervalMs = stored.all().find(({ name }) => name === target.name)?.intervalMs } = target;
       const added = {
         ...target,
         ...(intervalMs === undefined ? {} : { intervalMs }),
@@ -264,73 +271,79 @@ export const openAddedTargets = (folder: string, now: () => Ms) => {
         addedAt: now(),
       };
       refuse(added, to);
-      const next = [...targets, added];
+      const next = [...stored.all(), added];
       save(next, added.id);
       return added;
-    },
+    }),
     /**
      * Changes a target. Its credentials, interval and conditions also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
-    edit: (id: string, edit: TargetEdit, to: Config): { before: AddedTarget; after: AddedTarget } | null => {
-      const before = targets.find((target) => target.id === id);
-      if (before === undefined) return null;
-      const after = edited(before, edit);
-      const { name, credentials, intervalMs } = after;
-      const next = targets.map((each) =>
-        each === before
-          ? after
-          : each.name === name && name === before.name
-            ? { ...each, credentials, intervalMs, ...mergedCheck(each, edit) }
-            : each,
-      );
-      refuse(
-        after,
-        to,
-        next.filter((each) => each !== after),
-      );
-      // A paused target isn't part of the configuration, which would hide its errors until it is resumed.
-      const error = configOf([{ ...after, isPaused: false, targets: [] }]).errors.get(id);
-      if (error !== undefined) throw new TargetRejected(error);
-      save(next, id);
-      return { before, after };
-    },
+    edit: objects.transaction(
+      (id: string, edit: TargetEdit, to: Config): { before: AddedTarget; after: AddedTarget } | null => {
+        const before = stored.all().find((target) => target.id === id);
+        if (before === undefined) return null;
+        const after = edited(before, edit);
+        const { name, credentials, intervalMs } = after;
+        const next = stored
+          .all()
+          .map((each) =>
+            each === before
+              ? after
+              : each.name === name && name === before.name
+                ? { ...each, credentials, intervalMs, ...mergedCheck(each, edit) }
+                : each,
+          );
+        refuse(
+          after,
+          to,
+          next.filter((each) => each !== after),
+        );
+        // A paused target isn't part of the configuration, which would hide its errors until it is resumed.
+        const error = configOf([{ ...after, isPaused: false, targets: [] }]).errors.get(id);
+        if (error !== undefined) throw new TargetRejected(error);
+        save(next, id);
+        return { before, after };
+      },
+    ),
     /** Brings back a removed target. @throws TargetRejected */
-    restore: (target: AddedTarget, to: Config): void => {
+    restore: objects.transaction((target: AddedTarget, to: Config): void => {
       refuse(target, to);
-      save([...targets, target], target.id);
-    },
+      save([...stored.all(), target], target.id);
+    }),
     /**
      * Replaces the scrape targets of a Prometheus server.
      * @returns whether they differ from the previous ones
      * @throws TargetRejected if they can't be scraped here; the previous ones stay
      */
-    retarget: (id: string, listed: readonly PrometheusTarget[], leftOut: readonly string[] = []): boolean => {
-      const known = targets.find((target) => target.id === id);
-      if (known === undefined) return false;
-      const isOther = JSON.stringify(known.targets) !== JSON.stringify(listed);
-      if (!isOther && JSON.stringify(known.leftOut ?? []) === JSON.stringify(leftOut)) return false;
-      const next = targets.map((target) =>
-        target === known ? { ...known, targets: listed, leftOut } : target,
-      );
-      save(next, id);
-      return isOther;
-    },
+    retarget: objects.transaction(
+      (id: string, listed: readonly PrometheusTarget[], leftOut: readonly string[] = []): boolean => {
+        const known = stored.all().find((target) => target.id === id);
+        if (known === undefined) return false;
+        const isOther = JSON.stringify(known.targets) !== JSON.stringify(listed);
+        if (!isOther && JSON.stringify(known.leftOut ?? []) === JSON.stringify(leftOut)) return false;
+        const next = stored
+          .all()
+          .map((target) => (target === known ? { ...known, targets: listed, leftOut } : target));
+        save(next, id);
+        return isOther;
+      },
+    ),
     /** @returns null if there is no such target */
-    remove: (id: string): AddedTarget | null => {
-      const removed = targets.find((target) => target.id === id);
+    remove: objects.transaction((id: string): AddedTarget | null => {
+      const removed = stored.all().find((target) => target.id === id);
       if (removed === undefined) return null;
       save(
-        targets.filter((target) => target !== removed),
+        stored.all().filter((target) => target !== removed),
         null,
       );
       return removed;
-    },
+    }),
     /** Adds these targets to a configuration. */
     beside: (config: Config): Config => {
-      const added = own.config;
-      if (targets.length === 0 || added === null) return config;
+      const added = own().config;
+      if (stored.all().length === 0 || added === null) return config;
       return {
         ...config,
         clusters: [...config.clusters, ...added.clusters],

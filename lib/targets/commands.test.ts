@@ -10,12 +10,13 @@ import type { TestContext } from 'node:test';
 import { loadConfig } from '#lib/settings/load.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import { openAddedTargets } from './added-targets.ts';
 import { createTargetCommands } from './commands.ts';
 import { removedTargetAt } from './past-added-targets.ts';
 
-const begin = (t: TestContext) => {
+const begin = async (t: TestContext) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'commands-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const given = loadConfig('', null);
@@ -23,7 +24,7 @@ const begin = (t: TestContext) => {
   const events: MainEvent[] = [];
   let configured = 0;
   const commands = createTargetCommands({
-    added: openAddedTargets(folder, () => 5000),
+    added: openAddedTargets(await openObjects(folder), () => 5000),
     connector: createConnector(),
     given: () => given.config,
     configure: () => (configured += 1),
@@ -42,11 +43,11 @@ const exporter = {
 } as const;
 
 test('a target is monitored at once, its log entry has no secret, and the past can be read from the log', async (t) => {
-  const { commands, events, configured } = begin(t);
+  const { commands, events, configured } = await begin(t);
   const added = await commands.watch(exporter);
-  assert.equal(commands.unwatch('nobody', null), false);
+  assert.equal(await commands.unwatch('nobody', null), false);
   assert.equal(configured(), 1);
-  assert.equal(commands.unwatch(added.id, 'ben'), true);
+  assert.equal(await commands.unwatch(added.id, 'ben'), true);
   assert.deepEqual([configured(), commands.list()], [2, []]);
   assert.deepEqual(
     events.map(({ title, actor }) => [title.code, title.params.name, actor]),
@@ -62,7 +63,7 @@ test('a target is monitored at once, its log entry has no secret, and the past c
 });
 
 test('a Prometheus server is added with its targets, and not at all if none answers', async (t) => {
-  const { commands, events, configured } = begin(t);
+  const { commands, events, configured } = await begin(t);
   const listed = { labels: { job: 'node' }, scrapePool: 'node', scrapeUrl: 'http://10.0.0.1:9100/metrics' };
   const server = createServer((request, response) => {
     const isBuild = request.url?.endsWith('/buildinfo') === true;

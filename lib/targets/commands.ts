@@ -85,14 +85,14 @@ export const createTargetCommands = (options: TargetOptions) => {
     watch: async (
       target: Omit<AddedTarget, 'id' | 'addedAt' | 'targets' | 'leftOut'>,
     ): Promise<AddedTarget> => {
-      const one = added.add(await withTargets(target), options.given());
+      const one = await added.add(await withTargets(target), options.given());
       options.configure();
       emit('target.added', one, target.actor);
       return one;
     },
     /** @returns null if there is no such target @throws TargetRejected */
-    edit: (id: string, edit: TargetEdit): AddedTarget | null => {
-      const change = added.edit(id, edit, options.given());
+    edit: async (id: string, edit: TargetEdit): Promise<AddedTarget | null> => {
+      const change = await added.edit(id, edit, options.given());
       if (change === null) return null;
       const { before, after } = change;
       options.configure();
@@ -105,18 +105,18 @@ export const createTargetCommands = (options: TargetOptions) => {
       return after;
     },
     /** @returns null if no such target was removed lately @throws TargetRejected */
-    restore: (id: string): AddedTarget | null => {
+    restore: async (id: string): Promise<AddedTarget | null> => {
       const target = undoable.get(id);
       if (target === undefined) return null;
-      added.restore(target, options.given());
+      await added.restore(target, options.given());
       undoable.delete(id);
       options.configure();
       emit('target.added', target, null);
       return target;
     },
     /** @returns false if there is no such target */
-    unwatch: (id: string, actor: string | null): boolean => {
-      const removed = added.remove(id);
+    unwatch: async (id: string, actor: string | null): Promise<boolean> => {
+      const removed = await added.remove(id);
       if (removed === null) return false;
       undoable.set(id, removed);
       options.configure();

@@ -14,6 +14,7 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadConfig, loadSettings } from '#lib/settings/load.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { eventually } from '#lib/detection/service/testdata/monitor.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 import { followPrometheus } from './follow-prometheus.ts';
 import { probeAddress, parseAddress } from './probe-address.ts';
 import { detectPrometheus, scrapeConfigs } from './prometheus.ts';
@@ -140,7 +141,7 @@ test('scrapes the targets of a server across restarts and changes, until it is r
   const api = await startApi(t, '', () => targets);
   const none = loadConfig('', null);
   assert.ok(none.ok);
-  const added = openAddedTargets(folder, () => 1000);
+  const added = openAddedTargets(await openObjects(folder), () => 1000);
   const stopping = new AbortController();
   t.after(() => stopping.abort());
   let changes = 0;
@@ -152,7 +153,7 @@ test('scrapes the targets of a server across restarts and changes, until it is r
     signal: stopping.signal,
     everyMs: 5,
   });
-  const upstream = added.add(
+  const upstream = await added.add(
     { kind: 'prometheus', address: api.address, scheme: 'http', path: '/', name: 'prom', actor: null },
     none.config,
   );
@@ -180,15 +181,26 @@ test('scrapes the targets of a server across restarts and changes, until it is r
       every: '5000/2000',
     },
   ]);
-  assert.deepEqual(scraped(openAddedTargets(folder, () => 0)), scraped(added), 'after a restart');
+  assert.deepEqual(
+    scraped(openAddedTargets(await openObjects(folder), () => 0)),
+    scraped(added),
+    'after a restart',
+  );
   const [first] = added.list()[0]?.targets ?? [];
   assert.ok(first !== undefined);
-  assert.throws(() => added.retarget(upstream.id, [{ ...first, labels: { '\uFFFD': 'x' } }]), TargetRejected);
-  assert.equal(scraped(openAddedTargets(folder, () => 0)).length, 3, 'what was said before stays');
+  await assert.rejects(
+    () => added.retarget(upstream.id, [{ ...first, labels: { '\uFFFD': 'x' } }]),
+    TargetRejected,
+  );
+  assert.equal(
+    scraped(openAddedTargets(await openObjects(folder), () => 0)).length,
+    3,
+    'what was said before stays',
+  );
   targets = targets.toReversed().slice(1);
   await eventually('one fewer', () => changes === 2);
   assert.equal(scraped(added).length, 2);
-  added.remove(upstream.id);
+  await added.remove(upstream.id);
   assert.deepEqual(scraped(added), []);
   stopping.abort();
   await following;
@@ -203,7 +215,7 @@ test('leaves out targets that cannot be scraped here, and keeps following later 
   });
   const none = loadConfig('', null);
   assert.ok(none.ok);
-  const added = openAddedTargets(mkdtempSync(path.join(folder, 'refused-')), () => 1000);
+  const added = openAddedTargets(await openObjects(mkdtempSync(path.join(folder, 'refused-'))), () => 1000);
   const stopping = new AbortController();
   t.after(() => stopping.abort());
   let changes = 0;
@@ -215,7 +227,7 @@ test('leaves out targets that cannot be scraped here, and keeps following later 
     signal: stopping.signal,
     everyMs: 5,
   });
-  added.add(
+  await added.add(
     { kind: 'prometheus', address: api.address, scheme: 'http', path: '/', name: 'prom', actor: null },
     none.config,
   );

@@ -15,6 +15,7 @@ import { serve } from '#lib/engine/testdata/servers.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Route } from '#lib/http/route.ts';
 import type { Scope } from '#lib/model/rights/role.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import { openAccounts } from '../accounts.ts';
 import { mayOpenPage } from './login-page.ts';
@@ -154,10 +155,10 @@ const ANSWERS: Readonly<Record<Access, readonly number[]>> = {
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-access-'));
 after(() => rmSync(folder, { recursive: true }));
 const settings = { isRequired: true, isAnonymousReader: false, tokens: [] };
-const accounts = openAccounts(folder, Date.now, () => settings);
+const accounts = openAccounts(await openObjects(folder), Date.now, () => settings);
 setEngine({
   ...engine,
-  accounts: { ...accounts, sessions: { ...accounts.sessions, revoke: () => undefined } },
+  accounts: { ...accounts, sessions: { ...accounts.sessions, revoke: async () => undefined } },
 });
 
 const PASSWORD = 'correct horse battery';
@@ -168,32 +169,32 @@ const administrator = await accounts.users.accept(
 );
 const CLIENT = { browser: '', address: '' };
 const cookie = (secret: string) => ({ cookie: `theme=dark; quorate_9320=${secret}` });
-const sessionOf = (role: 'viewer' | 'editor') =>
-  cookie(accounts.sessions.open(accounts.users.create(role, role), CLIENT));
-const tokenFor = (
+const sessionOf = async (role: 'viewer' | 'editor') =>
+  cookie(accounts.sessions.open(await accounts.users.create(role, role), CLIENT));
+const tokenFor = async (
   name: string,
   scope: Scope,
   { expiresAt = null, cluster = null }: { expiresAt?: number | null; cluster?: string | null } = {},
 ) => {
-  const { token, secret } = accounts.tokens.create({ name, scope, cluster, expiresAt, createdBy: 'x' });
+  const { token, secret } = await accounts.tokens.create({ name, scope, cluster, expiresAt, createdBy: 'x' });
   return { id: token.id, headers: { authorization: `Bearer ${secret}` } };
 };
-const revoked = tokenFor('revoked', 'write');
-accounts.tokens.revoke(revoked.id);
+const revoked = await tokenFor('revoked', 'write');
+await accounts.tokens.revoke(revoked.id);
 const HEADERS: Readonly<Record<Sender, Readonly<Record<string, string>>>> = {
   nobody: {},
   'a reader without an account': {},
-  'a viewer': sessionOf('viewer'),
-  'an editor': sessionOf('editor'),
+  'a viewer': await sessionOf('viewer'),
+  'an editor': await sessionOf('editor'),
   'an administrator': cookie(accounts.sessions.open(administrator, CLIENT)),
-  'a token to read': tokenFor('read', 'read').headers,
-  'a token to write': tokenFor('write', 'write').headers,
-  'a token to ingest': tokenFor('ingest', 'ingest').headers,
-  'a token for one cluster': tokenFor('cluster', 'read', { cluster: 'x' }).headers,
+  'a token to read': (await tokenFor('read', 'read')).headers,
+  'a token to write': (await tokenFor('write', 'write')).headers,
+  'a token to ingest': (await tokenFor('ingest', 'ingest')).headers,
+  'a token for one cluster': (await tokenFor('cluster', 'read', { cluster: 'x' })).headers,
   'the token of an embed': { authorization: 'Bearer token' },
-  'an expired token': tokenFor('expired', 'write', { expiresAt: Date.now() - 1 }).headers,
+  'an expired token': (await tokenFor('expired', 'write', { expiresAt: Date.now() - 1 })).headers,
   'a revoked token': revoked.headers,
-  'a token to administer': tokenFor('administer', 'administer').headers,
+  'a token to administer': (await tokenFor('administer', 'administer')).headers,
 };
 
 const nameOf = ({ method, path: at }: Route): string => `${method} ${at}`;

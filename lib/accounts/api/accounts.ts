@@ -80,10 +80,10 @@ export const recordLogin = (request: Request, secret: string): void => {
 const rolesText = ({ role, editorOf }: User): string => stringify({ role, editorOf });
 
 /** The account of somebody whom the OpenID provider knows. Records it if the provider creates it or changes its roles. */
-export const externalAccount = (external: ExternalUser): User => {
+export const externalAccount = async (external: ExternalUser): Promise<User> => {
   const { users } = accounts();
   const known = users.list();
-  const user = users.external(external);
+  const user = await users.external(external);
   const before = known.find(({ id }) => id === user.id);
   if (before !== user)
     live().audit.record({

@@ -71,7 +71,7 @@ export const oidcRoutes = [
       try {
         const state = cookieIn(request.headers.get('cookie'), stateCookie()) ?? '';
         const { user, to } = await live().oidc.finish(new URL(request.url), state);
-        const secret = sessions.open(externalAccount(user), clientOf(request));
+        const secret = sessions.open(await externalAccount(user), clientOf(request));
         recordLogin(request, secret);
         const wanted = new URL(to, origin);
         const page = wanted.pathname.replace(/^\/+/, '/'); // browsers read `//name` as another host

@@ -66,7 +66,7 @@ const sessionRoutes = [
     answer: JSON_TYPE,
     handle: async ({ request }) => {
       const { credential } = principal();
-      if (credential !== null) accounts().sessions.revoke(credential);
+      if (credential !== null) await accounts().sessions.revoke(credential);
       return withCookie(request, null);
     },
   }),
@@ -103,7 +103,7 @@ const sessionRoutes = [
       const found = sessions.list().find(({ id }) => id === params.session);
       if (found === undefined || (found.user !== user && !permissions.includes('administer')))
         throw new Problem('not-found', `no session has the id "${params.session}"`);
-      sessions.revoke(found.id);
+      await sessions.revoke(found.id);
     },
   }),
   route('put /api/session/password', {
@@ -157,8 +157,8 @@ const userRoutes = [
     status: 201,
     handle: async ({ request, body }) => {
       const { users } = accounts();
-      const { id } = users.create(body.name, body.role, body.editorOf);
-      return { id, link: invitationLink(request, users.invite(id)) };
+      const { id } = await users.create(body.name, body.role, body.editorOf);
+      return { id, link: invitationLink(request, await users.invite(id)) };
     },
   }),
   route('put /api/users/{user}', {
@@ -167,12 +167,12 @@ const userRoutes = [
     body: RoleSchema,
     answer: UserSchema,
     handle: async ({ params, body }) =>
-      userDto(accounts().users.setRole(params.user, body.role, body.editorOf)),
+      userDto(await accounts().users.setRole(params.user, body.role, body.editorOf)),
   }),
   route('delete /api/users/{user}', {
     summary: 'Delete an account, and end its sessions',
     access: 'administer',
-    handle: async ({ params }) => accounts().users.remove(params.user),
+    handle: ({ params }) => accounts().users.remove(params.user),
   }),
   route('post /api/users/{user}/invitation', {
     summary: 'A new link to choose a password, for example because it was forgotten',
@@ -180,7 +180,7 @@ const userRoutes = [
     answer: NewUserSchema,
     handle: async ({ request, params }) => ({
       id: params.user,
-      link: invitationLink(request, accounts().users.invite(params.user)),
+      link: invitationLink(request, await accounts().users.invite(params.user)),
     }),
   }),
 ] as const;
@@ -237,7 +237,7 @@ const tokenRoutes = [
     status: 201,
     handle: async ({ body: { name, scope, cluster, editorOf, days } }) => {
       const expiresAt = days === null ? null : Date.now() + days * DAY_MS;
-      const { token, secret } = accounts().tokens.create({
+      const { token, secret } = await accounts().tokens.create({
         name,
         scope,
         cluster,
@@ -251,7 +251,7 @@ const tokenRoutes = [
   route('delete /api/tokens/{token}', {
     summary: 'Revoke an API token',
     access: 'administer',
-    handle: async ({ params }) => accounts().tokens.revoke(params.token),
+    handle: ({ params }) => accounts().tokens.revoke(params.token),
   }),
 ] as const;
 
@@ -261,7 +261,7 @@ const auditRoute = route('get /api/audit', {
   query: page(100, 1000),
   answer: AuditSchema,
   handle: async ({ query: { limit, cursor } }) => {
-    const changes = live().audit.read(limit, cursor);
+    const changes = await live().audit.read(limit, cursor);
     return {
       changes: changes.map((change) => ({ ...change, at: iso(change.at) })),
       next: changes.length === limit ? String(changes.at(-1)?.id) : null,

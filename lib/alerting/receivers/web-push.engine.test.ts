@@ -5,14 +5,20 @@ import path from 'node:path';
 import { after, test } from 'node:test';
 
 import { isBackedUp } from '#lib/storage/contents.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import { createNotificationSender } from '../notify/service/notification-sender.ts';
-import { openPushKeys } from './service/push-keys.ts';
+import { createPushKeys, openPushKeyPair } from './service/push-keys.ts';
 import { startPushService } from './testdata/push-service.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';
 
+const openPushKeys = async (from: string) => {
+  const objects = await openObjects(from);
+  return createPushKeys(openPushKeyPair(objects), () => objects.flush());
+};
+
 const [folder = '', other = ''] = [0, 1].map(() => mkdtempSync(path.join(tmpdir(), 'quorate-push-')));
-const service = await startPushService(await openPushKeys(folder).publicKey());
+const service = await startPushService(await (await openPushKeys(folder)).publicKey());
 after(async () => {
   await service.stop();
   for (const each of [folder, other]) rmSync(each, { recursive: true });
@@ -20,7 +26,7 @@ after(async () => {
 
 /** Sends as a monitor does that has just started on a data folder. */
 const send = async (message = firing, from = folder) => {
-  const sender = createNotificationSender(undefined, openPushKeys(from));
+  const sender = createNotificationSender(undefined, await openPushKeys(from));
   const delivery = {
     kind: 'webpush',
     settings: service.settings,

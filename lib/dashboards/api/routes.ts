@@ -59,7 +59,7 @@ export const dashboardRoutes = [
     body: DashboardDraftSchema,
     answer: DashboardSchema,
     status: 201,
-    handle: async ({ body }) => dto(live().dashboards.create(body)),
+    handle: async ({ body }) => dto(await live().dashboards.create(body)),
   }),
   route('post /api/dashboards/grafana', {
     summary: 'Import a Grafana dashboard from its JSON. Panels that can’t be drawn are marked as unsupported',
@@ -70,7 +70,7 @@ export const dashboardRoutes = [
       const draft = importGrafana(body);
       if (draft === null)
         throw new Problem('bad-request', 'this isn’t a Grafana dashboard: it has neither panels nor rows');
-      return dto(live().dashboards.create(parsed(DashboardDraftSchema, draft, 'body')));
+      return dto(await live().dashboards.create(parsed(DashboardDraftSchema, draft, 'body')));
     },
   }),
   route('get /api/dashboards/{dashboard}', {
@@ -83,7 +83,8 @@ export const dashboardRoutes = [
     versioned: true,
     body: DashboardDraftSchema,
     answer: DashboardSchema,
-    handle: async ({ params, body, version }) => dto(live().dashboards.edit(params.dashboard, body, version)),
+    handle: async ({ params, body, version }) =>
+      dto(await live().dashboards.edit(params.dashboard, body, version)),
   }),
   route('delete /api/dashboards/{dashboard}', {
     summary: 'Delete a dashboard; If-Match carries the version that was read',

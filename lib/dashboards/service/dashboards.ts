@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import path from 'node:path';
 
 import { z } from 'zod';
 
@@ -7,7 +6,7 @@ import { DashboardDraftSchema } from '#lib/dashboards/dashboard.ts';
 import type { DashboardDraft } from '#lib/dashboards/dashboard.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 const DashboardSchema = z.object({
   id: z.string(),
@@ -17,21 +16,19 @@ const DashboardSchema = z.object({
 });
 export type Dashboard = Readonly<z.output<typeof DashboardSchema>>;
 
-const FILE = 'dashboards.json';
-const OWNER_ONLY = 0o600;
 const MAX_DASHBOARDS = 500;
 
 /** The dashboards in a data folder. */
-export const openDashboards = (folder: string, now: () => Ms) => {
-  const file = path.join(folder, FILE);
-  let dashboards: readonly Dashboard[] = readJsonFile(file, z.array(DashboardSchema)) ?? [];
-  const store = (next: readonly Dashboard[]): void => {
-    writeJsonFile(file, next, OWNER_ONLY);
-    dashboards = next;
-  };
+export const openDashboards = (objects: Objects, now: () => Ms) => {
+  const dashboards = objects.collection<Dashboard>({
+    name: 'dashboard',
+    schema: DashboardSchema,
+    idOf: ({ id }) => id,
+  });
+  objects.importFile('dashboards.json', z.array(DashboardSchema), (all) => dashboards.put(...all));
   /** @throws if there is none, or if it isn't at the version that the user saw */
   const known = (id: string, expected: number | null): Dashboard => {
-    const found = dashboards.find((each) => each.id === id);
+    const found = dashboards.get(id);
     if (found === undefined) throw refusal('not-found', `no dashboard has the id "${id}"`);
     if (expected !== null && found.version !== expected)
       throw refusal(
@@ -41,25 +38,24 @@ export const openDashboards = (folder: string, now: () => Ms) => {
     return found;
   };
   return {
-    list: (): readonly Dashboard[] => dashboards,
+    list: (): readonly Dashboard[] => dashboards.all(),
     get: (id: string): Dashboard => known(id, null),
-    create: (draft: DashboardDraft): Dashboard => {
-      if (dashboards.length >= MAX_DASHBOARDS)
+    create: objects.transaction((draft: DashboardDraft): Dashboard => {
+      if (dashboards.all().length >= MAX_DASHBOARDS)
         throw refusal('too-large', `there are ${MAX_DASHBOARDS} dashboards already`);
       const created = { id: randomUUID().slice(0, 8), version: 1, changedAt: now(), draft };
-      store([...dashboards, created]);
+      dashboards.put(created);
       return created;
-    },
-    edit: (id: string, draft: DashboardDraft, expected: number | null): Dashboard => {
+    }),
+    edit: objects.transaction((id: string, draft: DashboardDraft, expected: number | null): Dashboard => {
       const before = known(id, expected);
       const edited = { id, version: before.version + 1, changedAt: now(), draft };
-      store(dashboards.map((each) => (each === before ? edited : each)));
+      dashboards.put(edited);
       return edited;
-    },
-    remove: (id: string, expected: number | null): void => {
-      const gone = known(id, expected);
-      store(dashboards.filter((each) => each !== gone));
-    },
+    }),
+    remove: objects.transaction((id: string, expected: number | null): void => {
+      dashboards.remove(known(id, expected).id);
+    }),
   };
 };
 export type Dashboards = ReturnType<typeof openDashboards>;

@@ -1,44 +1,40 @@
 import { randomUUID } from 'node:crypto';
-import path from 'node:path';
 
 import { z } from 'zod';
 
 import { SavedViewDraftSchema } from '#lib/dashboards/saved-view.ts';
 import type { SavedViewDraft } from '#lib/dashboards/saved-view.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 const SavedViewSchema = z.object({ id: z.string(), ...SavedViewDraftSchema.shape });
 export type SavedView = Readonly<z.output<typeof SavedViewSchema>>;
 
-const FILE = 'saved-views.json';
-const OWNER_ONLY = 0o600;
 const MAX_VIEWS = 500;
 
 /** The saved views in a data folder. */
-export const openSavedViews = (folder: string) => {
-  const file = path.join(folder, FILE);
-  let views: readonly SavedView[] = readJsonFile(file, z.array(SavedViewSchema)) ?? [];
-  const store = (next: readonly SavedView[]): void => {
-    writeJsonFile(file, next, OWNER_ONLY);
-    views = next;
-  };
+export const openSavedViews = (objects: Objects) => {
+  const views = objects.collection<SavedView>({
+    name: 'saved_view',
+    schema: SavedViewSchema,
+    idOf: ({ id }) => id,
+  });
+  objects.importFile('saved-views.json', z.array(SavedViewSchema), (all) => views.put(...all));
   return {
-    list: (): readonly SavedView[] => views,
+    list: (): readonly SavedView[] => views.all(),
     /** Replaces a view of the same name. */
-    save: (draft: SavedViewDraft): SavedView => {
-      const others = views.filter(({ name }) => name !== draft.name);
+    save: objects.transaction((draft: SavedViewDraft): SavedView => {
+      const others = views.all().filter(({ name }) => name !== draft.name);
       if (others.length >= MAX_VIEWS)
         throw refusal('too-large', `there are ${MAX_VIEWS} saved views already`);
       const saved = { id: randomUUID().slice(0, 8), ...draft };
-      store([...others, saved]);
+      views.replace([...others, saved]);
       return saved;
-    },
-    remove: (id: string): void => {
-      const left = views.filter((each) => each.id !== id);
-      if (left.length === views.length) throw refusal('not-found', `no saved view has the id "${id}"`);
-      store(left);
-    },
+    }),
+    remove: objects.transaction((id: string): void => {
+      if (views.get(id) === undefined) throw refusal('not-found', `no saved view has the id "${id}"`);
+      views.remove(id);
+    }),
   };
 };
 export type SavedViews = ReturnType<typeof openSavedViews>;

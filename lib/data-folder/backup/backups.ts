@@ -4,6 +4,7 @@ import path from 'node:path';
 import { openAuditLog } from '#lib/accounts/audit-log.ts';
 import type { Change } from '#lib/accounts/audit-log.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 
 import { SCRATCH } from './replace.ts';
 
@@ -71,7 +72,7 @@ export const createBackups = (
         const { stageRestore } = await import('./stage.ts');
         await assertUploaded(bytes);
         await stageRestore(folder, file, (unpacked) => {
-          const audit = openAuditLog(unpacked);
+          const audit = openAuditLog(new SqliteAudit(unpacked));
           audit.record({
             ...who,
             at: Date.now(),
@@ -81,7 +82,7 @@ export const createBackups = (
             before: null,
             after: null,
           });
-          audit.close();
+          return audit.close();
         });
       }),
     restart,

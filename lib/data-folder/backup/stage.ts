@@ -72,7 +72,7 @@ const checkDatabases = async (folder: string): Promise<void> => {
 export const stageRestore = async (
   folder: string,
   file: string,
-  amend: (unpacked: string) => void = () => undefined,
+  amend: (unpacked: string) => Promise<void> = async () => undefined,
 ): Promise<void> => {
   assertMovable(folder);
   await mkdir(path.join(folder, SCRATCH), { recursive: true, mode: 0o700 });
@@ -87,7 +87,7 @@ export const stageRestore = async (
     await checkDatabases(unpacked).catch((cause: unknown) => {
       throw invalidBackup(messageOf(cause));
     });
-    amend(unpacked);
+    await amend(unpacked);
     for (const name of await readdir(unpacked))
       if (JOURNALLED_FOLDERS.includes(name)) syncToDisk(path.join(unpacked, name));
     syncToDisk(unpacked);

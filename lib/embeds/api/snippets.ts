@@ -20,7 +20,7 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
   for (const [name, value] of Object.entries(options)) if (value) query.set(name, value);
   await inTime(readEmbed(panel, query, lang));
   const expiresAt = days == null ? null : Date.now() + days * DAY_MS;
-  const { embed, token } = live().embeds.create(embedContent(panel, query), expiresAt);
+  const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt);
   query.set('token', token);
   return { id: embed.id, path: `/embed/${panel}?${query.toString()}` };
 };
@@ -58,5 +58,5 @@ export const findSnippet = (id: string): Embed => {
 };
 
 export const revokeSnippet = async (id: string): Promise<undefined> => {
-  if (!live().embeds.revoke(id)) throw unknownSnippet(id);
+  if (!(await live().embeds.revoke(id))) throw unknownSnippet(id);
 };

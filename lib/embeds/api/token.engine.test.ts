@@ -5,6 +5,7 @@ import path from 'node:path';
 import { after, test } from 'node:test';
 
 import { engine } from '#lib/engine/testdata/engine.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import { openEmbeds } from '../embeds.ts';
 import { embedPageStatus } from './access.ts';
@@ -12,10 +13,10 @@ import { embedContent } from './token.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'embed-token-'));
 after(() => rmSync(folder, { recursive: true }));
-const embeds = openEmbeds(folder, () => 0);
+const embeds = openEmbeds(await openObjects(folder), () => 0);
 
 const OPTIONS = 'cluster=kv&query=up&range=6h';
-const { token } = embeds.create(embedContent('chart', new URLSearchParams(OPTIONS)));
+const { token } = await embeds.create(embedContent('chart', new URLSearchParams(OPTIONS)));
 const statusOf = (address: string) =>
   embedPageStatus({ ...engine, embeds }, new URL(address, 'http://127.0.0.1:9400'), new Headers());
 const PAGE = `/embed/chart?${OPTIONS}&token=${token}`;

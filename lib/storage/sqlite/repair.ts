@@ -28,7 +28,7 @@ export const setDatabaseAside = (file: string): string => {
 };
 
 /** Writes a database, which gets its name only when it is complete and on disk. */
-const writeDatabase = <T>(file: string, write: (unfinished: string) => T): T => {
+export const writeDatabase = <T>(file: string, write: (unfinished: string) => T): T => {
   const unfinished = `${file}.new`;
   removeDatabase(unfinished);
   try {

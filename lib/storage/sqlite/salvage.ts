@@ -15,7 +15,8 @@ export type RowChecks = Readonly<Record<string, string>>;
 
 type Row = Record<string, SQLOutputValue>;
 
-const quoted = (name: unknown): string => `"${String(name).replaceAll('"', '""')}"`;
+/** As an SQL identifier. */
+export const quoted = (name: unknown): string => `"${String(name).replaceAll('"', '""')}"`;
 
 const unzstd = (blob: SQLOutputValue): Uint8Array | null => {
   try {

@@ -12,6 +12,9 @@ import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { NotificationLogEntry } from '#lib/alerting/notify/notification-log.ts';
 import type { Alert, RuleDraft } from '#lib/alerting/rules/rule.ts';
 
+import type { AuditStore, ObjectStore } from './object-store.ts';
+import { SqliteAudit } from './sqlite-audit.ts';
+import { SqliteObjects } from './sqlite-objects.ts';
 import { openStateReader, openStateWriter } from './sqlite.ts';
 import type { OutboxRow, StateWriter, VersionChange } from './state-store.ts';
 
@@ -430,6 +433,60 @@ const freshFolder = async (): Promise<string> => {
   folders.push(folder);
   return folder;
 };
+
+const contractOfObjects = (
+  name: string,
+  open: () => Promise<{ objects: ObjectStore; audit: AuditStore }>,
+): void => {
+  void describe(`${name}: objects and audit`, () => {
+    const row = (id: string, value: string | null, kind = 'user') => ({ kind, id, value });
+
+    void test('keeps objects by kind in the order of their creation, also if a commit is repeated', async () => {
+      const { objects } = await open();
+      assert.deepEqual(await objects.load(), []);
+      await objects.commit([row('c', '1'), row('b', '2'), row('a', '"节"'), row('b', '4', 'token')]);
+      for (const _attempt of [1, 2]) await objects.commit([row('c', '5'), row('b', null)]);
+      const { user, token } = Object.groupBy(await objects.load(), ({ kind }) => kind);
+      assert.deepEqual([user, token], [[row('c', '5'), row('a', '"节"')], [row('b', '4', 'token')]]);
+    });
+
+    void test('stores nothing of a commit that fails', async () => {
+      const { objects } = await open();
+      await objects.load();
+      await objects.commit([row('a', '1')]);
+      await assert.rejects(objects.commit([row('a', null), row('b', '2', 'in\0valid')]));
+      assert.deepEqual(await objects.load(), [row('a', '1')]);
+    });
+
+    void test('keeps the newest rows of the audit log, and pages through them', async () => {
+      const { audit } = await open();
+      const change = {
+        actor: 'a',
+        by: 'user',
+        action: 'created',
+        kind: 'rules',
+        subject: '',
+        before: null,
+        after: null,
+      };
+      await audit.append(
+        [1, 2, 3].map((at) => ({ ...change, at })),
+        2,
+      );
+      const read = async (limit: number, before: number | null) =>
+        (await audit.read(limit, before)) as { id: number; at: number }[];
+      const [newest] = await read(1, null);
+      const older = await read(9, newest?.id ?? null);
+      assert.deepEqual([newest?.at, older.map(({ at }) => at)], [3, [2]]);
+      await audit.close();
+    });
+  });
+};
+
+contractOfObjects('SQLite', async () => {
+  const folder = await freshFolder();
+  return { objects: new SqliteObjects(folder), audit: new SqliteAudit(folder) };
+});
 
 contract('SQLite', async () => {
   const folder = await freshFolder();

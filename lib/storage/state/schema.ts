@@ -219,6 +219,8 @@ const MIGRATIONS: readonly ((db: Kysely<Schema>) => Promise<void>)[] = [
       .addColumn('id', 'text', (column) => column.primaryKey())
       .addColumn('record', 'text', (column) => column.notNull())
       .execute(),
+  // Releases that don't read `folder.json` must refuse format 2, too: they would start without its accounts.
+  (db) => db.schema.createIndex('format_2').on('schema_version').column('version').execute(),
 ];
 
 export const STATE_SCHEMA = MIGRATIONS.length;
@@ -243,6 +245,7 @@ const LANDMARKS = [
   'receiver_version',
   'event_firing',
   'ping',
+  'format_2',
 ];
 
 /** The schema of a `state.db`; 0: it is new. */

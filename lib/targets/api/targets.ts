@@ -122,18 +122,18 @@ export const addTarget = async (request: WatchRequestDto): Promise<AddedTargetDt
 };
 
 export const removeTarget = async (id: string): Promise<undefined> => {
-  if (!live().targets.unwatch(id, null))
+  if (!(await live().targets.unwatch(id, null)))
     throw new Problem('not-found', `no target added here has the id "${id}"`);
 };
 
 export const editTarget = async (id: string, edit: TargetEdit): Promise<AddedTargetDto> => {
-  const target = live().targets.edit(id, edit);
+  const target = await live().targets.edit(id, edit);
   if (target === null) throw new Problem('not-found', `no target added here has the id "${id}"`);
   return addedTargetDto(target);
 };
 
 export const restoreTarget = async (id: string): Promise<AddedTargetDto> => {
-  const target = live().targets.restore(id);
+  const target = await live().targets.restore(id);
   if (target === null)
     throw new Problem('not-found', `no target with the id "${id}" was removed lately; add it again`);
   return addedTargetDto(target);

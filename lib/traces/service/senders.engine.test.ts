@@ -9,8 +9,10 @@ import type { NodeNamesPeer } from '#lib/detection/service/node-names.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { link } from '#lib/runtime/rpc.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 import type { Span } from '../span.ts';
+import { openAliases } from './aliases.ts';
 import { createSenders } from './senders.ts';
 
 const spanOf = (instance: string): Span => ({
@@ -55,7 +57,7 @@ test('spans and lines belong to the nodes that thread watch knows, and users can
         symptoms: () => undefined,
       } satisfies NodeNamesPeer);
     });
-    const senders = createSenders(folder, clock);
+    const senders = createSenders(openAliases(await openObjects(folder)), clock);
     senders.attach(port2);
     await answered;
     while (senders.nodeAt('10.0.0.1', 80) === null) await new Promise(setImmediate);
@@ -78,22 +80,25 @@ test('spans and lines belong to the nodes that thread watch knows, and users can
   );
   assert.equal(before.senders[0]?.node, null, 'what is missing comes first');
 
-  assert.throws(() => senders.service.assign('9d1c', 'web-9'), { code: 'not-found' });
-  senders.service.assign('9d1c', 'web-1');
+  await assert.rejects(() => senders.service.assign('9d1c', 'web-9'), { code: 'not-found' });
+  await senders.service.assign('9d1c', 'web-1');
   assert.equal(senders.nodeOf(foreign), 'web-1', 'also for spans that were received before');
   assert.deepEqual(senders.service.status().spans, { total: 4, ofNodes: 4 });
 
   now += 1000;
   const restarted = await open();
   assert.equal(restarted.nodeOf(foreign), 'web-1');
-  restarted.service.assign('9d1c', null);
+  await restarted.service.assign('9d1c', null);
   assert.equal(restarted.nodeOf(foreign), null);
 });
 
-test('new senders are listed however many there were before, and all spans count', (t) => {
+test('new senders are listed however many there were before, and all spans count', async (t) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'senders-'));
   t.after(() => rmSync(folder, { recursive: true }));
-  const { sentSpans, service } = createSenders(folder, { mono: () => 0, wall: () => 0 });
+  const { sentSpans, service } = createSenders(openAliases(await openObjects(folder)), {
+    mono: () => 0,
+    wall: () => 0,
+  });
   for (let i = 0; i < 5100; i += 1) sentSpans([spanOf(`old-${i}`)]);
   sentSpans([spanOf('new'), spanOf('new')]);
   sentSpans([spanOf('new')]);
@@ -113,7 +118,7 @@ test('thread `watch` gets what is new about its nodes, the last of each kind', a
     awayNodes: () => [],
     symptoms: arrived.resolve,
   } satisfies NodeNamesPeer);
-  const senders = createSenders(folder, { mono: () => 0, wall: () => 0 });
+  const senders = createSenders(openAliases(await openObjects(folder)), { mono: () => 0, wall: () => 0 });
   senders.attach(port2);
   const line = { kind: 'log', value: 'crash', node: 'n1', observer: 'n1', at: 0 } as const;
   senders.report([{ ...line, quote: 'panic: first' }]);

@@ -1,7 +1,4 @@
-import path from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
-
-import { z } from 'zod';
 
 import type { NodeNamesPeer } from '#lib/detection/service/node-names.ts';
 import { labelOf } from '#lib/model/series/labels.ts';
@@ -12,12 +9,12 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Clock } from '#lib/model/time.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import type { PeerLink } from '#lib/runtime/peer-link.ts';
 
 import { addressText, identityOfSpan } from '../span-identity.ts';
 import type { Span, SpanSource } from '../span.ts';
+import type { Aliases } from './aliases.ts';
 
 /** What sends spans or log lines, and the node that it belongs to. */
 export interface Sender {
@@ -43,11 +40,9 @@ export interface SendersService {
   /** `host:port` of a node; null: unknown. */
   address(node: NodeId): string | null;
   /** Assigns a sender's name to a node, also for what was received before. @param node null: no longer */
-  assign(name: string, node: NodeId | null): void;
+  assign(name: string, node: NodeId | null): Promise<void>;
 }
 
-const FILE = 'aliases.json';
-const MAX_ALIASES = 10_000;
 const MAX_SENDERS = 5000;
 const MAX_LISTED = 100;
 const REFRESH_MS = 10_000;
@@ -83,13 +78,12 @@ const createSymptomReports = (watch: PeerLink<NodeNamesPeer>) => {
 };
 
 /** Assigns spans and log lines to nodes when they are read, so that a new alias also counts for old ones. */
-export const createSenders = (folder: string, clock: Clock) => {
-  const file = path.join(folder, FILE);
+export const createSenders = (stored: Aliases, clock: Clock) => {
   const watch = createPeerLink<NodeNamesPeer>('watch');
   /** The one that sent last is the last one. */
   const seen = new Map<string, Seen>();
   const forgotten = { spans: { total: 0, ofNodes: 0 }, lines: { total: 0, ofNodes: 0 } };
-  let aliases = new Map(Object.entries(readJsonFile(file, z.record(z.string(), z.string())) ?? {}));
+  const aliases = new Map(stored.list());
   let nodes: readonly NodeNames[] = [];
   let away: ReadonlySet<NodeId> = new Set();
   let lookup = createNodeLookup(nodes, aliases);
@@ -162,15 +156,12 @@ export const createSenders = (folder: string, clock: Clock) => {
       refresh();
       return nodes.find(({ id }) => id === node)?.address ?? null;
     },
-    assign: (name, node) => {
+    assign: async (name, node) => {
       if (node !== null && !nodes.some(({ id }) => id === node))
         throw refusal('not-found', `no node has the id "${node}"`);
-      const next = new Map(aliases);
-      if (node === null) next.delete(name);
-      else next.set(name, node);
-      if (next.size > MAX_ALIASES) throw refusal('too-large', `there are ${MAX_ALIASES} aliases already`);
-      writeJsonFile(file, Object.fromEntries(next));
-      aliases = next;
+      await stored.assign(name, node);
+      if (node === null) aliases.delete(name);
+      else aliases.set(name, node);
       prepare();
     },
   };

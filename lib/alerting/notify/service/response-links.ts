@@ -1,10 +1,9 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import path from 'node:path';
 
 import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 /** Signs the links in messages with which people acknowledge or silence their alerts without logging in. */
 export interface ResponseLinks {
@@ -18,15 +17,13 @@ export interface ResponseLinks {
 }
 
 const KEY_BYTES = 32;
-const FILE = 'response-links.json';
-const OWNER_ONLY = 0o600;
 const VALID_MS = 86_400_000;
 
 const linkFile = z.object({
   signingKey: z.base64url().refine((key) => Buffer.from(key, 'base64url').length === KEY_BYTES),
 });
 
-const createResponseLinks = (signingKey: string): ResponseLinks => {
+export const createResponseLinks = (signingKey: string): ResponseLinks => {
   const secret = Buffer.from(signingKey, 'base64url');
   /** `<key>.<expiry>.<HMAC-SHA-256>` (RFC 2104). */
   const signed = (content: string): string =>
@@ -43,28 +40,9 @@ const createResponseLinks = (signingKey: string): ResponseLinks => {
   };
 };
 
-/** Opens the signing key in a data folder, or creates one. */
-export const openResponseLinks = (folder: string): ResponseLinks => {
-  const file = path.join(folder, FILE);
-  const stored = readJsonFile(file, linkFile);
-  if (stored !== null) return createResponseLinks(stored.signingKey);
-  const signingKey = randomBytes(KEY_BYTES).toString('base64url');
-  const links = createResponseLinks(signingKey);
-  let isSaved = false;
-  const save = (): void => {
-    try {
-      if (!isSaved) writeJsonFile(file, { signingKey }, OWNER_ONLY);
-      isSaved = true;
-    } catch {
-      // Messages must go out while the disk fails. The next one tries again.
-    }
-  };
-  save();
-  return {
-    ...links,
-    tokenFor: (key, sentAt) => {
-      save();
-      return links.tokenFor(key, sentAt);
-    },
-  };
+/** The stored signing key, or a new one. */
+export const openLinkKey = (objects: Objects): string => {
+  const keys = objects.collection({ name: 'link_key', schema: linkFile.shape.signingKey, idOf: () => 'key' });
+  objects.importFile('response-links.json', linkFile, ({ signingKey }) => keys.put(signingKey));
+  return objects.ensure(keys, () => randomBytes(KEY_BYTES).toString('base64url'));
 };

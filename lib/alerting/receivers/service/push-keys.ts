@@ -1,8 +1,8 @@
-import path from 'node:path';
+import { createECDH } from 'node:crypto';
 
 import { z } from 'zod';
 
-import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 import type { PushDetails } from '../receiver-type.ts';
 
@@ -18,43 +18,50 @@ export interface PushKeys {
   ): Promise<{ readonly headers: Readonly<Record<string, string>>; readonly body: Uint8Array }>;
 }
 
-const FILE = 'web-push.json';
-const OWNER_ONLY = 0o600;
 /** How long a push service keeps a message for a browser that is offline. The links in it are valid as long. */
 const TTL_SECONDS = 86_400;
 const ENCODING = 'aes128gcm';
 
-const keyFile = z.object({ publicKey: z.base64url().length(87), privateKey: z.base64url().length(43) });
+const keyPair = z.object({ publicKey: z.base64url().length(87), privateKey: z.base64url().length(43) });
+export type PushKeyPair = Readonly<z.output<typeof keyPair>>;
 
-/** Opens the keys in a data folder. They are created, and the library is loaded, when they are first needed. */
-export const openPushKeys = (folder: string): PushKeys => {
-  const file = path.join(folder, FILE);
-  /** Read at the start, so that messages don't depend on the disk. */
-  let stored = readJsonFile(file, keyFile);
-  const open = async () => {
-    const library = await import('web-push');
-    const keys = stored ?? library.generateVAPIDKeys();
-    if (stored === null) writeJsonFile(file, keys, OWNER_ONLY);
-    stored = keys;
-    return { library, ...keys };
-  };
-  return {
-    publicKey: async () => (await open()).publicKey,
-    seal: async (endpoint, { p256dh, auth, topic, urgency, contact }, text) => {
-      const { library, publicKey, privateKey } = await open();
-      const audience = new URL(endpoint).origin;
-      return {
-        headers: {
-          authorization: library.getVapidHeaders(audience, contact, publicKey, privateKey, ENCODING)
-            .Authorization,
-          'content-type': 'application/octet-stream',
-          'content-encoding': ENCODING,
-          ttl: String(TTL_SECONDS),
-          urgency,
-          topic,
-        },
-        body: library.encrypt(p256dh, auth, text, ENCODING).cipherText,
-      };
-    },
-  };
+const newPair = (): PushKeyPair => {
+  const curve = createECDH('prime256v1');
+  const publicKey = curve.generateKeys('base64url');
+  const padded = Buffer.from(curve.getPrivateKey('hex').padStart(64, '0'), 'hex');
+  return { publicKey, privateKey: padded.toString('base64url') };
 };
+
+/** The stored key pair, or a new one. */
+export const openPushKeyPair = (objects: Objects): PushKeyPair => {
+  const pairs = objects.collection({ name: 'push_key', schema: keyPair, idOf: () => 'key' });
+  objects.importFile('web-push.json', keyPair, (pair) => pairs.put(pair));
+  return objects.ensure(pairs, newPair);
+};
+
+/**
+ * The library is loaded when it is first needed.
+ * @param flush rejects unless the pair is stored: no browser may subscribe with a key that a restart would lose
+ */
+export const createPushKeys = (
+  { publicKey, privateKey }: PushKeyPair,
+  flush: () => Promise<void>,
+): PushKeys => ({
+  publicKey: () => flush().then(() => publicKey),
+  seal: async (endpoint, { p256dh, auth, topic, urgency, contact }, text) => {
+    const library = await import('web-push');
+    const audience = new URL(endpoint).origin;
+    return {
+      headers: {
+        authorization: library.getVapidHeaders(audience, contact, publicKey, privateKey, ENCODING)
+          .Authorization,
+        'content-type': 'application/octet-stream',
+        'content-encoding': ENCODING,
+        ttl: String(TTL_SECONDS),
+        urgency,
+        topic,
+      },
+      body: library.encrypt(p256dh, auth, text, ENCODING).cipherText,
+    };
+  },
+});

@@ -11,8 +11,8 @@ import { emptyProjection } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
-import { openPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
-import { openResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
+import { createPushKeys, openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
+import { createResponseLinks, openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
@@ -27,6 +27,7 @@ import { createSamples } from '#lib/metrics/service/samples.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
+import { openObjects } from '#lib/storage/objects.ts';
 
 const folders: string[] = [];
 /** Monitors that a failed test left running. */
@@ -63,6 +64,7 @@ export const START = Date.parse('2026-03-01T00:00:00Z');
 /** The alerting of a monitor on a data folder, with a clock that the test controls. */
 export const start = async (folder: string, config: Config, wall = START, downMs = 0) => {
   const clock = { now: wall, wall: () => clock.now, mono: () => clock.now };
+const objects = await openObjects(folder);
   const writer = await openStateWriter(folder);
   const reader = openStateReader(folder);
   const samples = createSamples(() => clock.now);
@@ -95,8 +97,8 @@ export const start = async (folder: string, config: Config, wall = START, downMs
     random: () => 0,
     log,
     sender: createNotificationSender(),
-    links: openResponseLinks(folder),
-    pushKeys: openPushKeys(folder),
+    links: createResponseLinks(openLinkKey(objects)),
+    pushKeys: createPushKeys(openPushKeyPair(objects), () => objects.flush()),
     canary,
     connector: createConnector(),
     queryable: samples.selection,

@@ -1,0 +1,203 @@
+import { existsSync, renameSync } from 'node:fs';
+import path from 'node:path';
+
+import { z } from 'zod';
+
+import { machineFault } from '#lib/model/machine-fault.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { readJsonFile } from '#lib/runtime/json-file.ts';
+import { asideOf } from '#lib/runtime/set-aside.ts';
+import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
+
+import { Collection } from './collection.ts';
+import type { ObjectKind, StagedEdit } from './collection.ts';
+import { OBJECTS_FILE } from './contents.ts';
+import type { ObjectEdit, ObjectRow, ObjectStore } from './state/object-store.ts';
+import { SqliteObjects } from './state/sqlite-objects.ts';
+
+const FAILURE_MS: Ms = 10_000;
+
+const keyOf = ({ kind, id }: ObjectEdit): string => `${kind} ${id}`;
+
+/** The objects of all features: read from memory, and changed in transactions of an `ObjectStore`, one at a time. */
+export class Objects {
+  readonly #folder: string;
+  readonly #commit: ObjectStore['commit'];
+  /** As of the start; null: they couldn't be read. */
+  readonly #rows: readonly ObjectRow[] | null;
+  readonly #imported: Collection<string>;
+  /** Edits that are in effect, but not stored yet. */
+  readonly #unsaved = new Map<string, ObjectEdit>();
+  /** Whether some of them shouldn't wait for the next change. */
+  #isDue = false;
+  /** Imported files that still have their name. */
+  readonly #formerFiles = new Set<string>();
+  #staged: StagedEdit[] | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(folder: string, rows: readonly ObjectRow[] | null, commit: ObjectStore['commit']) {
+    this.#folder = folder;
+    this.#rows = rows;
+    this.#commit = commit;
+    this.#imported = this.collection({ name: 'imported_file', schema: z.string(), idOf: (name) => name });
+  }
+
+  /** Opens a kind; call it once. Rows that don't fit its schema are reported, and stay in the store. */
+  collection<T>(kind: ObjectKind<T>): Collection<T> {
+    const rows = this.#rows?.filter((row) => row.kind === kind.name) ?? [];
+    const collection = new Collection(kind, rows, (edit) => {
+      if (this.#staged === null) throw new Error(`${kind.name} was edited outside of a change`);
+      this.#staged.push(edit);
+    });
+    const invalid = rows.map(({ id }) => id).filter((id) => collection.get(id) === undefined);
+    if (invalid.length > 0)
+      reportDamage(
+        path.join(this.#folder, OBJECTS_FILE),
+        `Invalid rows of ${kind.name} aren’t used: ${invalid.join(', ')}.`,
+      );
+    return collection;
+  }
+
+  /**
+   * Runs synchronous work after all earlier changes. Its edits take effect together, once they are stored.
+   * @throws what the work throws, or with code `unavailable`; nothing has changed then
+   */
+  change<T>(work: () => T): Promise<T> {
+    return this.#inTurn(async () => {
+      const { result, edits } = this.#stage(work);
+      if (edits.length > 0) await this.#store(edits);
+      return result;
+    });
+  }
+
+  /** Makes each call of a function a `change`. */
+  transaction<Args extends unknown[], T>(work: (...args: Args) => T): (...args: Args) => Promise<T> {
+    return (...args) => this.change(() => work(...args));
+  }
+
+  /**
+   * For what must work while the store fails, such as a login: it takes effect now, and is stored as soon as possible.
+   * @param isLazy it is only stored together with another change
+   */
+  changeNow(work: () => void, { isLazy = false } = {}): void {
+    for (const edit of this.#stage(work).edits) {
+      edit.apply();
+      this.#unsaved.set(keyOf(edit), edit);
+    }
+    if (isLazy) return;
+    this.#isDue = true;
+    void this.maintain();
+  }
+
+  /** The only object of a collection, such as a key. It is created if there is none, even while the store fails. */
+  ensure<T>(collection: Collection<T>, create: () => T): T {
+    const [known] = collection.all();
+    if (known !== undefined) return known;
+    const created = create();
+    this.changeNow(() => collection.put(created));
+    return created;
+  }
+
+  /**
+   * Takes over a JSON file of format 1, if there is one. Its objects are stored together with a record of the import, so
+   * that it never happens twice. Then the file is renamed.
+   * @param take puts the content into collections
+   */
+  importFile<T>(
+    name: string,
+    schema: z.ZodType<T>,
+    take: (content: T) => void,
+    options?: { isAllOrNothing: boolean },
+  ): void {
+    const file = path.join(this.#folder, name);
+    if (this.#rows === null || !existsSync(file)) return;
+    if (this.#imported.get(name) === undefined) {
+      const content = readJsonFile(file, schema, options);
+      if (content === null) return;
+      this.changeNow(() => {
+        take(content);
+        this.#imported.put(name);
+      });
+    }
+    this.#formerFiles.add(file);
+  }
+
+  /** Stores what is due. @throws with code `unavailable` */
+  flush(): Promise<void> {
+    return this.#inTurn(() => this.#store([]));
+  }
+
+  /** The same, but a failure is only reported. Call it regularly. */
+  maintain(): Promise<void> {
+    return this.flush().catch(() => undefined);
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  #stage<T>(work: () => T): { result: T; edits: StagedEdit[] } {
+    const outer = this.#staged;
+    const edits: StagedEdit[] = (this.#staged = []);
+    try {
+      return { result: work(), edits };
+    } finally {
+      this.#staged = outer;
+    }
+  }
+
+  async #store(edits: readonly StagedEdit[]): Promise<void> {
+    const wasDue = this.#isDue;
+    const earlier = wasDue || edits.length > 0 ? [...this.#unsaved.values()] : [];
+    const files = [...this.#formerFiles];
+    this.#isDue = false;
+    try {
+      await this.#commit([...earlier, ...edits]);
+    } catch (cause) {
+      this.#isDue ||= wasDue;
+      if (wasDue || edits.length > 0) writeFailed(path.join(this.#folder, OBJECTS_FILE), cause, FAILURE_MS);
+      throw refusal('unavailable', machineFault(cause) ?? `this can’t be stored: ${messageOf(cause)}`);
+    }
+    for (const edit of earlier)
+      if (this.#unsaved.get(keyOf(edit)) === edit) this.#unsaved.delete(keyOf(edit));
+    for (const edit of edits) {
+      edit.apply();
+      this.#unsaved.delete(keyOf(edit)); // a use during the commit must not bring back what was revoked
+    }
+    for (const file of files) this.#retire(file);
+  }
+
+  #retire(file: string): void {
+    this.#formerFiles.delete(file);
+    try {
+      const aside = asideOf(file, 'imported');
+      renameSync(file, aside);
+      console.log(`quorate: ${OBJECTS_FILE} has replaced ${file}, which is kept as ${aside}`);
+    } catch (cause) {
+      console.warn(`quorate: ${file} is no longer used, but can’t be renamed: ${messageOf(cause)}`);
+    }
+  }
+}
+
+/**
+ * Opens the objects of a data folder, whatever the state of its disk.
+ * @param claim is called before each write, and throws if the folder must not be written
+ */
+export const openObjects = async (folder: string, claim?: () => void): Promise<Objects> => {
+  const store = new SqliteObjects(folder);
+  const rows = await store.load().catch((cause: unknown) => {
+    reportDamage(
+      path.join(folder, OBJECTS_FILE),
+      `It can’t be read (${messageOf(cause)}), so Quorate runs without it until the next start.`,
+    );
+    return null;
+  });
+  return new Objects(folder, rows, async (edits) => {
+    claim?.();
+    await store.commit(edits);
+  });
+};

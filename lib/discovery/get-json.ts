@@ -2,6 +2,7 @@ import { json } from 'node:stream/consumers';
 
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { requestStream, withClient } from '#lib/runtime/network/request-once.ts';
 
 /** Sends a GET request and parses the response. @throws Error if the status isn't 200 or the body isn't JSON */
 export const getJson = async (
@@ -21,14 +22,12 @@ export const getJson = async (
   },
 ): Promise<unknown> => {
   const client = connector.client(url.origin, access, { keepAliveTimeout: 1 }, socketPath);
-  try {
-    const { statusCode, body } = await client.request({
-      origin: url.origin,
+  return withClient(client, async () => {
+    const { statusCode, body } = await requestStream(client, {
+      url,
       method: 'GET',
-      path: `${url.pathname}${url.search}`,
       headers: {
         accept: 'application/json',
-        'user-agent': 'Quorate',
         ...headers,
         ...(await connector.headers(access)),
       },
@@ -38,8 +37,6 @@ export const getJson = async (
       await body.dump();
       throw new Error(`${url.origin} answered ${statusCode}`);
     }
-    return await json(body);
-  } finally {
-    client.destroy().catch(() => undefined);
-  }
+    return json(body);
+  });
 };

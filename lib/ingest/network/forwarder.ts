@@ -11,6 +11,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestBytes } from '#lib/runtime/network/request-once.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 
@@ -176,22 +177,19 @@ class Sender<Item> {
     const { connector } = this.#options;
     const target = new URL(url);
     for (const [name, value] of Object.entries(parameters ?? {})) target.searchParams.set(name, value);
-    const { origin, pathname, search } = target;
-    const response = await this.#client.request({
-      origin,
-      path: `${pathname}${search}`,
+    return requestBytes(this.#client, {
+      url: target,
       method: 'POST',
       headers: {
         'content-type': contentType,
         'content-encoding': 'gzip',
-        'user-agent': 'Quorate',
         ...UNTRACED,
         ...(await connector.headers(access)),
       },
       body,
-      signal: AbortSignal.any([this.#late.signal, AbortSignal.timeout(timeoutMs)]),
+      timeoutMs,
+      signal: this.#late.signal,
     });
-    return { status: response.statusCode, headers: response.headers, answer: await response.body.bytes() };
   }
 
   /** Sends items. If the server has no place for them, it is created first. */
@@ -199,14 +197,14 @@ class Sender<Item> {
     const { contentType, parameters, setup } = this.encoding;
     const response = await this.#post(body, contentType, parameters);
     if (response.status !== 404 || setup === undefined) return response;
-    const { status, answer } = await this.#post(await compress(setup), 'text/plain', {});
+    const { status, body: answer } = await this.#post(await compress(setup), 'text/plain', {});
     if (status !== 200) throw new Error(`the table can’t be created: ${describeResponse(status, answer)}`);
     return this.#post(body, contentType, parameters);
   }
 
   /** @returns whether the server has accepted or refused it */
   async #send(body: Uint8Array, count: number): Promise<boolean> {
-    const { status, headers, answer } = await this.#deliver(body);
+    const { status, headers, body: answer } = await this.#deliver(body);
     const isAccepted = status >= 200 && status < 300;
     const reason = describeResponse(status, answer);
     if (!isAccepted && !REFUSALS.has(status)) {

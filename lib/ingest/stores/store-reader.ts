@@ -4,6 +4,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
 /** A server that has traces or logs, too. */
 interface Store {
@@ -55,25 +56,20 @@ export const createStoreReader = <Each extends Store>(options: StoreReaderOption
     const { url, access, timeoutMs } = store;
     const { origin, pathname, searchParams } = new URL(url);
     const client = connector.client(origin, access, { keepAliveTimeout: 1000, maxResponseSize: MAX_BYTES });
-    try {
-      return await read(store, async (path, query = {}, headers = {}) => {
-        const late = AbortSignal.timeout(timeoutMs);
-        const { statusCode, body } = await client.request({
-          origin,
-          path: `${pathname.replace(/\/$/, '')}${path}`,
-          query: { ...Object.fromEntries(searchParams), ...query },
-          method: 'GET',
-          headers: { 'user-agent': 'Quorate', ...UNTRACED, ...headers, ...(await connector.headers(access)) },
-          signal: signal === undefined ? late : AbortSignal.any([signal, late]),
-        });
-        const answer = Buffer.from(await body.bytes());
-        if (statusCode === 404) return null;
-        if (statusCode !== 200) throw new Error(describeResponse(statusCode, answer));
-        return answer;
+    const readPath: ReadPath = async (path, query = {}, headers = {}) => {
+      const { status, body } = await requestBytes(client, {
+        url: { origin, pathname: `${pathname.replace(/\/$/, '')}${path}`, search: '' },
+        query: { ...Object.fromEntries(searchParams), ...query },
+        method: 'GET',
+        headers: { ...UNTRACED, ...headers, ...(await connector.headers(access)) },
+        timeoutMs,
+        signal,
       });
-    } finally {
-      client.destroy().catch(() => undefined);
-    }
+      if (status === 404) return null;
+      if (status !== 200) throw new Error(describeResponse(status, body));
+      return Buffer.from(body);
+    };
+    return withClient(client, () => read(store, readPath));
   };
 
   return {

@@ -8,6 +8,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestBytes } from '#lib/runtime/network/request-once.ts';
 import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
 
 import type { RemoteWriteConfig } from '../config/remote.ts';
@@ -87,7 +88,7 @@ export interface DestinationOptions {
 /** Sends batches to one server, and repeats each until the server has accepted or refused it. */
 export const createDestination = (config: RemoteWriteConfig, options: DestinationOptions) => {
   const { clock, connector, pause } = options;
-  const { origin, pathname, search } = new URL(config.url);
+  const url = new URL(config.url);
   const counters: SendCounters = {
     samples: 0,
     failed: 0,
@@ -105,42 +106,40 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
   const request = async (body: Uint8Array, sent: WriteVersion, signal: AbortSignal): Promise<Outcome> => {
     const client =
       idle.pop() ??
-      connector.client(origin, config.access, {
+      connector.client(url.origin, config.access, {
         keepAliveTimeout: KEEP_ALIVE_MS,
         maxResponseSize: ANSWER_BYTES,
       });
     try {
       const {
-        statusCode,
+        status,
         headers,
-        body: answer,
-      } = await client.request({
-        origin,
-        path: `${pathname}${search}`,
+        body: text,
+      } = await requestBytes(client, {
+        url,
         method: 'POST',
         headers: {
           ...HEADERS[sent],
           'content-encoding': 'snappy',
-          'user-agent': 'Quorate',
           ...UNTRACED,
           ...(await connector.headers(config.access)),
         },
         body,
-        signal: AbortSignal.any([signal, AbortSignal.timeout(config.timeoutMs)]),
+        timeoutMs: config.timeoutMs,
+        signal,
       });
-      const text = await answer.bytes();
       idle.push(client);
-      if (sent === 2 && (statusCode === 415 || (statusCode < 300 && headers[WRITTEN] === undefined)))
+      if (sent === 2 && (status === 415 || (status < 300 && headers[WRITTEN] === undefined)))
         return { kind: 'unknown-version' };
-      if (statusCode >= 200 && statusCode < 300) return { kind: 'accepted' };
-      const reason = describeResponse(statusCode, text);
-      const isRetried = statusCode >= 500 || (statusCode === 429 && config.retriesRateLimit);
+      if (status >= 200 && status < 300) return { kind: 'accepted' };
+      const reason = describeResponse(status, text);
+      const isRetried = status >= 500 || (status === 429 && config.retriesRateLimit);
       return isRetried
         ? { kind: 'failed', error: reason, afterMs: retryAfterMs(headers['retry-after'], clock.wall()) }
         : {
             kind: 'rejected',
             error: reason,
-            isWhole: statusCode === 400 && headers[WRITTEN] === undefined,
+            isWhole: status === 400 && headers[WRITTEN] === undefined,
           };
     } catch (cause) {
       client.destroy().catch(() => undefined);

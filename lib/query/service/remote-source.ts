@@ -13,6 +13,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { decompressBlock } from '#lib/runtime/snappy-block.ts';
 
@@ -51,30 +52,29 @@ export const createRemoteSource = (options: RemoteSourceOptions) => {
     queries: readonly ReadQuery[],
     signal: AbortSignal,
   ): Promise<readonly (readonly SeriesPoints[])[]> => {
-    const { origin, pathname, search } = new URL(url);
-    const client = connector.client(origin, access, { keepAliveTimeout: 1, maxResponseSize: MAX_BYTES });
-    try {
-      const { statusCode, body } = await client.request({
-        origin,
-        path: `${pathname}${search}`,
+    const target = new URL(url);
+    const client = connector.client(target.origin, access, {
+      keepAliveTimeout: 1,
+      maxResponseSize: MAX_BYTES,
+    });
+    return withClient(client, async () => {
+      const { status, body } = await requestBytes(client, {
+        url: target,
         method: 'POST',
         headers: {
           'content-type': 'application/x-protobuf',
           'content-encoding': 'snappy',
           'accept-encoding': 'snappy',
           'x-prometheus-remote-read-version': '0.1.0',
-          'user-agent': 'Quorate',
           ...(await connector.headers(access)),
         },
         body: await compress(Buffer.from(encodeReadRequest(queries))),
-        signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
+        timeoutMs,
+        signal,
       });
-      const answer = await body.bytes();
-      if (statusCode !== 200) throw new Error(describeResponse(statusCode, answer));
-      return await scheduler.run('query', decodeReadResponse(await decompressBlock(answer, MAX_BYTES)));
-    } finally {
-      client.destroy().catch(() => undefined);
-    }
+      if (status !== 200) throw new Error(describeResponse(status, body));
+      return scheduler.run('query', decodeReadResponse(await decompressBlock(body, MAX_BYTES)));
+    });
   };
   /** Removes the labels that the server added to the series that it got from us, except those that were selected. */
   const ownLabels = (labels: Labels, { matchers }: ReadQuery): Labels => {

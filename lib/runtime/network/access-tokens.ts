@@ -17,6 +17,8 @@ import type { Access, Assertion, OAuth2 } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { fetchWith } from './request-once.ts';
+
 /** A token is renewed this long before it expires. */
 const EARLY_MS = 10_000;
 const TIMEOUT_MS = 10_000;
@@ -35,7 +37,7 @@ const request = async (
   parameters: Readonly<Record<string, string>>,
   client: Dispatcher,
 ): Promise<TokenEndpointResponse> => {
-  const { origin, pathname, search } = new URL(tokenUrl);
+  const { origin } = new URL(tokenUrl);
   const server = { issuer: origin, token_endpoint: tokenUrl };
   const response = await genericTokenEndpointRequest(
     server,
@@ -45,22 +47,7 @@ const request = async (
     parameters,
     {
       [allowInsecureRequests]: true, // as Prometheus does
-      [customFetch]: async (_url, { method, headers, body }) => {
-        const {
-          statusCode,
-          headers: received,
-          body: found,
-        } = await client.request({
-          origin,
-          path: `${pathname}${search}`,
-          method,
-          headers,
-          body: String(body),
-          signal: AbortSignal.timeout(TIMEOUT_MS),
-        });
-        const type = String(received['content-type'] ?? '');
-        return new Response(await found.text(), { status: statusCode, headers: { 'content-type': type } });
-      },
+      [customFetch]: fetchWith(client, TIMEOUT_MS),
     },
   );
   return processGenericTokenEndpointResponse(server, { client_id: clientId }, response);

@@ -1,6 +1,78 @@
-import type { Agent } from 'undici';
+import type { Agent, Dispatcher } from 'undici';
 
 import type { Ms } from '#lib/model/time.ts';
+
+interface Outgoing {
+  readonly url: Pick<URL, 'origin' | 'pathname' | 'search'>;
+  /** For a URL that has no query. */
+  readonly query?: Readonly<Record<string, string | number>>;
+  readonly method: Dispatcher.HttpMethod;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string | Uint8Array | null;
+  /** Until the end of the response's body. */
+  readonly timeoutMs?: Ms;
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface WholeResponse {
+  readonly status: number;
+  readonly headers: Dispatcher.ResponseData['headers'];
+  readonly body: Uint8Array;
+}
+
+/**
+ * Sends one request. The caller must read or dump the body of the response.
+ * @throws Error if the connection fails, the time is up or the signal aborts; no status is an error
+ */
+export const requestStream = (
+  client: Dispatcher,
+  { url, headers, timeoutMs, signal, ...rest }: Outgoing,
+): Promise<Dispatcher.ResponseData> => {
+  const late = timeoutMs === undefined ? null : AbortSignal.timeout(timeoutMs);
+  return client.request({
+    ...rest,
+    origin: url.origin,
+    path: `${url.pathname}${url.search}`,
+    headers: { 'user-agent': 'Quorate', ...headers },
+    signal: signal === undefined || late === null ? (signal ?? late) : AbortSignal.any([signal, late]),
+  });
+};
+
+/** Like `requestStream`, but reads the body, up to the client's `maxResponseSize`. */
+export const requestBytes = async (client: Dispatcher, request: Outgoing): Promise<WholeResponse> => {
+  const { statusCode, headers, body } = await requestStream(client, request);
+  return { status: statusCode, headers, body: await body.bytes() };
+};
+
+/** Closes a client when the work with it has ended. */
+export const withClient = async <T>(client: Dispatcher, work: () => Promise<T>): Promise<T> => {
+  try {
+    return await work();
+  } finally {
+    client.destroy().catch(() => undefined);
+  }
+};
+
+/** As much of `fetch` as the OAuth library needs. */
+export const fetchWith =
+  (client: Dispatcher, timeoutMs: Ms) =>
+  async (
+    url: string,
+    { method, headers, body }: Pick<Outgoing, 'method' | 'headers'> & { readonly body?: unknown },
+  ): Promise<Response> => {
+    const text = body == null ? null : String(body);
+    const response = await requestStream(client, {
+      url: new URL(url),
+      method,
+      headers,
+      body: text,
+      timeoutMs,
+    });
+    return new Response(await response.body.text(), {
+      status: response.statusCode,
+      headers: { 'content-type': String(response.headers['content-type'] ?? '') },
+    });
+  };
 
 /** An HTTP response, or the error. */
 export type Answer =
@@ -32,14 +104,11 @@ const messageOf = (error: unknown): string => {
 export const requestOnce = async (question: Question, agent: Agent, now: () => Ms): Promise<Answer> => {
   const began = now();
   try {
-    const { origin, pathname, search } = new URL(question.url);
-    const response = await agent.request({
-      origin,
-      path: `${pathname}${search}`,
+    const response = await requestStream(agent, {
+      url: new URL(question.url),
       method: question.method,
-      signal: AbortSignal.timeout(question.timeoutMs),
+      timeoutMs: question.timeoutMs,
       headers: {
-        'user-agent': 'Quorate',
         ...question.headers,
         ...(question.body === null ? {} : { 'content-type': 'application/json' }),
       },

@@ -12,6 +12,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
 const TURN_MS: Ms = 1000;
 /** Alertmanager forgets an alert that isn't sent again, so each one is repeated this often (Prometheus's default). */
@@ -100,25 +101,21 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
   ): Promise<void> => {
     const { origin, pathname } = new URL(url);
     const client = connector.client(origin, access, { keepAliveTimeout: 1, maxResponseSize: ANSWER_BYTES });
-    try {
-      const { statusCode, body: answer } = await client.request({
-        origin,
-        path: pathname,
+    return withClient(client, async () => {
+      const { status, body: received } = await requestBytes(client, {
+        url: { origin, pathname, search: '' },
         method: 'POST',
         headers: {
           'content-type': 'application/json',
-          'user-agent': 'Quorate',
           ...UNTRACED,
           ...(await connector.headers(access)),
         },
         body: JSON.stringify(body),
-        signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
+        timeoutMs,
+        signal,
       });
-      const received = await answer.bytes();
-      if (statusCode < 200 || statusCode >= 300) throw new Error(describeResponse(statusCode, received));
-    } finally {
-      client.destroy().catch(() => undefined);
-    }
+      if (status < 200 || status >= 300) throw new Error(describeResponse(status, received));
+    });
   };
 
   /** Sends what is new or must be repeated. */

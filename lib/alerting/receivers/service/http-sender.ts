@@ -11,6 +11,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { requestStream } from '#lib/runtime/network/request-once.ts';
 
 import type { Hmac, HttpRequest } from '../receiver-type.ts';
 import type { PushKeys } from './push-keys.ts';
@@ -125,13 +126,11 @@ export const createHttpSender = (connector: Connector, pushKeys: PushKeys | null
     const sendTo = async (url: URL, redirectsLeft: number): Promise<Exchange> => {
       const client = clientFor(url, access, delivery.timeoutMs);
       try {
-        const sending = (client ?? agent).request({
-          origin: url.origin,
-          path: `${url.pathname}${url.search}`,
+        const sending = requestStream(client ?? agent, {
+          url,
           method: request.method ?? 'POST',
           signal,
           headers: {
-            'user-agent': 'Quorate',
             ...UNTRACED,
             'idempotency-key': delivery.key,
             ...(url.origin === first.origin ? credentials : {}),

@@ -12,7 +12,7 @@ import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { requestBytes } from '#lib/runtime/network/request-once.ts';
-import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
+import { retryAfterMs, retryDelayMs } from '#lib/runtime/network/retry.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { Spool } from '../spool.ts';
@@ -71,10 +71,9 @@ interface ForwarderOptions<Type extends string = string> {
 const TURN_MS: Ms = 1000;
 /** The same without a destination, until one is configured. */
 const IDLE_MS: Ms = 10_000;
-const MIN_BACKOFF_MS: Ms = 1000;
+const BACK_OFF = { minMs: 1000, maxMs: 60_000 };
 /** What waited for a server is kept after that was removed: one start with the wrong file must not delete it. */
 const REMOVED_MS = 7 * 86_400_000;
-const MAX_BACKOFF_MS: Ms = 60_000;
 const AGAIN_MS: Ms = 10_000;
 /** How long a request may take to end when this process stops. */
 const FINISH_MS: Ms = 400;
@@ -112,7 +111,7 @@ class Sender<Item> {
   #isStopping = false;
   #turn: Promise<void> | null = null;
   #nextAt: Ms = 0;
-  #backoffMs = MIN_BACKOFF_MS;
+  #failures = 0;
   #failure: string | null = null;
   #refusal: string | null = null;
   #dropped = 0;
@@ -166,10 +165,10 @@ class Sender<Item> {
       isSettled = await this.spool.sendOldest((body, count) => this.#send(body, count));
   }
 
-  #retry(failure: string, afterMs: Ms): void {
+  #retry(failure: string, requestedMs: Ms): void {
     this.#failure = failure;
-    this.#nextAt = this.#options.clock.mono() + Math.max(this.#backoffMs, afterMs);
-    this.#backoffMs = Math.min(MAX_BACKOFF_MS, 2 * this.#backoffMs);
+    this.#failures += 1;
+    this.#nextAt = this.#options.clock.mono() + retryDelayMs(BACK_OFF, this.#failures, { requestedMs });
   }
 
   async #post(body: Uint8Array, contentType: string, parameters: Encoding<Item>['parameters']) {
@@ -215,7 +214,7 @@ class Sender<Item> {
     if (rejected > 0) this.drop(rejected, reason);
     this.sent += count - rejected;
     this.#failure = null;
-    this.#backoffMs = MIN_BACKOFF_MS;
+    this.#failures = 0;
     return true;
   }
 

@@ -9,7 +9,7 @@ import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { requestBytes } from '#lib/runtime/network/request-once.ts';
-import { retryAfterMs } from '#lib/runtime/network/retry-after.ts';
+import { retryAfterMs, retryDelayMs } from '#lib/runtime/network/retry.ts';
 
 import type { RemoteWriteConfig } from '../config/remote.ts';
 
@@ -89,6 +89,7 @@ export interface DestinationOptions {
 export const createDestination = (config: RemoteWriteConfig, options: DestinationOptions) => {
   const { clock, connector, pause } = options;
   const url = new URL(config.url);
+  const backOff = { minMs: config.minBackoffMs, maxMs: config.maxBackoffMs };
   const counters: SendCounters = {
     samples: 0,
     failed: 0,
@@ -156,7 +157,7 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
     metadata: readonly MetricMetadata[],
     signal: AbortSignal,
   ): Promise<Settled | null> => {
-    let backoffMs = config.minBackoffMs;
+    let failures = 0;
     while (!signal.aborted) {
       const sent = version;
       const body = await compress(Buffer.from(encodeWriteRequest(series, metadata, sent)));
@@ -173,8 +174,8 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
       }
       if (signal.aborted) break;
       counters.retried += countOf(series);
-      await pause(Math.max(backoffMs, outcome.afterMs), signal);
-      backoffMs = Math.min(config.maxBackoffMs, backoffMs * 2);
+      failures += 1;
+      await pause(retryDelayMs(backOff, failures, { requestedMs: outcome.afterMs }), signal);
     }
     return null;
   };

@@ -4,6 +4,7 @@ import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { retryDelayMs } from '#lib/runtime/network/retry.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { Attempt, OutboxRow, StateChange } from '#lib/storage/state/state-store.ts';
 
@@ -51,19 +52,14 @@ export interface SenderOptions {
   readonly onStored: (row: OutboxRow) => void;
 }
 
-const FIRST_BACK_OFF_MS = 1000;
-const BACK_OFF_MS = 300_000;
+const BACK_OFF = { minMs: 1000, maxMs: 300_000 };
 const GIVE_UP_MS = 86_400_000;
 /** An integration with more waiting messages gets only the newest one of each group. */
 const MAX_BACKLOG = 20;
 
-/** Exponential back-off after failed attempts: doubles up to 5 min, with jitter that shortens it by up to half. */
-const backOffMs = (attempts: number, random: number): Ms =>
-  Math.round(Math.min(BACK_OFF_MS, FIRST_BACK_OFF_MS * 2 ** Math.min(attempts - 1, 20)) * (1 - random / 2));
-
 /** Whether a message can be sent. A wait longer than the maximum back-off means that the clock went back. */
 const isDue = (row: OutboxRow, now: Ms): boolean =>
-  row.attempts === 0 || row.nextAt <= now || row.nextAt - now > BACK_OFF_MS;
+  row.attempts === 0 || row.nextAt <= now || row.nextAt - now > BACK_OFF.maxMs;
 
 /** The id of an integration: its receiver and its index there. */
 export const integrationOf = (receiver: string, webhook: number): string => `${receiver}#${webhook}`;
@@ -75,8 +71,8 @@ const attemptOf = (row: OutboxRow, posted: Posted, isLast: boolean, at: Ms, rand
   if (posted.error === null) return { ...base, state: 'sent', nextAt: at, settledAt: at };
   if (isLast || !isPassing(posted) || at - row.createdAt >= GIVE_UP_MS)
     return { ...base, state: 'failed', nextAt: at, settledAt: at };
-  const requestedMs = Math.min(BACK_OFF_MS, posted.retryAfterMs ?? 0);
-  const nextAt = at + Math.max(requestedMs, backOffMs(attempts, random));
+  const requestedMs = Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? 0);
+  const nextAt = at + retryDelayMs(BACK_OFF, attempts, { requestedMs, jitter: random });
   return { ...base, state: 'waiting', nextAt, settledAt: null };
 };
 
@@ -156,9 +152,9 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
   const held = new Map<string, { readonly failures: number; readonly until: Ms }>();
   const hold = (groupId: string): void => {
     const now = clock.wall();
-    for (const [id, { until }] of held) if (now - until > BACK_OFF_MS) held.delete(id);
+    for (const [id, { until }] of held) if (now - until > BACK_OFF.maxMs) held.delete(id);
     const failures = (held.get(groupId)?.failures ?? 0) + 1;
-    held.set(groupId, { failures, until: now + backOffMs(failures, random()) });
+    held.set(groupId, { failures, until: now + retryDelayMs(BACK_OFF, failures, { jitter: random() }) });
   };
 
   const settle = async (row: OutboxRow, name: string, posted: Posted, isLast: boolean): Promise<void> => {
@@ -174,7 +170,11 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
       if (signal.aborted) throw cause;
       // The store refused the outcome, so the message still waits there. Its key tells receivers that it is the same.
       const attempts = row.attempts + 1;
-      return { ...row, attempts, nextAt: clock.wall() + backOffMs(attempts, random()) };
+      return {
+        ...row,
+        attempts,
+        nextAt: clock.wall() + retryDelayMs(BACK_OFF, attempts, { jitter: random() }),
+      };
     });
     if (after.state === 'waiting') rows.set(row.key, after);
     else rows.delete(row.key);
@@ -285,7 +285,7 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
     hold,
     isHeld: (groupId) => {
       const waitMs = (held.get(groupId)?.until ?? 0) - clock.wall();
-      return waitMs > 0 && waitMs <= BACK_OFF_MS; // longer: the clock went back
+      return waitMs > 0 && waitMs <= BACK_OFF.maxMs; // longer: the clock went back
     },
     idle: async () => {
       await Promise.all([dropping, ...busy.values()]);

@@ -1,11 +1,9 @@
-import type { Socket } from 'node:net';
-
-import type { Dispatcher } from 'undici';
-
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
+import { FallbackConnection } from '#lib/runtime/network/fallback-connection.ts';
+import { PlainConnection, READ_BUFFER, requestHead } from '#lib/runtime/network/plain-connection.ts';
 import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/network/response-reader.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
@@ -16,10 +14,6 @@ import type { Flight, Prober, ProberOptions } from './probe-result.ts';
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
 
 const USER_AGENT = 'Quorate';
-/** Undici's code if it closed the connection itself, since the server wouldn't take another request. */
-const CLOSED_BY_US = 'UND_ERR_INFO';
-/** Every socket reads into it, one at a time, so that thousands of heartbeats a second need no new memory. */
-const SHARED = Buffer.allocUnsafeSlow(65_536);
 
 const headersOf = ({ headers, body, access, check }: HttpTarget): Readonly<Record<string, string>> => ({
   'user-agent': USER_AGENT,
@@ -81,14 +75,11 @@ const landLarge = ({ url }: HttpTarget, landing: Landing, status: number, date: 
 
 const requestOf = (target: HttpTarget, url: URL): Buffer => {
   const body = target.body ?? '';
-  const lines = Object.entries({
-    host: url.host,
-    connection: 'keep-alive',
+  const headers = Object.entries({
     ...headersOf(target),
     ...(target.body === null ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
-  }).map(([name, value]) => `${name}: ${value.replace(/[\r\n\0]/g, ' ')}\r\n`);
-  const method = target.body === null ? 'GET' : 'POST';
-  const text = `${method} ${url.pathname}${url.search} HTTP/1.1\r\n${lines.join('')}\r\n`;
+  }).map(([name, value]) => [name, value.replace(/[\r\n\0]/g, ' ')] as const);
+  const text = requestHead(target.body === null ? 'GET' : 'POST', url, Object.fromEntries(headers));
   return Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
 };
 
@@ -110,17 +101,17 @@ let repeated: readonly { readonly count: number; readonly words: Int32Array; rea
   [];
 
 /** For comparing four bytes at once. */
-const SHARED_WORDS = new Int32Array(SHARED.buffer);
+const READ_WORDS = new Int32Array(READ_BUFFER.buffer);
 
 const startsWithWords = (words: Int32Array): boolean => {
-  for (let i = 0; i < words.length; i += 1) if (SHARED_WORDS[i] !== words[i]) return false;
+  for (let i = 0; i < words.length; i += 1) if (READ_WORDS[i] !== words[i]) return false;
   return true;
 };
 
 /** The response that was just read, if it is one of those. Fills its last word with zeros. */
 const recall = (count: number): Response | null => {
   if (count > MAX_REPEATED_BYTES) return null;
-  SHARED[count] = SHARED[count + 1] = SHARED[count + 2] = 0;
+  READ_BUFFER[count] = READ_BUFFER[count + 1] = READ_BUFFER[count + 2] = 0;
   for (const each of repeated) if (each.count === count && startsWithWords(each.words)) return each.response;
   return null;
 };
@@ -128,7 +119,7 @@ const recall = (count: number): Response | null => {
 /** Call it after `recall`. */
 const remember = (count: number, response: Response): void => {
   if (count > MAX_REPEATED_BYTES) return;
-  const words = SHARED_WORDS.slice(0, Math.ceil(count / 4));
+  const words = READ_WORDS.slice(0, Math.ceil(count / 4));
   repeated = [{ count, words, response }, ...repeated.slice(0, MAX_REPEATED - 1)];
 };
 
@@ -155,8 +146,7 @@ class Exchange extends Landing implements Flight {
  * Probes a plain HTTP endpoint. Most nodes of a large fleet are monitored like this. Each of their objects has left the
  * processor's cache by the next probe, so a prober is one object instead of several closures.
  */
-class PlainProber implements Prober {
-  #socket: Socket | null = null;
+class PlainProber extends PlainConnection implements Prober {
   #current: Exchange | null = null;
   /** Null: the last probe didn't time out. */
   #confirmation: ReturnType<typeof createConfirmation> | null = null;
@@ -168,27 +158,23 @@ class PlainProber implements Prober {
   readonly #expected: readonly number[];
   readonly #target: HttpTarget;
   readonly #options: ProberOptions;
-  readonly #host: string;
-  readonly #port: number;
 
   constructor(target: HttpTarget, options: ProberOptions) {
     const url = new URL(target.url);
+    super(url, options.connector);
     this.#request = requestOf(target, url);
     this.#clock = options.clock;
     this.#expected = target.status;
     this.#target = target;
     this.#options = options;
-    this.#host = url.hostname;
-    this.#port = Number(url.port || 80);
   }
 
   probe(fresh: boolean, done: (answer: ProbeAnswer) => void): Flight {
     if (this.#following !== null) return this.#following.probe(fresh, done);
-    if (fresh) this.#drop();
+    if (fresh) this.drop();
     const exchange = new Exchange(this, this.#clock, done);
     this.#current = exchange;
-    this.#socket ??= this.#open();
-    this.#socket.write(this.#request);
+    this.write(this.#request);
     return exchange;
   }
 
@@ -196,49 +182,29 @@ class PlainProber implements Prober {
     this.#isClosed = true;
     this.#following?.close();
     this.#endConfirmation();
-    this.#drop();
+    this.drop();
   }
 
-  #open(): Socket {
-    let error: Error | null = null;
-    const opened = this.#options.connector.tcp(this.#host, this.#port, undefined, {
-      buffer: SHARED,
-      callback: this.#read.bind(this), // a socket that was dropped reads nothing more
-    });
-    return opened
-      .on('error', (cause) => (error = cause))
-      .on('end', () => this.#closed(opened, null))
-      .on('close', () => this.#closed(opened, error));
-  }
-
-  /** @returns that the socket keeps reading */
-  #read(count: number): true {
-    this.#arrived(count);
-    return true;
-  }
-
-  #arrived(count: number): void {
+  protected override onData(count: number): void {
     const exchange = this.#current;
-    if (exchange === null) return this.#drop(); // nobody asked for more
+    if (exchange === null) return this.drop(); // nobody asked for more
     const isFirst = exchange.reader === null;
     const known = isFirst ? recall(count) : null;
     if (known !== null) return this.#finish(exchange, known);
     const reader = (exchange.reader ??= new ResponseReader(null, MAX_BODY_BYTES));
     try {
-      reader.read(SHARED, count);
+      reader.read(READ_BUFFER, count);
     } catch (cause) {
       return this.#fail(exchange, cause);
     }
     if (!reader.isDone) return;
     const response = responseOf(reader);
-    if (!reader.isReusable) this.#drop();
+    if (!reader.isReusable) this.drop();
     else if (isFirst) remember(count, response);
     this.#finish(exchange, response);
   }
 
-  #closed(from: Socket, error: Error | null): void {
-    if (this.#socket !== from) return;
-    this.#socket = null;
+  protected override onClose(error: Error | null): void {
     const exchange = this.#current;
     if (exchange === null) {
       if (!this.#isClosed) this.#options.onReset();
@@ -251,7 +217,7 @@ class PlainProber implements Prober {
     this.#endConfirmation();
     if (isExpected(this.#expected, response.status)) exchange.land('ok', null, response);
     else if (Math.floor(response.status / 100) === 3 && this.#target.access.http?.followRedirects === true) {
-      this.#drop();
+      this.drop();
       this.#following = createUndiciProber(this.#target, this.#options);
       exchange.redirected = this.#following.probe(false, (answer) =>
         exchange.land(answer.outcome, answer.error, answer),
@@ -262,14 +228,14 @@ class PlainProber implements Prober {
   #fail(exchange: Exchange, cause: unknown): void {
     const { reader } = exchange;
     this.#current = null;
-    this.#drop();
+    this.drop();
     if (classify(cause) !== 'timeout') this.#endConfirmation();
     if (cause instanceof LargeResponse && reader !== null)
       landLarge(this.#target, exchange, reader.status, dateIn(reader));
     else
       exchange.land(
         cause instanceof MalformedResponse ? 'http-status' : classify(cause),
-        withPlace(`${this.#host}:${this.#port}`, messageOf(cause)),
+        withPlace(`${this.host}:${this.port}`, messageOf(cause)),
       );
   }
 
@@ -277,9 +243,9 @@ class PlainProber implements Prober {
   expire(exchange: Exchange): void {
     if (this.#current === exchange) {
       this.#current = null;
-      this.#drop();
+      this.drop();
     }
-    this.#confirmation ??= createConfirmation(() => this.#options.connector.tcp(this.#host, this.#port));
+    this.#confirmation ??= createConfirmation(() => this.connector.tcp(this.host, this.port));
     const late = `no answer from ${maskQuery(this.#target.url)} after ${exchange.elapsedText()}`;
     exchange.land('timeout', late, { accepted: this.#confirmation.request() });
   }
@@ -288,109 +254,58 @@ class PlainProber implements Prober {
     this.#confirmation?.end();
     this.#confirmation = null;
   }
-
-  #drop(): void {
-    this.#socket?.destroy();
-    this.#socket = null;
-  }
 }
 
 /** Probes an endpoint with TLS, through a proxy, or with other settings that few have. */
 const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober => {
   const url = new URL(target.url);
-  const headers = headersOf(target);
   const body = target.check?.body ?? target.body;
+  const method = target.check?.method ?? (body === null ? 'GET' : 'POST');
+  const request = { url, method, headers: headersOf(target), body, maxBytes: MAX_BODY_BYTES };
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const where = `${url.hostname}:${port}`;
   const confirmation = createConfirmation(() => options.connector.tcp(url.hostname, port));
-  let client: Dispatcher | null = null;
   let inFlight = 0;
   let closed = false;
-
-  const open = (): Dispatcher => {
-    const opened = options.connector.client(url.origin, target.access, {
-      keepAliveTimeout: 600_000,
-      keepAliveMaxTimeout: 3_600_000,
-    });
-    opened.on('disconnect', (_origin, _targets, error) => {
-      if (client !== opened) return;
-      client = null;
-      opened.destroy().catch(() => undefined);
-      // Some servers close each connection after their response, and say so.
-      if (inFlight === 0 && !closed && error.code !== CLOSED_BY_US) options.onReset();
-    });
-    return opened;
-  };
-  const drop = (): void => {
-    const old = client;
-    client = null;
-    old?.destroy().catch(() => undefined);
-  };
+  const connection = new FallbackConnection({
+    origin: url.origin,
+    access: target.access,
+    connector: options.connector,
+    keepAlive: { keepAliveTimeout: 600_000, keepAliveMaxTimeout: 3_600_000 },
+    onReset: () => {
+      if (inFlight === 0 && !closed) options.onReset();
+    },
+  });
 
   return {
     probe: (fresh, done) => {
-      if (fresh) drop();
-      client ??= open();
-      const used = client;
+      if (fresh) connection.drop();
       inFlight += 1;
       const landing = new Landing(options.clock, (answer) => {
         inFlight -= 1;
         if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
       });
-      let status = 0;
-      let date: Ms | undefined;
-      let bytes = 0;
-      const parts: Uint8Array[] = [];
-      const send = (own: Readonly<Record<string, string>>): void =>
-        void used.dispatch(
-          {
-            origin: url.origin,
-            method: target.check?.method ?? (body === null ? 'GET' : 'POST'),
-            path: `${url.pathname}${url.search}`,
-            headers: { ...headers, ...own },
-            body,
-          },
-          {
-            onRequestStart: () => undefined,
-            onResponseStart: (_controller, code, answered) => {
-              status = code;
-              date = dateOf(String(answered.date ?? ''), answered.age === undefined ? null : '');
-            },
-            onResponseData: (_controller, chunk) => {
-              bytes += chunk.length;
-              if (bytes <= MAX_BODY_BYTES) parts.push(chunk);
-              else if (!landing.hasLanded) {
-                if (client === used) client = null; // we close the connection ourselves: not a reset
-                landLarge(target, landing, status, date);
-                used.destroy().catch(() => undefined);
-              }
-            },
-            onResponseEnd: () => landResponse(target, landing, { status, date, body: Buffer.concat(parts) }),
-            onResponseError: (_controller, error) => {
-              if (!landing.hasLanded && client === used) drop();
-              landing.land(classify(error), withPlace(where, messageOf(error)));
-            },
-          },
-        );
-      const own = options.connector.headers(target.access);
-      if (own instanceof Promise)
-        own.then(send).catch((cause: unknown) => landing.land('unreachable', messageOf(cause)));
-      else send(own);
+      const transfer = connection.send(request, (outcome, { status, headers }) => {
+        const date = dateOf(String(headers.date ?? ''), headers.age === undefined ? null : '');
+        if (outcome.kind === 'complete') landResponse(target, landing, { status, date, body: outcome.body });
+        else if (outcome.kind === 'too-large') landLarge(target, landing, status, date);
+        else if (outcome.kind === 'no-token') landing.land('unreachable', messageOf(outcome.cause));
+        else landing.land(classify(outcome.cause), withPlace(where, messageOf(outcome.cause)));
+      });
       return {
         expire: () => {
           if (landing.hasLanded) return;
           const text = `no answer from ${maskQuery(target.url)} after ${landing.elapsedText()}`;
           landing.land('timeout', text, { accepted: confirmation.request() });
-          if (client === used) drop();
-          else used.destroy().catch(() => undefined);
+          connection.abort(transfer);
         },
       };
     },
     close: () => {
       closed = true;
       confirmation.end();
-      drop();
+      connection.drop();
     },
   };
 };

@@ -1,11 +1,10 @@
-import type { Dispatcher } from 'undici';
-
 import type { Access } from '#lib/model/targets/access.ts';
 import { needsHandshake } from '#lib/model/targets/certificate.ts';
 import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { FallbackConnection } from '#lib/runtime/network/fallback-connection.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
 import { BodyTooLarge, inflate } from './inflate.ts';
@@ -119,101 +118,52 @@ export const createUndiciClient = (
   connector: Connector,
   now: () => Ms,
 ): HttpClient => {
-  let client: Dispatcher | null = null;
+  const keepAlive = { keepAliveTimeout: 120_000, keepAliveMaxTimeout: 600_000 };
+  const connection = new FallbackConnection({ origin, access, connector, keepAlive });
   let openedAt = now();
   const { protocol, hostname, port } = new URL(origin);
   const expiriesOf = (): Expiries | undefined =>
     protocol === 'https:' ? connector.certificates.of(hostname, Number(port || 443), access) : undefined;
-  const open = (): Dispatcher =>
-    connector.client(origin, access, { keepAliveTimeout: 120_000, keepAliveMaxTimeout: 600_000 });
-  const drop = (): void => {
-    const old = client;
-    client = null;
-    old?.destroy().catch(() => undefined);
-  };
   return {
     get: (request, done) => {
       const host = request.url.host;
       const startedAt = now();
-      let phase: Phase = 'connect';
-      let status = 0;
-      let headers: Readonly<Record<string, string | string[] | undefined>> = {};
-      let bytes = 0;
+      let isInflating = false;
       let settled = false;
       const expiring = new AbortController();
-      const parts: Uint8Array[] = [];
       const settle = (result: HttpResult): void => {
         if (settled) return;
         settled = true;
         const expiries = expiriesOf();
         done(result.ok && expiries !== undefined ? { ...result, expiries } : result);
       };
-      const finish = async (): Promise<void> => {
-        const whole = parts.length === 1 && parts[0] !== undefined ? parts[0] : Buffer.concat(parts);
-        if (headerOf(headers, 'content-encoding') === 'gzip') phase = 'decompressing';
-        settle(
-          await bodyResult(
-            request,
-            status,
-            (name) => headerOf(headers, name),
-            whole,
-            () => expiring.signal,
-          ),
-        );
-      };
-      if (protocol === 'https:' && needsHandshake(startedAt - openedAt, expiriesOf(), Date.now())) drop();
-      if (client === null) openedAt = startedAt;
-      client ??= open();
-      const used = client;
-      const handler: Dispatcher.DispatchHandler = {
-        onRequestStart: () => {
-          phase = 'first byte';
-        },
-        onResponseStart: (_controller, code, received) => {
-          phase = 'body';
-          status = code;
-          headers = received;
-        },
-        onResponseData: (_controller, chunk) => {
-          bytes += chunk.length;
-          if (settled) return;
-          if (bytes <= request.maxBytes) {
-            parts.push(chunk);
-            return;
-          }
-          settle(tooLargeResult(request.maxBytes));
-          if (client === used) drop();
-        },
-        onResponseEnd: () => void finish(),
-        onResponseError: (_controller, error) => {
-          if (client === used && !settled) drop();
-          settle(connectionError(phase, host, messageOf(error)));
-        },
-      };
-      const send = (own: Awaited<ReturnType<Connector['headers']>>): void =>
-        void used.dispatch(
-          {
-            origin,
-            method: 'GET',
-            path: `${request.url.pathname}${request.url.search}`,
-            headers: { ...request.headers, ...own },
-          },
-          handler,
-        );
-      const headersOrToken = connector.headers(access);
-      if (headersOrToken instanceof Promise)
-        headersOrToken.then(send, (cause: unknown) => settle({ ok: false, error: messageOf(cause) }));
-      else send(headersOrToken);
+      if (protocol === 'https:' && needsHandshake(startedAt - openedAt, expiriesOf(), Date.now()))
+        connection.drop();
+      if (!connection.isOpen) openedAt = startedAt;
+      const transfer = connection.send(request, (outcome, { phase, status, headers }) => {
+        if (outcome.kind === 'complete') {
+          const header = (name: string): string | null => headerOf(headers, name);
+          const result = bodyResult(request, status, header, outcome.body, () => expiring.signal);
+          isInflating = result instanceof Promise;
+          void Promise.resolve(result).then(settle);
+        } else if (outcome.kind === 'too-large') settle(tooLargeResult(request.maxBytes));
+        else if (outcome.kind === 'no-token') settle({ ok: false, error: messageOf(outcome.cause) });
+        else settle(connectionError(phase, host, messageOf(outcome.cause)));
+      });
       return {
         expire: () => {
           if (settled) return;
           expiring.abort();
-          const expected = headerOf(headers, 'content-length');
-          settle({ ok: false, error: expiredError(phase, host, now() - startedAt, bytes, expected) });
-          if (client === used) drop();
+          const phase = isInflating ? 'decompressing' : transfer.phase;
+          const expected = headerOf(transfer.headers, 'content-length');
+          settle({
+            ok: false,
+            error: expiredError(phase, host, now() - startedAt, transfer.bytes, expected),
+          });
+          connection.abort(transfer);
         },
       };
     },
-    close: drop,
+    close: () => connection.drop(),
   };
 };

@@ -1,0 +1,82 @@
+import type { Socket } from 'node:net';
+
+import type { Connector } from './connector.ts';
+
+/** Every socket reads into it, one at a time, so that arriving data needs no new memory. */
+export const READ_BUFFER = Buffer.allocUnsafeSlow(65_536);
+
+const CONTROL = /[\0\r\n]/;
+
+/** The head of a request, with a character for each byte. @throws Error if a header would end early */
+export const requestHead = (method: string, url: URL, headers: Readonly<Record<string, string>>): string => {
+  const all = { host: url.host, connection: 'keep-alive', ...headers };
+  const lines = Object.entries(all).map(([name, value]) => {
+    if (CONTROL.test(name) || CONTROL.test(value))
+      throw new Error(`the header ${name} contains a line break`);
+    return `${name}: ${value}\r\n`;
+  });
+  return `${method} ${url.pathname}${url.search} HTTP/1.1\r\n${lines.join('')}\r\n`;
+};
+
+/**
+ * A keep-alive HTTP/1.1 connection without TLS or a proxy, for scrapes and probes; `FallbackConnection` does the rest.
+ * They extend it and don't pass callbacks: in a large fleet, each further object is a cache miss for every request.
+ */
+export abstract class PlainConnection {
+  #socket: Socket | null = null;
+  protected readonly connector: Connector;
+  protected readonly host: string;
+  protected readonly port: number;
+
+  constructor(url: URL, connector: Connector) {
+    this.connector = connector;
+    this.host = url.hostname;
+    this.port = Number(url.port || 80);
+  }
+
+  protected onConnect?(): void;
+  /** The bytes are at the start of `READ_BUFFER` until this returns. */
+  protected abstract onData(count: number): void;
+  /** The connection failed, or the server closed it (null). Not called after `drop`. */
+  protected abstract onClose(error: Error | null): void;
+
+  protected get isOpen(): boolean {
+    return this.#socket !== null;
+  }
+
+  /** Connects first, if necessary. */
+  protected write(request: Buffer): void {
+    this.#socket ??= this.#open();
+    this.#socket.write(request);
+  }
+
+  protected drop(): void {
+    this.#socket?.destroy();
+    this.#socket = null;
+  }
+
+  #open(): Socket {
+    let error: Error | null = null;
+    const opened = this.connector.tcp(this.host, this.port, undefined, {
+      buffer: READ_BUFFER,
+      callback: this.#read.bind(this), // a socket that was dropped reads nothing more
+    });
+    return opened
+      .once('connect', () => this.onConnect?.())
+      .on('error', (cause) => (error = cause))
+      .on('end', () => this.#closed(opened, null))
+      .on('close', () => this.#closed(opened, error));
+  }
+
+  /** @returns that the socket keeps reading */
+  #read(count: number): true {
+    this.onData(count);
+    return true;
+  }
+
+  #closed(from: Socket, error: Error | null): void {
+    if (this.#socket !== from) return;
+    this.#socket = null;
+    this.onClose(error);
+  }
+}

@@ -1,4 +1,5 @@
-import { useState } from 'react';
+import { useVirtualizer } from '@tanstack/react-virtual';
+import { useLayoutEffect, useRef } from 'react';
 
 import { useWidth } from '#components/charts/use-width.ts';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -66,11 +67,18 @@ export const LineList = ({
 }) => {
   const t = useTranslations();
   const [box, width] = useWidth<HTMLDivElement>();
-  const [top, setTop] = useState(0);
+  const scroller = useRef<HTMLDivElement>(null);
   const isTall = width > 0 && width < PHONE;
   const row = isTall ? TALL_ROW : ROW;
-  const first = Math.max(0, Math.floor(top / row) - OVERSCAN);
-  const last = Math.ceil((top + MAX_HEIGHT) / row) + OVERSCAN;
+  // oxlint-disable-next-line react/incompatible-library -- its functions are only called here, on each render
+  const list = useVirtualizer({
+    count: lines.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => row,
+    overscan: OVERSCAN,
+    initialRect: { width, height: MAX_HEIGHT },
+  });
+  useLayoutEffect(() => list.measure(), [list, row]); // it caches the heights
   return (
     <div ref={box}>
       <div
@@ -78,20 +86,23 @@ export const LineList = ({
         aria-label={t('logs.lines')}
         className="overflow-y-auto border-t border-line-2"
         style={{ maxHeight: MAX_HEIGHT }}
-        onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
+        ref={scroller}
         data-testid="log-lines"
       >
-        <div className="relative" style={{ height: lines.length * row }}>
-          {lines.slice(first, last).map((line, i) => (
-            <Row
-              key={line.id}
-              line={line}
-              isTall={isTall}
-              isOpen={line.id === open}
-              onOpen={() => onOpen(line.id === open ? null : line.id)}
-              style={{ top: (first + i) * row, height: row }}
-            />
-          ))}
+        <div className="relative" style={{ height: list.getTotalSize() }}>
+          {list.getVirtualItems().map(({ index, start, size }) => {
+            const line = lines[index];
+            return line === undefined ? null : (
+              <Row
+                key={line.id}
+                line={line}
+                isTall={isTall}
+                isOpen={line.id === open}
+                onOpen={() => onOpen(line.id === open ? null : line.id)}
+                style={{ top: start, height: size }}
+              />
+            );
+          })}
         </div>
       </div>
     </div>

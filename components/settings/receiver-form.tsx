@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import { useForm, useWatch } from 'react-hook-form';
+import { useRef, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
@@ -114,6 +113,37 @@ const SPANS = [
   ['escalateAfter', 'ui.receiver.escalate-after'],
 ] as const satisfies readonly (readonly [keyof Fields, MessageCode])[];
 
+/** The names of the inputs that must be corrected, from the top. */
+const invalidIn = (fields: Fields, form: ReceiverFormDto | undefined): string[] => [
+  ...(fields.name === '' ? ['name'] : []),
+  ...(form?.fields ?? [])
+    .filter((setting) => !isValidSetting(fields.settings[setting.name] ?? '', setting))
+    .map(({ name }) => `settings.${name}`),
+  ...SPANS.map(([name]) => name).filter((name) => !isSpan(fields[name])),
+];
+
+/** The values of the form, and the props that bind inputs to them. */
+const useFields = (stored: Fields) => {
+  const [fields, setFields] = useState(stored);
+  const change = (part: Partial<Fields>): void => setFields((before) => ({ ...before, ...part }));
+  return {
+    fields,
+    setSettings: (part: Fields['settings']): void =>
+      setFields((before) => ({ ...before, settings: { ...before.settings, ...part } })),
+    text: (name: 'name' | 'matchers' | 'groupBy' | (typeof SPANS)[number][0]) => ({
+      name,
+      value: fields[name],
+      onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+        change({ [name]: target.value }),
+    }),
+    checkbox: (name: 'byIncident' | 'sendResolved') => ({
+      name,
+      checked: fields[name],
+      onChange: ({ target }: React.ChangeEvent<HTMLInputElement>) => change({ [name]: target.checked }),
+    }),
+  };
+};
+
 const TestResult = ({ result }: { result: ReceiverTestDto }) => {
   const t = useTranslations();
   return (
@@ -144,15 +174,23 @@ export const ReceiverForm = ({
   const [kind, setKind] = useState(receiver?.kind ?? forms[0]?.kind);
   const form = forms.find((each) => each.kind === kind);
   const stored = receiver === null ? NEW : fieldsOf(receiver, form);
-  const { register, handleSubmit, setFocus, setValue, control, formState } = useForm<Fields>({
-    defaultValues: stored,
-  });
-  const endpoint = useWatch({ control, name: 'settings.endpoint' }) ?? '';
+  const element = useRef<HTMLFormElement>(null);
+  const { fields, setSettings, text, checkbox } = useFields(stored);
+  const [isSubmitted, setSubmitted] = useState(false);
+  const [isBusy, setBusy] = useState(false);
   const [result, setResult] = useState<ReceiverTestDto | null>(null);
   const [preview, setPreview] = useState<ReceiverPreviewDto | null>(null);
   const [error, setError] = useState<string | null>(null);
-  const attempt = (work: (draft: ReceiverDraftDto) => Promise<void>) =>
-    handleSubmit(async (fields) => {
+  const mistakes = invalidIn(fields, form);
+  const attempt =
+    (work: (draft: ReceiverDraftDto) => Promise<void>) => async (event: React.SyntheticEvent) => {
+      event.preventDefault();
+      setSubmitted(true);
+      if (mistakes.length > 0) {
+        element.current?.querySelector<HTMLElement>(`[name="${mistakes[0]}"]`)?.focus();
+        return;
+      }
+      setBusy(true);
       setError(null);
       setResult(null);
       try {
@@ -160,7 +198,8 @@ export const ReceiverForm = ({
       } catch (cause) {
         setError(messageOf(cause));
       }
-    });
+      setBusy(false);
+    };
   const save = attempt(async (draft) => {
     if (receiver === null) await request('post /api/receivers', { body: draft });
     else {
@@ -179,9 +218,9 @@ export const ReceiverForm = ({
   const look = attempt(async (draft) =>
     setPreview(await request('post /api/receivers/preview', { body: draft })),
   );
-  const invalid = (name: keyof Fields): boolean => formState.errors[name] !== undefined;
+  const invalid = (name: string): boolean => isSubmitted && mistakes.includes(name);
   return (
-    <form className="grid gap-3" onSubmit={(event) => void save(event)}>
+    <form ref={element} className="grid gap-3" onSubmit={(event) => void save(event)}>
       {receiver === null && (
         <Field label={t('ui.receiver.type')}>
           <select className="field" value={kind} onChange={(event) => setKind(event.target.value)}>
@@ -194,61 +233,47 @@ export const ReceiverForm = ({
         </Field>
       )}
       <Field label={t('ui.receiver.name')}>
-        <input className="field" aria-invalid={invalid('name')} {...register('name', { required: true })} />
+        <input className="field" aria-invalid={invalid('name')} {...text('name')} />
       </Field>
-      {form?.fields.map((setting) => {
-        const path = `settings.${setting.name}` as const;
-        const field = register(path, { validate: (text) => isValidSetting(text ?? '', setting) });
-        if (form.kind === PUSH) return <input key={setting.name} type="hidden" {...field} />;
-        return (
+      {kind === PUSH ? (
+        <PushSubscription
+          endpoint={fields.settings.endpoint ?? ''}
+          isMissing={isSubmitted}
+          onSubscribed={setSettings}
+        />
+      ) : (
+        form?.fields.map((setting) => (
           <SettingInput
             key={`${form.kind}.${setting.name}`}
             setting={setting}
             stored={stored.settings[setting.name] ?? ''}
-            field={field}
-            invalid={formState.errors.settings?.[setting.name] !== undefined}
-            onReplace={(text) => {
-              setValue(path, text);
-              if (text === '') setFocus(path);
-            }}
+            value={fields.settings[setting.name] ?? ''}
+            invalid={invalid(`settings.${setting.name}`)}
+            onChange={(value) => setSettings({ [setting.name]: value })}
           />
-        );
-      })}
-      {kind === PUSH && (
-        <PushSubscription
-          endpoint={endpoint}
-          isMissing={formState.isSubmitted}
-          onSubscribed={(settings) => {
-            for (const [name, text] of Object.entries(settings))
-              setValue(`settings.${name}`, text, { shouldValidate: true });
-          }}
-        />
+        ))
       )}
       <Field label={t('ui.receiver.matchers')}>
         <textarea
           className="field font-mono"
           rows={2}
           placeholder={'severity="critical"'}
-          {...register('matchers')}
+          {...text('matchers')}
         />
       </Field>
       <div className="grid grid-cols-2 gap-3">
         <Field label={t('ui.receiver.group-by')}>
-          <input className="field font-mono" {...register('groupBy')} />
+          <input className="field font-mono" {...text('groupBy')} />
         </Field>
         {SPANS.map(([name, code]) => (
           <Field key={name} label={t(code)}>
-            <input
-              className="field font-mono"
-              aria-invalid={invalid(name)}
-              {...register(name, { validate: isSpan })}
-            />
+            <input className="field font-mono" aria-invalid={invalid(name)} {...text(name)} />
           </Field>
         ))}
       </div>
       <div>
         <label className="flex items-center gap-2">
-          <input type="checkbox" aria-describedby="by-incident" {...register('byIncident')} />
+          <input type="checkbox" aria-describedby="by-incident" {...checkbox('byIncident')} />
           {t('ui.receiver.by-incident')}
         </label>
         <p id="by-incident" className="note ml-5.5">
@@ -256,20 +281,20 @@ export const ReceiverForm = ({
         </p>
       </div>
       <label className="flex items-center gap-2">
-        <input type="checkbox" {...register('sendResolved')} />
+        <input type="checkbox" {...checkbox('sendResolved')} />
         {t('ui.receiver.send-resolved')}
       </label>
-      {!formState.isValid && formState.isSubmitted && (
+      {isSubmitted && mistakes.length > 0 && (
         <p className="text-12 text-suspect-ink">{t('ui.receiver.invalid')}</p>
       )}
       <div className="flex gap-2">
-        <Button type="submit" className="primary" disabled={formState.isSubmitting}>
+        <Button type="submit" className="primary" disabled={isBusy}>
           {t('ui.receiver.save')}
         </Button>
-        <Button disabled={formState.isSubmitting} onClick={(event) => void tryOut(event)}>
+        <Button disabled={isBusy} onClick={(event) => void tryOut(event)}>
           {t('ui.receiver.test')}
         </Button>
-        <Button disabled={formState.isSubmitting} onClick={(event) => void look(event)}>
+        <Button disabled={isBusy} onClick={(event) => void look(event)}>
           {t('ui.receiver.preview')}
         </Button>
       </div>

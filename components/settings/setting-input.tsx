@@ -1,5 +1,4 @@
-import { useId, useState } from 'react';
-import type { UseFormRegisterReturn } from 'react-hook-form';
+import { useId, useRef, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -12,27 +11,28 @@ import { SECRET } from '#lib/model/rights/secret.ts';
 export const SettingInput = ({
   setting,
   stored,
-  field,
+  value,
   invalid,
-  onReplace,
+  onChange,
 }: {
   setting: ReceiverFormDto['fields'][number];
   /** The value with its secret masked; empty for a new receiver. */
   stored: string;
-  field: UseFormRegisterReturn;
+  value: string;
   invalid: boolean;
-  /** Sets the text of the input; empty if the user will enter a new secret. */
-  onReplace: (text: string) => void;
+  onChange: (text: string) => void;
 }) => {
   const lang = useLang();
   const t = useTranslations();
   const id = useId();
+  const input = useRef<HTMLInputElement>(null);
   const [isReplaced, setReplaced] = useState(false);
   const hasSecret = stored.includes(SECRET);
   const isKept = hasSecret && !isReplaced;
   const toggle = (): void => {
     setReplaced(isKept);
-    onReplace(isKept ? '' : stored);
+    onChange(isKept ? '' : stored);
+    if (isKept) input.current?.focus();
   };
   return (
     <div className="grid gap-1">
@@ -41,7 +41,10 @@ export const SettingInput = ({
       </label>
       <div className="flex gap-2">
         <input
-          {...field}
+          ref={input}
+          name={`settings.${setting.name}`}
+          value={value}
+          onChange={(event) => onChange(event.target.value)}
           id={id}
           className={`field min-w-0 flex-1 font-mono ${isKept ? 'text-ink-2' : ''}`}
           placeholder={setting.example}

@@ -1,5 +1,5 @@
-import { BinaryWriter } from '@bufbuild/protobuf/wire';
-
+import { exportResponse } from '#lib/metrics/otlp/response.ts';
+import { codecOf } from '#lib/metrics/protobuf/schema.ts';
 import type { PushLosses } from '#lib/model/push-loss.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { refusalOf } from '#lib/runtime/push-body.ts';
@@ -7,24 +7,11 @@ import { contentTypeOf } from '#lib/runtime/push-route.ts';
 import type { PushRequest, PushResponse, PushRoute } from '#lib/runtime/push-route.ts';
 
 const TYPES = { json: 'application/json', protobuf: 'application/x-protobuf' } as const;
-const [VARINT, BYTES] = [0, 2];
+const RPC_STATUS = codecOf('Status', { code: [1, 'int32'], message: [2, 'string'] });
 
 /** What wasn't stored, for the logs of the sender: `too-old (3)`. */
 export const lossText = (lost: PushLosses): string =>
   lost.map(([reason, count]) => `${reason} (${count})`).join(', ');
-
-/** Says how much wasn't stored, in the format of the request (opentelemetry-proto, "Partial Success"). */
-const partialSuccess = (lost: PushLosses, countName: string, isJson: boolean): string | Uint8Array => {
-  const count = lost.reduce((sum, [, each]) => sum + each, 0);
-  const text = lossText(lost);
-  if (isJson)
-    return JSON.stringify(
-      count === 0 ? {} : { partialSuccess: { [countName]: String(count), errorMessage: text } },
-    );
-  const out = new BinaryWriter();
-  if (count > 0) out.tag(1, BYTES).fork().tag(1, VARINT).int64(count).tag(2, BYTES).string(text).join();
-  return out.finish();
-};
 
 /** The codes of gRPC for our statuses. Clients repeat a request only after `unavailable`. */
 const RPC_CODES: Readonly<Record<number, number>> = { 400: 3, 401: 16, 403: 7, 404: 12, 413: 8, 415: 3 };
@@ -35,7 +22,7 @@ export const rpcCodeOf = (status: number): number => RPC_CODES[status] ?? RPC_UN
 const rpcStatus = (status: number, message: string, isJson: boolean): string | Uint8Array =>
   isJson
     ? JSON.stringify({ code: rpcCodeOf(status), message })
-    : new BinaryWriter().tag(1, VARINT).int32(rpcCodeOf(status)).tag(2, BYTES).string(message).finish();
+    : RPC_STATUS.encode({ code: rpcCodeOf(status), message });
 
 /**
  * Receives data as OpenTelemetry's exporters send it, and responds in the format of the request (opentelemetry-proto,
@@ -55,7 +42,9 @@ export const otlpReceiver =
       if (isJson && type !== TYPES.json)
         throw refusal('unsupported', `content type ${type} isn’t supported; send ${TYPES.protobuf}`);
       const result = await receive(request, isJson);
-      return { status: 200, headers, body: partialSuccess(result.lost, countName, isJson), ...result };
+      const count = result.lost.reduce((sum, [, each]) => sum + each, 0);
+      const body = exportResponse(countName, count, lossText(result.lost), isJson);
+      return { status: 200, headers, body, ...result };
     } catch (cause) {
       const { status, headers: more, reason, message } = refusalOf(cause);
       const body = rpcStatus(status, message, isJson);

@@ -1,7 +1,5 @@
 import 'server-only';
 
-import { BinaryWriter } from '@bufbuild/protobuf/wire';
-
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { lengthOf, partsOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
@@ -9,12 +7,12 @@ import { Reservation } from '#lib/runtime/body-budget.ts';
 import { valuesInProtobuf, valuesInText } from '#lib/runtime/count-values.ts';
 import { withUnpacked } from '#lib/runtime/push-bodies.ts';
 
+import { exportResponse } from '../otlp/response.ts';
 import { describeRejected } from '../tsdb/ordered-writes.ts';
 import { live } from './services.ts';
 
 const MAX_BYTES = 32 * 1024 * 1024;
 const TYPES = { protobuf: 'application/x-protobuf', json: 'application/json' } as const;
-const [VARINT, BYTES] = [0, 2];
 
 /** Their decoder makes several objects of each value. */
 const COUNTS = { protobuf: (body: Uint8Array) => 4 * valuesInProtobuf(body), json: valuesInText };
@@ -30,22 +28,6 @@ const store = (request: Request, format: keyof typeof TYPES) =>
     );
   });
 
-/** Says how many data points weren't stored, in the format of the request. */
-const answerOf = (format: keyof typeof TYPES, rejected: number, reason: string): Uint8Array => {
-  if (format === 'json')
-    return Buffer.from(
-      JSON.stringify(
-        rejected === 0
-          ? {}
-          : { partialSuccess: { rejectedDataPoints: String(rejected), errorMessage: reason } },
-      ),
-    );
-  const out = new BinaryWriter();
-  if (rejected > 0)
-    out.tag(1, BYTES).fork().tag(1, VARINT).int64(rejected).tag(2, BYTES).string(reason).join();
-  return out.finish();
-};
-
 const receive = async (request: Request): Promise<Response> => {
   const type = (request.headers.get('content-type') ?? '').split(';')[0]?.trim() ?? '';
   const format = type === TYPES.json ? 'json' : type === TYPES.protobuf ? 'protobuf' : null;
@@ -56,8 +38,8 @@ const receive = async (request: Request): Promise<Response> => {
   try {
     const { rejected } = await store(request, format);
     const count = rejected.reduce((sum, [, points]) => sum + points, 0);
-    const reason = describeRejected(rejected);
-    return new Response(Buffer.from(answerOf(format, count, reason)), {
+    const answer = exportResponse('rejectedDataPoints', count, describeRejected(rejected), format === 'json');
+    return new Response(Buffer.from(answer), {
       headers: { 'content-type': TYPES[format] },
     });
   } catch (cause) {

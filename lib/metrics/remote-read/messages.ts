@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import { encodeWriteRequest, writeLabels } from '#lib/metrics/remote-write/encode-request.ts';
+import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
 import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -9,9 +9,11 @@ import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { readMessage } from '../protobuf/message.ts';
 import { crc32c } from '../tsdb/crc32c.ts';
 import { chunksOf } from './chunks.ts';
 import type { Chunk } from './chunks.ts';
+import { CHUNKED_RESPONSE, READ_REQUEST } from './schemas.ts';
 
 /** What a server is asked for: the samples in `[from, to]` of the series that match. */
 export interface ReadQuery {
@@ -38,23 +40,11 @@ const OPS: readonly Matcher['op'][] = ['=', '!=', '=~', '!~'];
 /** By number. */
 const RESPONSE_TYPES: readonly ResponseType[] = ['samples', 'chunks'];
 const SAMPLES = 0;
-const [VARINT, BYTES] = [0, 2];
-
-/** Reads the fields of a message that is embedded in another one. */
-const fieldsOf = (reader: BinaryReader, read: (field: number) => boolean): void => {
-  const length = reader.uint32();
-  const end = reader.pos + length;
-  if (end > reader.len) throw new RangeError('a message is longer than the body');
-  while (reader.pos < end) {
-    const [field, type] = reader.tag();
-    if (!read(field)) reader.skip(type, field);
-  }
-  if (reader.pos !== end) throw new RangeError('a field is longer than its message');
-};
+const BYTES = 2;
 
 const readMatcher = (reader: BinaryReader): Matcher => {
   let [op, name, value] = [0, '', ''];
-  fieldsOf(reader, (field) => {
+  readMessage(reader, (field) => {
     if (field === 1) op = reader.int32();
     else if (field === 2) name = reader.string();
     else if (field === 3) value = reader.string();
@@ -69,7 +59,7 @@ const readMatcher = (reader: BinaryReader): Matcher => {
 const readQuery = (reader: BinaryReader): ReadQuery => {
   const matchers: Matcher[] = [];
   let [from, to] = [0, 0];
-  fieldsOf(reader, (field) => {
+  readMessage(reader, (field) => {
     if (field === 1) from = Number(reader.int64());
     else if (field === 2) to = Number(reader.int64());
     else if (field === 3) matchers.push(readMatcher(reader));
@@ -101,18 +91,15 @@ export const decodeReadRequest = (body: Uint8Array): ReadRequest => {
   return { queries, responseType };
 };
 
-export const encodeReadRequest = (queries: readonly ReadQuery[]): Uint8Array => {
-  const out = new BinaryWriter();
-  for (const { matchers, from, to } of queries) {
-    out.tag(1, BYTES).fork().tag(1, VARINT).int64(Math.floor(from)).tag(2, VARINT).int64(Math.ceil(to));
-    for (const { op, name, value } of matchers) {
-      out.tag(3, BYTES).fork().tag(1, VARINT).int32(OPS.indexOf(op));
-      out.tag(2, BYTES).string(name).tag(3, BYTES).string(value).join();
-    }
-    out.join();
-  }
-  return out.tag(2, VARINT).int32(SAMPLES).finish();
-};
+export const encodeReadRequest = (queries: readonly ReadQuery[]): Uint8Array =>
+  READ_REQUEST.encode({
+    queries: queries.map(({ matchers, from, to }) => ({
+      from: BigInt(Math.floor(from)),
+      to: BigInt(Math.ceil(to)),
+      matchers: matchers.map(({ op, name, value }) => ({ type: OPS.indexOf(op), name, value })),
+    })),
+    acceptedTypes: [SAMPLES],
+  });
 
 /** @returns counts bytes, and throws an Error with code `bad-request` if they are more than `maxBytes` */
 const limited = (maxBytes: number): ((more: number) => void) => {
@@ -152,22 +139,13 @@ export function* encodeReadResponse(
 }
 
 const encodeChunkedSeries = (labels: Labels, chunks: readonly Chunk[], query: number): Uint8Array => {
-  const out = new BinaryWriter().tag(1, BYTES).fork();
-  writeLabels(out, labels);
-  for (const { from, to, encoding, data } of chunks)
-    out
-      .tag(2, BYTES)
-      .fork()
-      .tag(1, VARINT)
-      .int64(from)
-      .tag(2, VARINT)
-      .int64(to)
-      .tag(3, VARINT)
-      .int32(encoding)
-      .tag(4, BYTES)
-      .bytes(data)
-      .join();
-  return out.join().tag(2, VARINT).int64(query).finish();
+  const series = {
+    labels: Object.keys(labels)
+      .sort()
+      .map((name) => ({ name, value: labels[name] ?? '' })),
+    chunks: chunks.map((chunk) => ({ ...chunk, from: BigInt(chunk.from), to: BigInt(chunk.to) })),
+  };
+  return CHUNKED_RESPONSE.encode({ series: [series], queryIndex: BigInt(query) });
 };
 
 /** Clients refuse larger frames. */

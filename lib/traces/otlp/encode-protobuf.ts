@@ -1,6 +1,6 @@
-import { BinaryReader, BinaryWriter } from '@bufbuild/protobuf/wire';
+import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import { readMessage } from '#lib/metrics/protobuf/message.ts';
+import { EXPORT_RESPONSE } from '#lib/metrics/otlp/response.ts';
 import type { AttributeValue, Attributes } from '#lib/model/attributes.ts';
 
 import { isFailed, SPAN_KINDS } from '../span.ts';
@@ -134,20 +134,9 @@ export const encodeOtlpProtobuf = (spans: readonly Span[]): Uint8Array => {
 
 /** How many spans a server has rejected, by its response to a request that it accepted ("Partial Success"). */
 export const rejectedSpans = (answer: Uint8Array): number => {
-  let rejected = 0;
   try {
-    const reader = new BinaryReader(answer);
-    while (reader.pos < reader.len) {
-      const [field, type] = reader.tag();
-      if (field === 1)
-        readMessage(reader, (part) => {
-          if (part === 1) rejected = Number(reader.int64());
-          return part === 1;
-        });
-      else reader.skip(type, field);
-    }
+    return Number(EXPORT_RESPONSE.decode(answer).partialSuccess?.rejected ?? 0);
   } catch {
     return 0; // some servers respond with a text
   }
-  return rejected;
 };

@@ -44,8 +44,7 @@ import { followSystems, monitoredSystems } from '../rules/service/monitored-syst
 import { preview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
 import { enrichInEnglish } from '../rules/service/rule-enrichment.ts';
-import { createRuleFiles } from '../rules/service/rule-files.ts';
-import type { RuleFiles } from '../rules/service/rule-files.ts';
+import { RuleFiles } from '../rules/service/rule-files.ts';
 import { createRuleManager } from '../rules/service/rule-manager.ts';
 import type { RuleManager, RuleManagerOptions } from '../rules/service/rule-manager.ts';
 import { createRulesService } from '../rules/service/rules-service.ts';
@@ -55,7 +54,7 @@ import type { Canary } from '../self/service/canary.ts';
 import { createHeartbeat } from '../self/service/heartbeat.ts';
 import { createAcknowledgements } from '../silences/service/acknowledgements.ts';
 import type { AcknowledgementsService } from '../silences/service/acknowledgements.ts';
-import { createSilences } from '../silences/service/silences.ts';
+import { Silences } from '../silences/service/silences.ts';
 import type { SilencesService } from '../silences/service/silences.ts';
 import { createWatchdogs } from '../watchdogs/service/watchdogs.ts';
 import type { WatchdogsService } from '../watchdogs/service/watchdogs.ts';
@@ -236,7 +235,7 @@ const createRuleServices = (
     manager,
     rules,
     groups,
-    problems: files.problems,
+    problems: () => files.problems(),
     defaults: () => ({
       intervalMs: config().evaluationIntervalMs,
       queryOffsetMs: config().ruleQueryOffsetMs,
@@ -263,18 +262,18 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   let currentTemplates = templates();
 
   const externalLabels = () => config.externalLabels;
-  const silences = createSilences({ ...options, externalLabels, notifications: () => notifications });
+  const silences: Silences = new Silences({ ...options, externalLabels, notifications: () => notifications });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
   const notifications = createNotifications({
     ...options,
     current: alertOf,
-    silencedBy: silences.silencedBy,
+    silencedBy: silences.silencedBy.bind(silences),
     acknowledgedUntil: (id) => acknowledgedUntil(projection().alerts.get(id) ?? {}),
   });
   const { external, manager } = createSources(options, {
     config: settings.config,
     notifications,
-    suppressionOf: silences.suppressionOf,
+    suppressionOf: silences.suppressionOf.bind(silences),
     limitOf: (expr) => limitText(expr, parsed), // called for every alert of a rule
     parts: () => ({
       builtin: builtinGroups(monitoredSystems(projection())),
@@ -289,7 +288,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     enrich: enrichInEnglish({ projection, externalUrl }),
   });
 
-  const files = createRuleFiles({
+  const files = new RuleFiles({
     log,
     versions: repositories.ruleFiles,
     sandbox: createRuleSandbox(),
@@ -319,8 +318,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     leaseOf: external.leaseOf,
     notifications,
     routing: currentRouting,
-    silence: silences.silence,
-    suppressionOf: silences.suppressionOf,
+    silence: silences.silence.bind(silences),
+    suppressionOf: silences.suppressionOf.bind(silences),
   };
   const whenRestored = <T extends object>(service: T): T =>
     guarded(service, () => {
@@ -378,7 +377,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       return configuring;
     },
     run: async (ready, signal) => {
-      signal.addEventListener('abort', files.stop, { once: true });
+      signal.addEventListener('abort', () => files.stop(), { once: true });
       const notifying = notifications.run(signal);
       await ready;
       await Promise.all(

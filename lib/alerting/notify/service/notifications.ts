@@ -32,7 +32,7 @@ import { createInhibitions } from './inhibitions.ts';
 import type { NotificationSender } from './notification-sender.ts';
 import { outboxRow } from './outbox-row.ts';
 import type { Routing } from './outbox-row.ts';
-import { createOutboxSender } from './outbox-sender.ts';
+import { OutboxSender } from './outbox-sender.ts';
 import type { ResponseLinks } from './response-links.ts';
 
 /** Routes alerts, keeps track of what each receiver was notified of, and sends the messages in the outbox. */
@@ -267,7 +267,7 @@ export const createNotifications = (options: NotificationOptions): Notifications
     return { change: { groups: { put: flush.remembered, remove: flush.forgotten }, outbox: rows }, rows };
   };
 
-  const outbox = createOutboxSender({
+  const outbox = new OutboxSender({
     ...options,
     receiverOf: (id) => (id === CANARY_RECEIVER ? canary.receiver() : routing.receivers.get(id)),
     signal: stopping.signal,
@@ -280,7 +280,7 @@ export const createNotifications = (options: NotificationOptions): Notifications
   });
 
   const flushNow = (at: Ms): StateChange => {
-    const { change, rows } = changeOf(dispatcher.flush(at, outbox.isHeld));
+    const { change, rows } = changeOf(dispatcher.flush(at, (id) => outbox.isHeld(id)));
     for (const row of rows) keep(row);
     return change;
   };
@@ -359,7 +359,7 @@ export const createNotifications = (options: NotificationOptions): Notifications
       signal.addEventListener('abort', () => stopping.abort(), { once: true });
       while (!signal.aborted) {
         if (joins.isDue()) await store(joinNow, signal);
-        if (dispatcher.isDue(clock.wall(), outbox.isHeld))
+        if (dispatcher.isDue(clock.wall(), (id) => outbox.isHeld(id)))
           await store((at) => ({ ...flushNow(at), alerts: { put: [], remove: release() } }), signal);
         await canary.route(log);
         outbox.turn();

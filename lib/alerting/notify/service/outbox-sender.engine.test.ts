@@ -11,7 +11,7 @@ import type { Attempt, OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Receiver } from '../route.ts';
 import { createNotificationSender } from './notification-sender.ts';
-import { createOutboxSender } from './outbox-sender.ts';
+import { OutboxSender } from './outbox-sender.ts';
 
 const START = Date.parse('2026-03-01T00:00:00Z');
 const sender = createNotificationSender();
@@ -57,7 +57,7 @@ const start = async (t: TestContext, onRequest: (clock: { now: number }) => void
       return Promise.resolve();
     },
   });
-  const outbox = createOutboxSender({
+  const outbox = new OutboxSender({
     clock,
     random: () => 0,
     log,

@@ -17,25 +17,6 @@ import { isPassing } from './notification-sender.ts';
 import type { NotificationSender } from './notification-sender.ts';
 import type { ResponseLinks } from './response-links.ts';
 
-/** Sends the messages in the outbox: one at a time to each integration, and those of a group in order. */
-export interface OutboxSender {
-  /** Adds messages that are already stored. */
-  add(rows: readonly OutboxRow[]): void;
-  /** Starts to send the messages that are due; returns immediately. */
-  turn(): void;
-  isEmpty(): boolean;
-  waitingFor(receiver: string, webhook: number): number;
-  /**
-   * Whether a message of the group failed recently. New ones wait, longer after every failure in a row, so that a
-   * receiver that never accepts anything doesn't get another message at every `group_interval`.
-   */
-  isHeld(groupId: string): boolean;
-  /** Makes the next message of a group wait, like after a failure. */
-  hold(groupId: string): void;
-  /** Resolves when no message is in flight. */
-  idle(): Promise<void>;
-}
-
 export interface SenderOptions {
   readonly clock: Clock;
   readonly random: () => number;
@@ -56,6 +37,12 @@ const BACK_OFF = { minMs: 1000, maxMs: 300_000 };
 const GIVE_UP_MS = 86_400_000;
 /** An integration with more waiting messages gets only the newest one of each group. */
 const MAX_BACKLOG = 20;
+
+const REMOVED: Posted = {
+  status: null,
+  error: 'its receiver was removed from the configuration',
+  retryAfterMs: null,
+};
 
 /** Whether a message can be sent. A wait longer than the maximum back-off means that the clock went back. */
 const isDue = (row: OutboxRow, now: Ms): boolean =>
@@ -136,28 +123,95 @@ const superseded = (rows: readonly OutboxRow[], failing: ReadonlySet<string>): O
   });
 };
 
-export const createOutboxSender = (options: SenderOptions): OutboxSender => {
-  const { clock, random, log, sender, receiverOf, links, signal, incidentMessageOf, onEnd, onStored } =
-    options;
-  const rows = new Map<string, OutboxRow>();
-  const busy = new Map<string, Promise<void>>();
+/** Sends the messages in the outbox: one at a time to each integration, and those of a group in order. */
+export class OutboxSender {
+  readonly #options: SenderOptions;
+  readonly #rows = new Map<string, OutboxRow>();
+  readonly #busy = new Map<string, Promise<void>>();
   /** Keys of the messages that are being sent or dropped. */
-  const onTheWay = new Set<string>();
-  let dropping: Promise<void> | null = null;
+  readonly #onTheWay = new Set<string>();
+  #dropping: Promise<void> | null = null;
   /** Whether messages were added or an integration failed since superseded ones were last dropped. */
-  let hasNews = false;
+  #hasNews = false;
   /** Integrations whose last attempt failed. */
-  const failing = new Set<string>();
+  readonly #failing = new Set<string>();
   /** Groups whose last message failed. */
-  const held = new Map<string, { readonly failures: number; readonly until: Ms }>();
-  const hold = (groupId: string): void => {
-    const now = clock.wall();
-    for (const [id, { until }] of held) if (now - until > BACK_OFF.maxMs) held.delete(id);
-    const failures = (held.get(groupId)?.failures ?? 0) + 1;
-    held.set(groupId, { failures, until: now + retryDelayMs(BACK_OFF, failures, { jitter: random() }) });
-  };
+  readonly #held = new Map<string, { readonly failures: number; readonly until: Ms }>();
 
-  const settle = async (row: OutboxRow, name: string, posted: Posted, isLast: boolean): Promise<void> => {
+  constructor(options: SenderOptions) {
+    this.#options = options;
+  }
+
+  /** Adds messages that are already stored. */
+  add(more: readonly OutboxRow[]): void {
+    for (const row of more) this.#rows.set(row.key, row);
+    this.#hasNews ||= more.length > 0;
+  }
+
+  /** Starts to send the messages that are due; returns immediately. */
+  turn(): void {
+    const now = this.#options.clock.wall();
+    if (this.#hasNews && this.#dropping === null) {
+      this.#hasNews = false;
+      this.#dropping = this.#dropSuperseded().finally(() => (this.#dropping = null));
+    }
+    const first = new Map<string, OutboxRow>();
+    for (const row of this.#rows.values()) if (!first.has(row.groupId)) first.set(row.groupId, row);
+    // The longest waiting message goes first, so a group that keeps failing doesn't delay others of its receiver.
+    const due = [...first.values()]
+      .filter((row) => isDue(row, now) && !this.#onTheWay.has(row.key))
+      .sort((a, b) => a.nextAt - b.nextAt);
+    for (const row of due) {
+      const lane = integrationOf(row.receiver, row.webhook);
+      if (this.#busy.has(lane) || this.#options.signal.aborted) continue;
+      this.#onTheWay.add(row.key);
+      const sending = this.#send(row)
+        .catch(() => undefined) // rejects only during shutdown; the message stays in the outbox
+        .finally(() => {
+          this.#busy.delete(lane);
+          this.#onTheWay.delete(row.key);
+          if (!this.#rows.has(row.key)) this.turn();
+        });
+      this.#busy.set(lane, sending);
+    }
+  }
+
+  isEmpty(): boolean {
+    return this.#rows.size === 0;
+  }
+
+  waitingFor(receiver: string, webhook: number): number {
+    return [...this.#rows.values()].filter((row) => row.receiver === receiver && row.webhook === webhook)
+      .length;
+  }
+
+  /**
+   * Whether a message of the group failed recently. New ones wait, longer after every failure in a row, so that a
+   * receiver that never accepts anything doesn't get another message at every `group_interval`.
+   */
+  isHeld(groupId: string): boolean {
+    const waitMs = (this.#held.get(groupId)?.until ?? 0) - this.#options.clock.wall();
+    return waitMs > 0 && waitMs <= BACK_OFF.maxMs; // longer: the clock went back
+  }
+
+  /** Makes the next message of a group wait, like after a failure. */
+  hold(groupId: string): void {
+    const now = this.#options.clock.wall();
+    for (const [id, { until }] of this.#held) if (now - until > BACK_OFF.maxMs) this.#held.delete(id);
+    const failures = (this.#held.get(groupId)?.failures ?? 0) + 1;
+    this.#held.set(groupId, {
+      failures,
+      until: now + retryDelayMs(BACK_OFF, failures, { jitter: this.#options.random() }),
+    });
+  }
+
+  /** Resolves when no message is in flight. */
+  async idle(): Promise<void> {
+    await Promise.all([this.#dropping, ...this.#busy.values()]);
+  }
+
+  async #settle(row: OutboxRow, name: string, posted: Posted, isLast: boolean): Promise<void> {
+    const { clock, random, log, signal, onEnd, onStored } = this.#options;
     const settled = log.apply((_at, event) => {
       const now = clock.wall();
       const attempt = attemptOf(row, posted, isLast, now, random());
@@ -176,52 +230,51 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
         nextAt: clock.wall() + retryDelayMs(BACK_OFF, attempts, { jitter: random() }),
       };
     });
-    if (after.state === 'waiting') rows.set(row.key, after);
-    else rows.delete(row.key);
+    if (after.state === 'waiting') this.#rows.set(row.key, after);
+    else this.#rows.delete(row.key);
     onStored(after);
-  };
+  }
 
   /** A message of the canary is sent once, and leaves no record. */
-  const discard = ({ key }: OutboxRow): Promise<void> => {
-    rows.delete(key);
-    return log.apply(() => ({ change: { discarded: [key] }, result: undefined }));
-  };
+  #discard({ key }: OutboxRow): Promise<void> {
+    this.#rows.delete(key);
+    return this.#options.log.apply(() => ({ change: { discarded: [key] }, result: undefined }));
+  }
 
-  const removed: Posted = {
-    status: null,
-    error: 'its receiver was removed from the configuration',
-    retryAfterMs: null,
-  };
-
-  const send = async (row: OutboxRow): Promise<void> => {
+  async #send(row: OutboxRow): Promise<void> {
+    const { sender, receiverOf, links, signal, incidentMessageOf } = this.#options;
     const receiver = receiverOf(row.receiver);
     const integration = receiver?.integrations[row.webhook];
     const name = receiver?.name ?? row.receiver;
-    if (integration === undefined) return settle(row, name, removed, true);
+    if (integration === undefined) return this.#settle(row, name, REMOVED, true);
     const message = messageIn(row, links);
     const incident = incidentMessageOf(row);
     const posted = await sender.send({ ...integration, message, key: row.key, incident }, signal);
-    if (row.receiver === CANARY_RECEIVER) return discard(row);
+    if (row.receiver === CANARY_RECEIVER) return this.#discard(row);
     const lane = integrationOf(row.receiver, row.webhook);
     if (posted.error === null) {
-      if (failing.delete(lane)) console.info(`notifications to ${name} (${integration.kind}) work again`);
-      held.delete(row.groupId);
+      if (this.#failing.delete(lane))
+        console.info(`notifications to ${name} (${integration.kind}) work again`);
+      this.#held.delete(row.groupId);
     } else {
       console.warn(
         `notification to ${name} (${integration.kind}) failed, attempt ${row.attempts + 1}: ${posted.error}`,
       );
-      failing.add(lane);
-      hasNews = true;
-      hold(row.groupId);
+      this.#failing.add(lane);
+      this.#hasNews = true;
+      this.hold(row.groupId);
     }
     if (signal.aborted && posted.error !== null) return undefined; // it stays in the outbox for the next start
-    return settle(row, name, posted, false);
-  };
+    return this.#settle(row, name, posted, false);
+  }
 
-  const dropSuperseded = async (): Promise<void> => {
-    const dropped = superseded([...rows.values()], failing).filter(({ key }) => !onTheWay.has(key));
+  async #dropSuperseded(): Promise<void> {
+    const { clock, log, onEnd } = this.#options;
+    const dropped = superseded([...this.#rows.values()], this.#failing).filter(
+      ({ key }) => !this.#onTheWay.has(key),
+    );
     if (dropped.length === 0) return;
-    for (const row of dropped) onTheWay.add(row.key);
+    for (const row of dropped) this.#onTheWay.add(row.key);
     const drop = log.apply(() => {
       const at = clock.wall();
       const settled = dropped.map((row): OutboxRow => ({
@@ -243,53 +296,8 @@ export const createOutboxSender = (options: SenderOptions): OutboxSender => {
     });
     await drop.catch(() => undefined); // the newer message goes out even if the store refuses to drop this one
     for (const { key } of dropped) {
-      rows.delete(key);
-      onTheWay.delete(key);
+      this.#rows.delete(key);
+      this.#onTheWay.delete(key);
     }
-  };
-
-  const outbox: OutboxSender = {
-    add: (more) => {
-      for (const row of more) rows.set(row.key, row);
-      hasNews ||= more.length > 0;
-    },
-    turn: () => {
-      const now = clock.wall();
-      if (hasNews && dropping === null) {
-        hasNews = false;
-        dropping = dropSuperseded().finally(() => (dropping = null));
-      }
-      const first = new Map<string, OutboxRow>();
-      for (const row of rows.values()) if (!first.has(row.groupId)) first.set(row.groupId, row);
-      // The longest waiting message goes first, so a group that keeps failing doesn't delay others of its receiver.
-      const due = [...first.values()]
-        .filter((row) => isDue(row, now) && !onTheWay.has(row.key))
-        .sort((a, b) => a.nextAt - b.nextAt);
-      for (const row of due) {
-        const lane = integrationOf(row.receiver, row.webhook);
-        if (busy.has(lane) || signal.aborted) continue;
-        onTheWay.add(row.key);
-        const sending = send(row)
-          .catch(() => undefined) // rejects only during shutdown; the message stays in the outbox
-          .finally(() => {
-            busy.delete(lane);
-            onTheWay.delete(row.key);
-            if (!rows.has(row.key)) outbox.turn();
-          });
-        busy.set(lane, sending);
-      }
-    },
-    isEmpty: () => rows.size === 0,
-    waitingFor: (receiver, webhook) =>
-      [...rows.values()].filter((row) => row.receiver === receiver && row.webhook === webhook).length,
-    hold,
-    isHeld: (groupId) => {
-      const waitMs = (held.get(groupId)?.until ?? 0) - clock.wall();
-      return waitMs > 0 && waitMs <= BACK_OFF.maxMs; // longer: the clock went back
-    },
-    idle: async () => {
-      await Promise.all([dropping, ...busy.values()]);
-    },
-  };
-  return outbox;
-};
+  }
+}

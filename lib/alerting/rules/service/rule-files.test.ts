@@ -10,7 +10,7 @@ import { systemClock } from '#lib/runtime/clock.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 
-import { createRuleFiles } from './rule-files.ts';
+import { RuleFiles } from './rule-files.ts';
 import { ruleSandbox } from './rule-sandbox.ts';
 import type { RuleSandbox } from './rule-sandbox.ts';
 
@@ -35,7 +35,7 @@ test('a rule file that takes too long to parse is reported and tried again, and 
     check: async (draft) => ruleSandbox.check(draft),
     test: async (tests, group) => ruleSandbox.test(tests, group),
   };
-  const files = createRuleFiles({
+  const files = new RuleFiles({
     versions: createRepositories().ruleFiles,
     log: createStateLog({
       clock: systemClock,

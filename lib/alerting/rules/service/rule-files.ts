@@ -19,18 +19,6 @@ import { ruleProblemText } from '../problem.ts';
 import type { RuleGroup } from '../rule.ts';
 import type { GroupDefaults, RuleSandbox } from './rule-sandbox.ts';
 
-/** The rule files of the configuration. If a file becomes invalid, its last valid rules stay in effect. */
-export interface RuleFiles {
-  /** Continues with the last valid rules of each file. */
-  restore(): void;
-  /** Reads the files of a configuration (Prometheus documentation, `rule_files`) and watches them from then on. */
-  configure(config: AlertsConfig): Promise<void>;
-  groups(): readonly RuleGroup[];
-  /** Each contains the file, the line and a fix. */
-  problems(): readonly string[];
-  stop(): void;
-}
-
 export interface RuleFilesOptions {
   readonly log: StateLog;
   readonly versions: VersionedRepository<RuleFileDraft>;
@@ -139,117 +127,127 @@ const fileEvent = (file: string, groups: readonly RuleGroup[] | null): EventDraf
   return draftOf('info', message('rule.file-read', { file, count }));
 };
 
-export const createRuleFiles = ({
-  log,
-  versions,
-  sandbox,
-  onChange,
-  retryMs = REFRESH_MS,
-}: RuleFilesOptions): RuleFiles => {
-  let files = new Map<string, Known>();
-  let problems = new Map<string, string>();
-  let following = new AbortController();
-  let turn: Promise<void> = Promise.resolve();
+/** The rule files of the configuration. If a file becomes invalid, its last valid rules stay in effect. */
+export class RuleFiles {
+  readonly #options: RuleFilesOptions;
+  #files = new Map<string, Known>();
+  #problems = new Map<string, string>();
+  #following = new AbortController();
+  #turn: Promise<void> = Promise.resolve();
+
+  constructor(options: RuleFilesOptions) {
+    this.#options = options;
+  }
+
+  /** Continues with the last valid rules of each file. */
+  restore(): void {
+    this.#files = new Map(
+      this.#options.versions
+        .all()
+        .map(({ id, draft }) => [
+          id,
+          { text: null, defaults: null, groups: draft.groups, problem: null, retry: null },
+        ]),
+    );
+  }
+
+  /** Reads the files of a configuration (Prometheus documentation, `rule_files`) and watches them from then on. */
+  async configure(config: AlertsConfig): Promise<void> {
+    this.#following.abort();
+    this.#following = new AbortController();
+    const { signal } = this.#following;
+    await this.#inTurn(config);
+    if (config.ruleFiles.length === 0) return;
+    const patterns = config.ruleFiles.map((pattern) => path.resolve(folderOf(config), pattern));
+    const reread = (): void => {
+      if (!signal.aborted) void this.#inTurn(config).catch(() => undefined); // rejects only during shutdown
+    };
+    watchFiles(patterns, REFRESH_MS, reread, signal);
+  }
+
+  groups(): readonly RuleGroup[] {
+    return [...this.#files.values()].flatMap(({ groups }) => groups);
+  }
+
+  /** Each contains the file, the line and a fix. */
+  problems(): readonly string[] {
+    return [...this.#problems.values()];
+  }
+
+  stop(): void {
+    this.#following.abort();
+    void this.#options.sandbox.stop();
+  }
 
   /** Events for files that were rejected, and for those that are valid again. */
-  const problemEvents = (before: ReadonlyMap<string, string>): EventDraft[] => [
-    ...[...problems]
-      .filter(([file, text]) => before.get(file) !== text)
-      .map(([, error]) => draftOf('warning', message('rule.file-refused', { error }))),
-    ...[...before.keys()]
-      .filter((file) => !problems.has(file))
-      .map((file) => draftOf('info', message('rule.file-accepted', { file }))),
-  ];
+  #problemEvents(before: ReadonlyMap<string, string>): EventDraft[] {
+    return [
+      ...[...this.#problems]
+        .filter(([file, text]) => before.get(file) !== text)
+        .map(([, error]) => draftOf('warning', message('rule.file-refused', { error }))),
+      ...[...before.keys()]
+        .filter((file) => !this.#problems.has(file))
+        .map((file) => draftOf('info', message('rule.file-accepted', { file }))),
+    ];
+  }
 
   /** The files whose rules differ from their last stored version; null: the file was removed. */
-  const changedFiles = (): (readonly [string, readonly RuleGroup[] | null])[] => {
-    const removed = versions.all().filter(({ id }) => !files.has(id));
-    const changed = [...files].filter(
+  #changedFiles(): (readonly [string, readonly RuleGroup[] | null])[] {
+    const removed = this.#options.versions.all().filter(({ id }) => !this.#files.has(id));
+    const changed = [...this.#files].filter(
       ([file, { groups }]) =>
-        JSON.stringify(groups) !== JSON.stringify(versions.get(file)?.draft.groups ?? []),
+        JSON.stringify(groups) !== JSON.stringify(this.#options.versions.get(file)?.draft.groups ?? []),
     );
     return [
       ...changed.map(([file, { groups }]) => [file, groups] as const),
       ...removed.map(({ id }) => [id, null] as const),
     ];
-  };
+  }
 
-  const writeVersion = (
-    file: string,
-    groups: readonly RuleGroup[] | null,
-    at: Ms,
-  ): Version<RuleFileDraft> => {
-    const known = versions.get(file);
+  #writeVersion(file: string, groups: readonly RuleGroup[] | null, at: Ms): Version<RuleFileDraft> {
+    const known = this.#options.versions.get(file);
     const change = groups === null ? 'deleted' : known === undefined ? 'created' : 'edited';
     const draft = groups === null ? (known?.draft ?? { groups: [] }) : { groups };
     const edit = { id: file, change, draft, expected: null, actor: null } as const;
-    return versions.next(edit, at);
-  };
+    return this.#options.versions.next(edit, at);
+  }
 
   /** Stores the current rules of the files, for queries about past times. Evaluations don't wait for it. */
-  const record = (events: readonly EventDraft[]): void => {
-    void log
+  #record(events: readonly EventDraft[]): void {
+    void this.#options.log
       .apply((at, event) => {
-        const changed = changedFiles();
-        const ruleFiles = changed.map(([file, groups]) => writeVersion(file, groups, at));
+        const changed = this.#changedFiles();
+        const ruleFiles = changed.map(([file, groups]) => this.#writeVersion(file, groups, at));
         const drafts = [...events, ...changed.map(([file, groups]) => fileEvent(file, groups))];
         return { change: { ruleFiles, events: drafts.map((draft) => event(draft)) }, result: undefined };
       })
       .catch(() => undefined); // it was reported; the next change of a file tries again
-  };
-  const read = async (config: AlertsConfig): Promise<void> => {
+  }
+
+  async #read(config: AlertsConfig): Promise<void> {
+    const { sandbox, onChange, retryMs = REFRESH_MS } = this.#options;
     const folder = folderOf(config);
     const found = await findRuleFiles(folder, config.ruleFiles);
     const defaults = { intervalMs: config.evaluationIntervalMs, queryOffsetMs: config.ruleQueryOffsetMs };
     const now = new Map<string, Known>();
     for (const file of found.files)
-      now.set(file, await readOne(file, defaults, files.get(file), sandbox, retryMs));
+      now.set(file, await readOne(file, defaults, this.#files.get(file), sandbox, retryMs));
     await sandbox.stop(); // files change rarely
-    const isSame = now.size === files.size && [...now].every(([file, known]) => files.get(file) === known);
-    const before = problems;
-    problems = new Map([
+    const isSame =
+      now.size === this.#files.size && [...now].every(([file, known]) => this.#files.get(file) === known);
+    const before = this.#problems;
+    this.#problems = new Map([
       ...found.missing.map((pattern) => [pattern, `${pattern}: file not found; correct rule_files`] as const),
       ...[...now].flatMap(([file, { problem }]) => (problem === null ? [] : [[file, problem] as const])),
     ]);
-    files = now;
-    const events = problemEvents(before);
+    this.#files = now;
+    const events = this.#problemEvents(before);
     if (!isSame) await onChange();
-    if (!isSame || events.length > 0) record(events);
-  };
+    if (!isSame || events.length > 0) this.#record(events);
+  }
 
-  const inTurn = (config: AlertsConfig): Promise<void> => {
-    turn = turn.catch(() => undefined).then(() => read(config));
-    return turn;
-  };
-
-  return {
-    restore: () => {
-      files = new Map(
-        versions
-          .all()
-          .map(({ id, draft }) => [
-            id,
-            { text: null, defaults: null, groups: draft.groups, problem: null, retry: null },
-          ]),
-      );
-    },
-    configure: async (config) => {
-      following.abort();
-      following = new AbortController();
-      const { signal } = following;
-      await inTurn(config);
-      if (config.ruleFiles.length === 0) return;
-      const patterns = config.ruleFiles.map((pattern) => path.resolve(folderOf(config), pattern));
-      const reread = (): void => {
-        if (!signal.aborted) void inTurn(config).catch(() => undefined); // rejects only during shutdown
-      };
-      watchFiles(patterns, REFRESH_MS, reread, signal);
-    },
-    groups: () => [...files.values()].flatMap(({ groups }) => groups),
-    problems: () => [...problems.values()],
-    stop: () => {
-      following.abort();
-      void sandbox.stop();
-    },
-  };
-};
+  #inTurn(config: AlertsConfig): Promise<void> {
+    this.#turn = this.#turn.catch(() => undefined).then(() => this.#read(config));
+    return this.#turn;
+  }
+}

@@ -44,20 +44,6 @@ export interface SilencesService {
   selected(matchers: readonly LabelMatcher[]): readonly AlertStatus[];
 }
 
-/** Stores silences, and marks the alerts that they mute. */
-export interface Silences {
-  readonly service: SilencesService;
-  /** The ids of the active silences of an alert. */
-  silencedBy(alert: Matched, at: Ms): readonly string[];
-  silence(id: string): SilenceDraft | undefined;
-  /** Why nobody is notified of an alert. */
-  suppressionOf(alert: Matched, at: Ms): Suppression;
-  restore(reader: Pick<StateReader, 'latest'>): Promise<void>;
-  adopt(change: Pick<StateChange, 'silences'>): void;
-  /** Follows the starts and ends of silences until the signal aborts. */
-  run(signal: AbortSignal): Promise<void>;
-}
-
 export interface SilencesOptions {
   readonly clock: Clock;
   readonly log: StateLog;
@@ -112,152 +98,167 @@ const selectedBy = (
     );
   });
 
-export const createSilences = (options: SilencesOptions): Silences => {
-  const { clock, log, projection, externalLabels, notifications, pause } = options;
-  const silences = createVersionedRepository<SilenceDraft>('silence');
-  let silencer = createSilencer([]);
+/** Stores silences, and marks the alerts that they mute. */
+export class Silences {
+  readonly #options: SilencesOptions;
+  readonly #silences = createVersionedRepository<SilenceDraft>('silence');
+  #silencer = createSilencer([]);
   /** Alerts that are marked correctly until active silences, inhibiting alerts or members of clusters change. */
-  let marked = new WeakSet<AlertStatus>();
-  let active: readonly Silence[] = [];
-  let inhibitions = 0;
-  let memberships: readonly unknown[] = [];
+  #marked = new WeakSet<AlertStatus>();
+  #active: readonly Silence[] = [];
+  #inhibitions = 0;
+  #memberships: readonly unknown[] = [];
 
-  const silencedBy = (alert: Matched, at: Ms): readonly string[] =>
-    silencer.active(at).length === 0
-      ? []
-      : silencer.silencedBy(
-          { ...externalLabels(), ...alert.labels },
-          at,
-          currentContext(projection(), alert),
-        );
+  /** Its functions are served to other threads by name. */
+  readonly service: SilencesService = {
+    silence: (edit) => this.#edit(edit),
+    silenceById: (id) => this.#silences.get(id) ?? null,
+    expire: (edit) => this.#expire(edit),
+    selected: (matchers) => selectedBy(matchers, this.#options.projection(), this.#options.externalLabels()),
+  };
 
-  const suppressionOf = (alert: Matched, at: Ms): Suppression => ({
-    silencedBy: silencedBy(alert, at),
-    inhibitedBy: notifications().inhibitedBy(alert),
-  });
+  constructor(options: SilencesOptions) {
+    this.#options = options;
+  }
+
+  /** The ids of the active silences of an alert. */
+  silencedBy(alert: Matched, at: Ms): readonly string[] {
+    if (this.#silencer.active(at).length === 0) return [];
+    const labels = { ...this.#options.externalLabels(), ...alert.labels };
+    return this.#silencer.silencedBy(labels, at, currentContext(this.#options.projection(), alert));
+  }
+
+  silence(id: string): SilenceDraft | undefined {
+    return this.#silences.get(id)?.draft;
+  }
+
+  /** Why nobody is notified of an alert. */
+  suppressionOf(alert: Matched, at: Ms): Suppression {
+    return {
+      silencedBy: this.silencedBy(alert, at),
+      inhibitedBy: this.#options.notifications().inhibitedBy(alert),
+    };
+  }
+
+  async restore(reader: Pick<StateReader, 'latest'>): Promise<void> {
+    this.#silences.adopt(await reader.latest('silences'));
+    this.#silencer = createSilencer(this.#silences.all().map(({ id, draft }) => ({ ...draft, id })));
+  }
+
+  adopt({ silences: versions = [] }: Pick<StateChange, 'silences'>): void {
+    if (versions.length === 0) return;
+    this.#silences.adopt(versions);
+    this.#silencer = createSilencer(this.#silences.all().map(({ id, draft }) => ({ ...draft, id })));
+  }
+
+  /** Follows the starts and ends of silences until the signal aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await this.#mark();
+      await this.#clean();
+      await this.#options.pause(MARK_MS, signal);
+    }
+  }
+
+  async #edit(edit: SilenceEdit): Promise<string> {
+    const id = await this.#options.log.edit((at, event) => {
+      const versions = this.#edited(edit, at);
+      const [{ id: of, draft }] = versions;
+      const events = [event(editEvent(edit.id === null ? 'created' : 'edited', of, draft), edit.actor)];
+      return { change: { silences: versions, events }, result: of };
+    });
+    await this.#mark();
+    return id;
+  }
+
+  async #expire({ id, expected, actor }: Parameters<SilencesService['expire']>[0]): Promise<void> {
+    await this.#options.log.edit((at, event) => {
+      const { draft } = this.#known(id);
+      const ended = endedAt(draft, at);
+      const version = this.#silences.next({ id, change: 'edited', draft: ended, expected, actor }, at);
+      if (silenceState(draft, at) === 'expired') return { change: {}, result: undefined };
+      const events = [event(editEvent('expired', id, ended), actor)];
+      return { change: { silences: [version], events }, result: undefined };
+    });
+    await this.#mark();
+  }
 
   /** The events for alerts whose suppression differs from that in the event log. */
-  const changes = (at: Ms): EventDraft[] => {
-    const members = Array.from(projection().clusters.values(), (cluster) => cluster.members);
+  #changes(at: Ms): EventDraft[] {
+    const members = Array.from(this.#options.projection().clusters.values(), (cluster) => cluster.members);
     if (
-      !isSame(members, memberships) ||
-      silencer.active(at) !== active ||
-      notifications().inhibitions() !== inhibitions
+      !isSame(members, this.#memberships) ||
+      this.#silencer.active(at) !== this.#active ||
+      this.#options.notifications().inhibitions() !== this.#inhibitions
     ) {
-      active = silencer.active(at);
-      inhibitions = notifications().inhibitions();
-      memberships = members;
-      marked = new WeakSet();
+      this.#active = this.#silencer.active(at);
+      this.#inhibitions = this.#options.notifications().inhibitions();
+      this.#memberships = members;
+      this.#marked = new WeakSet();
     }
-    return [...projection().alerts.values()].flatMap((status) => {
-      if (status.state === 'pending' || marked.has(status)) return [];
-      const suppression = suppressionOf(status, at);
+    return [...this.#options.projection().alerts.values()].flatMap((status) => {
+      if (status.state === 'pending' || this.#marked.has(status)) return [];
+      const suppression = this.suppressionOf(status, at);
       const isInhibitedAsBefore = suppression.inhibitedBy === (status.inhibitedBy ?? null);
       if (isInhibitedAsBefore && isSame(suppression.silencedBy, status.silencedBy ?? [])) {
-        marked.add(status);
+        this.#marked.add(status);
         return [];
       }
       return [suppressionEvent(status, suppression)];
     });
-  };
-  const mark = async (): Promise<void> => {
-    if (changes(clock.wall()).length === 0) return;
-    await log
+  }
+
+  async #mark(): Promise<void> {
+    if (this.#changes(this.#options.clock.wall()).length === 0) return;
+    await this.#options.log
       .apply((at, event) => ({
-        change: { events: changes(at).map((draft) => event(draft)) },
+        change: { events: this.#changes(at).map((draft) => event(draft)) },
         result: undefined,
       }))
       .catch(() => undefined); // reported by the log; the next turn tries again
-  };
+  }
 
   /** Removes silences that expired long ago. */
-  const clean = async (): Promise<void> => {
-    if (!silences.all().some((silence) => isOld(silence, clock.wall()))) return;
-    await log
+  async #clean(): Promise<void> {
+    if (!this.#silences.all().some((silence) => isOld(silence, this.#options.clock.wall()))) return;
+    await this.#options.log
       .apply((at) => ({
         change: {
-          silences: silences
+          silences: this.#silences
             .all()
             .filter((silence) => isOld(silence, at))
             .map(({ id, draft }) =>
-              silences.next({ id, change: 'deleted', draft, expected: null, actor: null }, at),
+              this.#silences.next({ id, change: 'deleted', draft, expected: null, actor: null }, at),
             ),
         },
         result: undefined,
       }))
       .catch(() => undefined);
-  };
+  }
 
-  const known = (id: string): Version<SilenceDraft> => {
-    const silence = silences.get(id);
+  #known(id: string): Version<SilenceDraft> {
+    const silence = this.#silences.get(id);
     if (silence === undefined) throw refusal('not-found', `no silence has the id "${id}"`);
     return silence;
-  };
+  }
 
   /** The versions that an edit creates. The first one is what the user asked for. */
-  const edited = (
+  #edited(
     { id, draft: given, expected, actor }: SilenceEdit,
     at: Ms,
-  ): [Version<SilenceDraft>, ...Version<SilenceDraft>[]] => {
+  ): [Version<SilenceDraft>, ...Version<SilenceDraft>[]] {
     checkSpan(given, at);
-    const before = id === null ? null : known(id);
+    const before = id === null ? null : this.#known(id);
     const draft = { ...given, title: given.title ?? before?.draft.title }; // clients of Alertmanager don't know it
     const next = (change: 'created' | 'edited', of: string, content: SilenceDraft, seen: number | null) =>
-      silences.next({ id: of, change, draft: content, expected: seen, actor }, at);
+      this.#silences.next({ id: of, change, draft: content, expected: seen, actor }, at);
     if (before !== null && keepsPast(before.draft, draft, at))
       return [next('edited', before.id, draft, expected)];
-    if (silences.all().length >= MAX_SILENCES)
+    if (this.#silences.all().length >= MAX_SILENCES)
       throw refusal('too-large', `there are ${MAX_SILENCES} silences already, including expired ones`);
     const created = next('created', randomUUID(), { ...draft, startsAt: Math.max(draft.startsAt, at) }, null);
     if (before === null) return [created];
     const ended = next('edited', before.id, endedAt(before.draft, at), expected);
     return silenceState(before.draft, at) === 'expired' ? [created] : [created, ended];
-  };
-
-  return {
-    service: {
-      silence: async (edit) => {
-        const id = await log.edit((at, event) => {
-          const versions = edited(edit, at);
-          const [{ id: of, draft }] = versions;
-          const events = [event(editEvent(edit.id === null ? 'created' : 'edited', of, draft), edit.actor)];
-          return { change: { silences: versions, events }, result: of };
-        });
-        await mark();
-        return id;
-      },
-      silenceById: (id) => silences.get(id) ?? null,
-      expire: async ({ id, expected, actor }) => {
-        await log.edit((at, event) => {
-          const { draft } = known(id);
-          const ended = endedAt(draft, at);
-          const version = silences.next({ id, change: 'edited', draft: ended, expected, actor }, at);
-          if (silenceState(draft, at) === 'expired') return { change: {}, result: undefined };
-          const events = [event(editEvent('expired', id, ended), actor)];
-          return { change: { silences: [version], events }, result: undefined };
-        });
-        await mark();
-      },
-      selected: (matchers) => selectedBy(matchers, projection(), externalLabels()),
-    },
-    silencedBy,
-    silence: (id) => silences.get(id)?.draft,
-    suppressionOf,
-    restore: async (reader) => {
-      silences.adopt(await reader.latest('silences'));
-      silencer = createSilencer(silences.all().map(({ id, draft }) => ({ ...draft, id })));
-    },
-    adopt: ({ silences: versions = [] }) => {
-      if (versions.length === 0) return;
-      silences.adopt(versions);
-      silencer = createSilencer(silences.all().map(({ id, draft }) => ({ ...draft, id })));
-    },
-    run: async (signal) => {
-      while (!signal.aborted) {
-        await mark();
-        await clean();
-        await pause(MARK_MS, signal);
-      }
-    },
-  };
-};
+  }
+}

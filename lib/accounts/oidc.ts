@@ -27,6 +27,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import { ROLES } from '#lib/model/rights/role.ts';
 import type { Role } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { fetchWith } from '#lib/runtime/network/request-once.ts';
 
 import type { OidcSettings } from './config/keys.ts';
 
@@ -150,25 +151,7 @@ export const createOidc = (client: Dispatcher, settings: () => OidcSettings | nu
   const started = new Map<string, Started>();
   const options = {
     [allowInsecureRequests]: true, // a provider on the same machine; the issuer in the configuration says which scheme
-    [customFetch]: async (
-      url: string,
-      { method, headers, body }: { method: string; headers: Record<string, string>; body?: unknown },
-    ): Promise<Response> => {
-      const { origin, pathname, search } = new URL(url);
-      const response = await client.request({
-        origin,
-        path: `${pathname}${search}`,
-        method: method === 'POST' ? 'POST' : 'GET',
-        headers,
-        ...(body == null ? {} : { body: String(body) }),
-        signal: AbortSignal.timeout(REQUEST_MS),
-      });
-      const type = String(response.headers['content-type'] ?? '');
-      return new Response(await response.body.text(), {
-        status: response.statusCode,
-        headers: { 'content-type': type },
-      });
-    },
+    [customFetch]: fetchWith(client, REQUEST_MS),
   };
   const discover = async ({ issuer }: OidcSettings): Promise<AuthorizationServer> =>
     processDiscoveryResponse(new URL(issuer), await discoveryRequest(new URL(issuer), options));

@@ -26,7 +26,12 @@ test('lets shorter tasks and timers pass long ones, and runs rules before all qu
   const scheduler = createScheduler(tickingClock());
   const order: string[] = [];
   const note = (name: string) => (): void => void order.push(name);
-  const long = scheduler.run('query', steps(500)).then(note('long'));
+  function* longWork() {
+    yield* steps(500);
+    // Those steps may take less than the millisecond that a timer waits.
+    for (let i = 0; i < 1_000_000 && !order.includes('timer'); i += 1) yield;
+  }
+  const long = scheduler.run('query', longWork()).then(note('long'));
   const short = scheduler.run('query', steps(20)).then(note('short'));
   setTimeout(note('timer'), 0);
   await turnOfLoop();

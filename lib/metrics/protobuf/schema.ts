@@ -8,13 +8,22 @@ import {
 import type { DescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 
 interface Scalars {
+  bool: boolean;
   int32: number;
   int64: bigint;
+  fixed64: bigint;
   string: string;
   bytes: Uint8Array;
 }
 
-const TYPES = { int32: Type.INT32, int64: Type.INT64, string: Type.STRING, bytes: Type.BYTES };
+const TYPES = {
+  bool: Type.BOOL,
+  int32: Type.INT32,
+  int64: Type.INT64,
+  fixed64: Type.FIXED64,
+  string: Type.STRING,
+  bytes: Type.BYTES,
+};
 
 /** The fields of a message by their names. */
 interface Schema {
@@ -22,7 +31,7 @@ interface Schema {
 }
 
 type Value<T> = T extends keyof Scalars ? Scalars[T] : T extends Schema ? Message<T> : never;
-type Message<S extends Schema> = {
+export type Message<S extends Schema> = {
   readonly [Name in keyof S]?: S[Name][2] extends 'repeated'
     ? readonly Value<S[Name][1]>[]
     : Value<S[Name][1]>;
@@ -53,7 +62,7 @@ const descriptorsOf = (name: string, schema: Schema): MessageInitShape<typeof De
   ),
 ];
 
-/** Encodes and decodes a protobuf message by its schema, without generated code. Too slow for single samples or spans. */
+/** Encodes and decodes a protobuf message by its schema, without generated code. Too slow for remote write and OTLP. */
 export const codecOf = <const S extends Schema>(name: string, schema: S): Codec<S> => {
   const file = [{ name, messageType: descriptorsOf(name, schema) }];
   const descriptor = createFileRegistry(create(FileDescriptorSetSchema, { file })).getMessage(name);

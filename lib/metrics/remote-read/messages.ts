@@ -9,7 +9,6 @@ import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { readMessage } from '../protobuf/message.ts';
 import { crc32c } from '../tsdb/crc32c.ts';
 import { chunksOf } from './chunks.ts';
 import type { Chunk } from './chunks.ts';
@@ -42,31 +41,10 @@ const RESPONSE_TYPES: readonly ResponseType[] = ['samples', 'chunks'];
 const SAMPLES = 0;
 const BYTES = 2;
 
-const readMatcher = (reader: BinaryReader): Matcher => {
-  let [op, name, value] = [0, '', ''];
-  readMessage(reader, (field) => {
-    if (field === 1) op = reader.int32();
-    else if (field === 2) name = reader.string();
-    else if (field === 3) value = reader.string();
-    else return false;
-    return true;
-  });
-  const known = OPS[op];
-  if (known === undefined) throw new RangeError(`there is no matcher type ${op}`);
-  return { name, op: known, value };
-};
-
-const readQuery = (reader: BinaryReader): ReadQuery => {
-  const matchers: Matcher[] = [];
-  let [from, to] = [0, 0];
-  readMessage(reader, (field) => {
-    if (field === 1) from = Number(reader.int64());
-    else if (field === 2) to = Number(reader.int64());
-    else if (field === 3) matchers.push(readMatcher(reader));
-    else return false;
-    return true;
-  });
-  return { matchers, from, to };
+const opOf = (type: number): Matcher['op'] => {
+  const op = OPS[type];
+  if (op === undefined) throw new RangeError(`there is no matcher type ${type}`);
+  return op;
 };
 
 /**
@@ -74,18 +52,12 @@ const readQuery = (reader: BinaryReader): ReadQuery => {
  * @throws Error if it is malformed
  */
 export const decodeReadRequest = (body: Uint8Array): ReadRequest => {
-  const reader = new BinaryReader(body);
-  const queries: ReadQuery[] = [];
-  const accepted: number[] = [];
-  while (reader.pos < reader.len) {
-    const [field, type] = reader.tag();
-    if (field === 1) queries.push(readQuery(reader));
-    else if (field === 2 && type === BYTES) {
-      const length = reader.uint32();
-      for (const end = reader.pos + length; reader.pos < end;) accepted.push(reader.int32());
-    } else if (field === 2) accepted.push(reader.int32());
-    else reader.skip(type, field);
-  }
+  const { queries: asked = [], acceptedTypes: accepted = [] } = READ_REQUEST.decode(body);
+  const queries = asked.map(({ matchers = [], from = 0n, to = 0n }) => ({
+    matchers: matchers.map(({ type = 0, name = '', value = '' }) => ({ name, op: opOf(type), value })),
+    from: Number(from),
+    to: Number(to),
+  }));
   const responseType =
     accepted.length === 0 ? 'samples' : (accepted.flatMap((type) => RESPONSE_TYPES[type] ?? [])[0] ?? null);
   return { queries, responseType };

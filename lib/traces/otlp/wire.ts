@@ -77,12 +77,6 @@ export class WireReader extends BinaryReader {
     return instantOf(this.fixed32(), low);
   }
 
-  /** A `fixed64` below 2^53. */
-  microseconds(): number {
-    const low = this.fixed32();
-    return this.fixed32() * 0x1_0000_0000 + low;
-  }
-
   /** An `int64`, exactly. */
   integer(): number | bigint {
     const first = this.#body[this.pos] ?? 0x80;

@@ -31,7 +31,7 @@ import { createAlertmanagers } from '../notify/service/alertmanagers.ts';
 import { createExplanations } from '../notify/service/explanations.ts';
 import type { ExplanationsService } from '../notify/service/explanations.ts';
 import type { NotificationSender } from '../notify/service/notification-sender.ts';
-import { createNotifications } from '../notify/service/notifications.ts';
+import { Notifications } from '../notify/service/notifications.ts';
 import type { Routing } from '../notify/service/outbox-row.ts';
 import type { ResponseLinks } from '../notify/service/response-links.ts';
 import { createObjectives } from '../objectives/service/objectives.ts';
@@ -45,8 +45,8 @@ import { preview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
 import { enrichInEnglish } from '../rules/service/rule-enrichment.ts';
 import { RuleFiles } from '../rules/service/rule-files.ts';
-import { createRuleManager } from '../rules/service/rule-manager.ts';
-import type { RuleManager, RuleManagerOptions } from '../rules/service/rule-manager.ts';
+import { RuleManager } from '../rules/service/rule-manager.ts';
+import type { RuleManagerOptions } from '../rules/service/rule-manager.ts';
 import { createRulesService } from '../rules/service/rules-service.ts';
 import { createRuleSandbox } from '../rules/service/sandbox.ts';
 import { createTransitionStore } from '../rules/service/transition-store.ts';
@@ -183,7 +183,7 @@ const createSources = (
     log,
     incidentOf: (alert: Alert) => incidentOfAlert(projection(), alert),
   };
-  const manager = createRuleManager({
+  const manager = new RuleManager({
     ...options,
     clock,
     scheduler,
@@ -201,13 +201,7 @@ const createSources = (
       resolveTimeoutMs: () => config().notify?.resolveTimeoutMs ?? RESOLVE_TIMEOUT_MS,
       pause,
     }),
-    manager: {
-      ...manager,
-      run: async (signal) => {
-        const regroup = () => manager.regroup();
-        await Promise.all([manager.run(signal), followSystems({ projection, regroup, pause }, signal)]);
-      },
-    },
+    manager,
   };
 };
 
@@ -229,7 +223,7 @@ const createRuleServices = (
   const { clock, log, queryable, runner } = options;
   const { rules, groups, objectives: versions } = repositories;
   const editRules = createRuleEdits({ log, manager, rules, groups });
-  const objectives = createObjectives({ ...options, config, versions, onChange: manager.regroup });
+  const objectives = createObjectives({ ...options, config, versions, onChange: () => manager.regroup() });
   const service = createRulesService({
     ...options,
     manager,
@@ -264,7 +258,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const externalLabels = () => config.externalLabels;
   const silences: Silences = new Silences({ ...options, externalLabels, notifications: () => notifications });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
-  const notifications = createNotifications({
+  const notifications = new Notifications({
     ...options,
     current: alertOf,
     silencedBy: silences.silencedBy.bind(silences),
@@ -342,7 +336,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       silences.adopt(change);
       notifications.accepted(change);
     },
-    refused: notifications.refused,
+    refused: (change) => notifications.refused(change),
     restore: async (reader, downMs) => {
       await Promise.all([repositories.restore(reader), silences.restore(reader)]);
       await watchdogs.restore(reader, downMs);
@@ -380,9 +374,10 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       signal.addEventListener('abort', () => files.stop(), { once: true });
       const notifying = notifications.run(signal);
       await ready;
-      await Promise.all(
-        [manager, external, silences, alertmanagers, heartbeat, watchdogs].map((part) => part.run(signal)),
-      );
+      await Promise.all([
+        ...[manager, external, silences, alertmanagers, heartbeat, watchdogs].map((part) => part.run(signal)),
+        followSystems({ ...options, regroup: () => manager.regroup() }, signal),
+      ]);
       await notifying;
     },
   };

@@ -35,43 +35,6 @@ import type { Routing } from './outbox-row.ts';
 import { OutboxSender } from './outbox-sender.ts';
 import type { ResponseLinks } from './response-links.ts';
 
-/** Routes alerts, keeps track of what each receiver was notified of, and sends the messages in the outbox. */
-export interface Notifications {
-  /**
-   * Reads the stored state.
-   * @returns the stored alerts
-   */
-  restore(reader: StateReader): Promise<Alert[]>;
-  /** Replaces the routing. */
-  configure(routing: Routing): void;
-  /**
-   * What transitions of alerts change on disk: the rows of the alerts, and messages that are due immediately.
-   * @param touched alerts that need no notification, but whose row changes
-   */
-  changeFor(transitions: readonly AlertTransition[], touched: readonly Alert[], at: Ms): StateChange;
-  /** Called when a change is stored, or in effect without being stored yet. Its messages can be sent. */
-  accepted(change: StateChange): void;
-  /** Called when the store refused a change: its messages aren't sent, and their groups are due again later. */
-  refused(change: StateChange): Promise<void>;
-  /** The firing alert that inhibits an alert; null: none. */
-  inhibitedBy(alert: Matched): string | null;
-  /** Changes whenever another alert may be inhibited. */
-  inhibitions(): number;
-  lastOf(alertId: string): LastDelivery | null;
-  /** An alert with the incident and the clusters by which it is routed. */
-  placed(alert: Alert): Alert;
-  /** What each receiver was and will be sent about a firing alert. */
-  decisions(alertId: string, at: Ms): Decision[];
-  /** What each receiver was sent about the end of an alert, if that was since the start. */
-  resolutions(alertId: string): Resolution[];
-  receiverState(
-    receiver: string,
-    webhook: number,
-  ): { readonly waiting: number; readonly last: LastDelivery | null };
-  /** Processes groups and the outbox until the signal aborts. */
-  run(signal: AbortSignal): Promise<void>;
-}
-
 export interface NotificationOptions extends IncidentJoinOptions {
   readonly clock: Clock;
   readonly random: () => number;
@@ -156,16 +119,6 @@ const freshenBy =
     return now === null ? alert : { ...alert, annotations: now.annotations };
   };
 
-/** A firing alert stays in its groups, even if an incident opens or its node moves. They have to report its end. */
-const placeBy =
-  (alerts: ReadonlyMap<string, Alert>, { projection }: NotificationOptions) =>
-  (alert: Alert): Alert => {
-    const known = alerts.get(alert.id);
-    if (known?.state === 'firing') return { ...alert, incident: known.incident, clusters: known.clusters };
-    const clusters = isExternal(alert) ? nodeClusters(projection(), alert.labels) : [];
-    return clusters.length === 0 ? alert : { ...alert, clusters };
-  };
-
 /**
  * The rows of alerts that transitions put and remove.
  * @param alerts firing alerts, and resolved ones that a receiver still has to be notified of
@@ -195,179 +148,254 @@ const rowsOf = (
   return { put, remove };
 };
 
-/**
- * Drops resolved alerts that no receiver has to be notified of anymore.
- * @returns those whose row can be deleted; an alert that is pending again keeps it
- */
-const releaseFrom = (
-  alerts: Map<string, Alert>,
-  dispatcher: TreeDispatchers,
-  statuses: ReturnType<typeof createDeliveryStatuses>,
-  current: NotificationOptions['current'],
-): string[] => {
-  const done = [...alerts.values()].filter(({ id, state }) => state === 'resolved' && !dispatcher.holds(id));
-  for (const { id } of done) {
-    alerts.delete(id);
-    statuses.forget(id);
-  }
-  return done.map(({ id }) => id).filter((id) => current(id)?.state !== 'pending');
-};
+/** Routes alerts, keeps track of what each receiver was notified of, and sends the messages in the outbox. */
+export class Notifications {
+  readonly #options: NotificationOptions;
+  readonly #outbox: OutboxSender;
+  readonly #joins: ReturnType<typeof createIncidentJoins>;
+  readonly #stopping = new AbortController();
+  readonly #memories = new Map<string, NotificationLogEntry>();
+  /** Firing alerts, and resolved ones that a receiver still has to be notified of. */
+  readonly #alerts = new Map<string, Alert>();
+  readonly #resolutions = createResolutions();
+  readonly #statuses = createDeliveryStatuses((id) => this.#routing.receivers.get(id)?.name ?? id);
+  readonly #inhibitions = createInhibitions(
+    (alert) => routedAlertOf(alert, this.#routing).labels,
+    (alert) => currentContext(this.#options.projection(), alert),
+  );
+  #routing = NOWHERE;
+  #dispatcher: TreeDispatchers;
+  #isOnCall = createRoster([]);
+  #reload = async (): Promise<Alert[]> => [];
 
-/** Stores a change that the passing of time causes. If the store refuses it, the next turn comes after a pause. */
-const storeBy =
-  ({ clock, log, pause }: NotificationOptions) =>
-  (changeAt: (at: Ms) => StateChange, signal: AbortSignal): Promise<void> =>
-    log
+  constructor(options: NotificationOptions) {
+    this.#options = options;
+    this.#dispatcher = this.#build(null);
+    this.#joins = createIncidentJoins(options);
+    this.#outbox = new OutboxSender({
+      ...options,
+      receiverOf: (id) =>
+        id === CANARY_RECEIVER ? options.canary.receiver() : this.#routing.receivers.get(id),
+      signal: this.#stopping.signal,
+      incidentMessageOf: ({ groupId, key }) => this.#dispatcher.incidentMessage(groupId, key),
+      onEnd: ({ groupId, key, state }, receipt) => {
+        const { change } = this.#changeOf(this.#dispatcher.settled(groupId, key, state === 'sent', receipt));
+        return { ...change, alerts: { put: [], remove: this.#release() } };
+      },
+      onStored: (row) => this.#keep(row),
+    });
+  }
+
+  /**
+   * Reads the stored state.
+   * @returns the stored alerts
+   */
+  async restore(reader: StateReader): Promise<Alert[]> {
+    this.#reload = () => readInto(this.#memories, this.#alerts, reader);
+    const stored = await this.#reload();
+    this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
+    for (const row of (await reader.recentOutbox(REMEMBERED_ROWS)).reverse()) this.#keep(row);
+    this.#outbox.add(await reader.outbox('waiting', WAITING_ROWS));
+    return stored;
+  }
+
+  /** Replaces the routing. */
+  configure(next: Routing): void {
+    const isSameAlerts = showsSameAlerts(this.#routing, next);
+    this.#routing = next;
+    this.#isOnCall = createRoster(next.rotations);
+    this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
+    this.#dispatcher = this.#build(isSameAlerts ? this.#dispatcher : null);
+  }
+
+  /**
+   * What transitions of alerts change on disk: the rows of the alerts, and messages that are due immediately.
+   * @param touched alerts that need no notification, but whose row changes
+   */
+  changeFor(transitions: readonly AlertTransition[], touched: readonly Alert[], at: Ms): StateChange {
+    const now = Math.min(at, this.#options.clock.wall()); // timestamps of the log never go back, but the clock may
+    const { put, remove } = rowsOf(
+      transitions,
+      touched,
+      this.#alerts,
+      (alert) => this.placed(alert),
+      (alert) => {
+        this.#alerts.set(alert.id, alert);
+        this.#inhibitions.update(alert);
+        this.#dispatcher.update(routedAlertOf(alert, this.#routing), now);
+      },
+    );
+    const { groups, outbox: rows } = this.#flushNow(now);
+    for (const id of this.#release()) {
+      put.delete(id);
+      remove.add(id);
+    }
+    return {
+      alerts: { put: [...put.values()], remove: [...remove] },
+      ...(groups === undefined ? {} : { groups }),
+      ...(rows === undefined ? {} : { outbox: rows }),
+    };
+  }
+
+  /** Called when a change is stored, or in effect without being stored yet. Its messages can be sent. */
+  accepted(change: StateChange): void {
+    this.#outbox.add(change.outbox ?? []);
+    this.#outbox.turn();
+  }
+
+  /** Called when the store refused a change: its messages aren't sent, and their groups are due again later. */
+  async refused(change: StateChange): Promise<void> {
+    for (const { id } of change.groups?.put ?? []) this.#outbox.hold(id);
+    await this.#reload();
+    this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
+    this.#dispatcher = this.#build(null);
+  }
+
+  /** The firing alert that inhibits an alert; null: none. */
+  inhibitedBy(alert: Matched): string | null {
+    return this.#inhibitions.inhibitedBy(labelsOf(alert, this.#alerts.get(alert.id), this.#routing), alert);
+  }
+
+  /** Changes whenever another alert may be inhibited. */
+  inhibitions(): number {
+    return this.#inhibitions.version();
+  }
+
+  lastOf(alertId: string): LastDelivery | null {
+    const known = this.#statuses.ofAlert(alertId);
+    if (known !== null) return known;
+    const alert = this.#alerts.get(alertId);
+    const isSilent =
+      alert !== undefined && this.#isMuted(routedAlertOf(alert, this.#routing), this.#options.clock.wall());
+    return this.#statuses.waiting(
+      isSilent ? null : this.#dispatcher.owedTo(alertId, this.#options.clock.wall()),
+    );
+  }
+
+  /** An alert with the incident and the clusters by which it is routed. */
+  placed(alert: Alert): Alert {
+    const known = this.#alerts.get(alert.id);
+    // A firing alert stays in its groups, even if an incident opens or its node moves. They have to report its end.
+    if (known?.state === 'firing') return { ...alert, incident: known.incident, clusters: known.clusters };
+    const clusters = isExternal(alert) ? nodeClusters(this.#options.projection(), alert.labels) : [];
+    return clusters.length === 0 ? alert : { ...alert, clusters };
+  }
+
+  /** What each receiver was and will be sent about a firing alert. */
+  decisions(alertId: string, at: Ms): Decision[] {
+    return this.#dispatcher.decisions(alertId, at);
+  }
+
+  /** What each receiver was sent about the end of an alert, if that was since the start. */
+  resolutions(alertId: string): Resolution[] {
+    return this.#resolutions.of(alertId);
+  }
+
+  receiverState(
+    receiver: string,
+    webhook: number,
+  ): { readonly waiting: number; readonly last: LastDelivery | null } {
+    return {
+      waiting: this.#outbox.waitingFor(receiver, webhook),
+      last: this.#statuses.ofReceiver(receiver, webhook),
+    };
+  }
+
+  /** Processes groups and the outbox until the signal aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, log, sender, canary, pause } = this.#options;
+    signal.addEventListener('abort', () => this.#stopping.abort(), { once: true });
+    while (!signal.aborted) {
+      if (this.#joins.isDue()) await this.#store((at) => this.#joinNow(at), signal);
+      if (this.#dispatcher.isDue(clock.wall(), (id) => this.#outbox.isHeld(id)))
+        await this.#store(
+          (at) => ({ ...this.#flushNow(at), alerts: { put: [], remove: this.#release() } }),
+          signal,
+        );
+      await canary.route(log);
+      this.#outbox.turn();
+      const isQuiet = this.#alerts.size === 0 || this.#routing.routes.length === 0;
+      await pause(isQuiet && this.#outbox.isEmpty() ? REST_MS : TURN_MS, signal);
+    }
+    await this.#outbox.idle();
+    await sender.close();
+  }
+
+  #isMuted(routed: RoutedAlert, at: Ms): boolean {
+    const alert = this.#alerts.get(routed.id) ?? routed;
+    return (
+      this.#options.silencedBy(alert, at).length > 0 ||
+      this.#inhibitions.inhibitedBy(routed.labels, alert) !== null
+    );
+  }
+
+  #build(before: TreeDispatchers | null): TreeDispatchers {
+    return createTreeDispatchers(
+      this.#routing,
+      this.#memories.values(),
+      () => [...this.#alerts.values()].map((alert) => routedAlertOf(alert, this.#routing)),
+      this.#options.clock.wall(),
+      before,
+      {
+        isMuted: (alert, at) => this.#isMuted(alert, at),
+        resolutions: this.#resolutions,
+        acknowledgedUntil: this.#options.acknowledgedUntil,
+        isOnCall: (receiver, at) => this.#isOnCall(receiver, at),
+      },
+    );
+  }
+
+  #keep(row: OutboxRow): void {
+    this.#statuses.keep(row, this.#alerts);
+  }
+
+  /**
+   * Drops resolved alerts that no receiver has to be notified of anymore.
+   * @returns those whose row can be deleted; an alert that is pending again keeps it
+   */
+  #release(): string[] {
+    const done = [...this.#alerts.values()].filter(
+      ({ id, state }) => state === 'resolved' && !this.#dispatcher.holds(id),
+    );
+    for (const { id } of done) {
+      this.#alerts.delete(id);
+      this.#statuses.forget(id);
+    }
+    return done.map(({ id }) => id).filter((id) => this.#options.current(id)?.state !== 'pending');
+  }
+
+  /** Stores a change that the passing of time causes. If the store refuses it, the next turn comes after a pause. */
+  #store(changeAt: (at: Ms) => StateChange, signal: AbortSignal): Promise<void> {
+    const { clock, log, pause } = this.#options;
+    return log
       .apply(() => ({ change: changeAt(clock.wall()), result: undefined }))
       .catch(() => pause(REFUSED_MS, signal));
+  }
 
-export const createNotifications = (options: NotificationOptions): Notifications => {
-  const { clock, log, sender, canary, current, silencedBy, acknowledgedUntil, pause } = options;
-  const store = storeBy(options);
-  const stopping = new AbortController();
-  const memories = new Map<string, NotificationLogEntry>();
-  /** Firing alerts, and resolved ones that a receiver still has to be notified of. */
-  const alerts = new Map<string, Alert>();
-  let routing = NOWHERE;
-  const resolutions = createResolutions();
-  let isOnCall = createRoster([]);
-  let reload = async (): Promise<Alert[]> => [];
-
-  const placed = placeBy(alerts, options);
-  const inhibitions = createInhibitions(
-    (alert) => routedAlertOf(alert, routing).labels,
-    (alert) => currentContext(options.projection(), alert),
-  );
-  const isMuted = (routed: RoutedAlert, at: Ms): boolean => {
-    const alert = alerts.get(routed.id) ?? routed;
-    return silencedBy(alert, at).length > 0 || inhibitions.inhibitedBy(routed.labels, alert) !== null;
-  };
-
-  const build = (before: TreeDispatchers | null): TreeDispatchers =>
-    createTreeDispatchers(
-      routing,
-      memories.values(),
-      () => [...alerts.values()].map((alert) => routedAlertOf(alert, routing)),
-      clock.wall(),
-      before,
-      { isMuted, resolutions, acknowledgedUntil, isOnCall: (receiver, at) => isOnCall(receiver, at) },
-    );
-  let dispatcher = build(null);
-
-  const statuses = createDeliveryStatuses((receiver) => routing.receivers.get(receiver)?.name ?? receiver);
-  const keep = (row: OutboxRow): void => statuses.keep(row, alerts);
-  const release = (): string[] => releaseFrom(alerts, dispatcher, statuses, current);
-
-  const changeOf = (flush: Flush): { change: StateChange; rows: OutboxRow[] } => {
-    for (const memory of flush.remembered) memories.set(memory.id, memory);
-    for (const id of flush.forgotten) memories.delete(id);
+  #changeOf(flush: Flush): { change: StateChange; rows: OutboxRow[] } {
+    for (const memory of flush.remembered) this.#memories.set(memory.id, memory);
+    for (const id of flush.forgotten) this.#memories.delete(id);
     const rows = flush.notifications.flatMap((notification) =>
-      outboxRow({ ...notification, alerts: notification.alerts.map(freshenBy(current)) }, routing),
+      outboxRow(
+        { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
+        this.#routing,
+      ),
     );
     return { change: { groups: { put: flush.remembered, remove: flush.forgotten }, outbox: rows }, rows };
-  };
+  }
 
-  const outbox = new OutboxSender({
-    ...options,
-    receiverOf: (id) => (id === CANARY_RECEIVER ? canary.receiver() : routing.receivers.get(id)),
-    signal: stopping.signal,
-    incidentMessageOf: ({ groupId, key }) => dispatcher.incidentMessage(groupId, key),
-    onEnd: ({ groupId, key, state }, receipt) => {
-      const { change } = changeOf(dispatcher.settled(groupId, key, state === 'sent', receipt));
-      return { ...change, alerts: { put: [], remove: release() } };
-    },
-    onStored: keep,
-  });
-
-  const flushNow = (at: Ms): StateChange => {
-    const { change, rows } = changeOf(dispatcher.flush(at, (id) => outbox.isHeld(id)));
-    for (const row of rows) keep(row);
+  #flushNow(at: Ms): StateChange {
+    const { change, rows } = this.#changeOf(this.#dispatcher.flush(at, (id) => this.#outbox.isHeld(id)));
+    for (const row of rows) this.#keep(row);
     return change;
-  };
+  }
 
-  const joins = createIncidentJoins(options);
-  const joinNow = (at: Ms): StateChange => {
-    const joined = joins.among(alerts.values(), dispatcher.entriesByIncident());
+  #joinNow(at: Ms): StateChange {
+    const joined = this.#joins.among(this.#alerts.values(), this.#dispatcher.entriesByIncident());
     for (const alert of joined) {
-      alerts.set(alert.id, alert);
-      dispatcher.join(routedAlertOf(alert, routing), at);
+      this.#alerts.set(alert.id, alert);
+      this.#dispatcher.join(routedAlertOf(alert, this.#routing), at);
     }
     return joined.length === 0 ? {} : { alerts: { put: joined, remove: [] } };
-  };
-
-  return {
-    restore: async (reader) => {
-      reload = () => readInto(memories, alerts, reader);
-      const stored = await reload();
-      inhibitions.restart(routing.inhibitRules, alerts.values());
-      for (const row of (await reader.recentOutbox(REMEMBERED_ROWS)).reverse()) keep(row);
-      outbox.add(await reader.outbox('waiting', WAITING_ROWS));
-      return stored;
-    },
-    configure: (next) => {
-      const isSameAlerts = showsSameAlerts(routing, next);
-      routing = next;
-      isOnCall = createRoster(next.rotations);
-      inhibitions.restart(routing.inhibitRules, alerts.values());
-      dispatcher = build(isSameAlerts ? dispatcher : null);
-    },
-    changeFor: (transitions, touched, at) => {
-      const now = Math.min(at, clock.wall()); // timestamps of the log never go back, but the clock may
-      const { put, remove } = rowsOf(transitions, touched, alerts, placed, (alert) => {
-        alerts.set(alert.id, alert);
-        inhibitions.update(alert);
-        dispatcher.update(routedAlertOf(alert, routing), now);
-      });
-      const { groups, outbox: rows } = flushNow(now);
-      for (const id of release()) {
-        put.delete(id);
-        remove.add(id);
-      }
-      return {
-        alerts: { put: [...put.values()], remove: [...remove] },
-        ...(groups === undefined ? {} : { groups }),
-        ...(rows === undefined ? {} : { outbox: rows }),
-      };
-    },
-    accepted: (change) => {
-      outbox.add(change.outbox ?? []);
-      outbox.turn();
-    },
-    refused: async (change) => {
-      for (const { id } of change.groups?.put ?? []) outbox.hold(id);
-      await reload();
-      inhibitions.restart(routing.inhibitRules, alerts.values());
-      dispatcher = build(null);
-    },
-    inhibitedBy: (alert) => inhibitions.inhibitedBy(labelsOf(alert, alerts.get(alert.id), routing), alert),
-    inhibitions: inhibitions.version,
-    placed,
-    resolutions: resolutions.of,
-    decisions: (alertId, at) => dispatcher.decisions(alertId, at),
-    lastOf: (alertId) => {
-      const known = statuses.ofAlert(alertId);
-      if (known !== null) return known;
-      const alert = alerts.get(alertId);
-      const isSilent = alert !== undefined && isMuted(routedAlertOf(alert, routing), clock.wall());
-      return statuses.waiting(isSilent ? null : dispatcher.owedTo(alertId, clock.wall()));
-    },
-    receiverState: (receiver, webhook) => ({
-      waiting: outbox.waitingFor(receiver, webhook),
-      last: statuses.ofReceiver(receiver, webhook),
-    }),
-    run: async (signal) => {
-      signal.addEventListener('abort', () => stopping.abort(), { once: true });
-      while (!signal.aborted) {
-        if (joins.isDue()) await store(joinNow, signal);
-        if (dispatcher.isDue(clock.wall(), (id) => outbox.isHeld(id)))
-          await store((at) => ({ ...flushNow(at), alerts: { put: [], remove: release() } }), signal);
-        await canary.route(log);
-        outbox.turn();
-        const isQuiet = alerts.size === 0 || routing.routes.length === 0;
-        await pause(isQuiet && outbox.isEmpty() ? REST_MS : TURN_MS, signal);
-      }
-      await outbox.idle();
-      await sender.close();
-    },
-  };
-};
+  }
+}

@@ -11,7 +11,7 @@ import { createStateLog } from '#lib/storage/state-log.ts';
 import type { Rule, RuleGroup } from '../rule.ts';
 import type { RuleSample } from '../series.ts';
 import { createTemplates } from '../template/alert-template.ts';
-import { createRuleManager } from './rule-manager.ts';
+import { RuleManager } from './rule-manager.ts';
 
 const tick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const ruleOf = (id: string): Rule => ({
@@ -60,7 +60,7 @@ const start = (t: TestContext, first: readonly RuleGroup[]) => {
     }
     return { value: { type: 'scalar', at, value: 1 } };
   }
-  const manager = createRuleManager({
+  const manager = new RuleManager({
     clock,
     log: createStateLog({
       clock,

@@ -23,25 +23,6 @@ import { createRuleSchedule } from './rule-schedule.ts';
 import { createTransitionStore } from './transition-store.ts';
 import type { TransitionStoreOptions } from './transition-store.ts';
 
-/** Evaluates every rule group at its own interval, concurrently, and keeps the state of rules and alerts. */
-export interface RuleManager {
-  /**
-   * Continues with stored alerts.
-   * @param downMs how long no rules were evaluated
-   */
-  restore(alerts: readonly Alert[], downMs: Ms): Promise<void>;
-  /** Reloads the rules from all sources: files, the UI, and built-in rules that users enabled or disabled. */
-  regroup(): Promise<void>;
-  groups(): readonly RuleGroup[];
-  ruleOf(id: string): Rule | undefined;
-  stateOf(id: string): RuleState;
-  /** Null: not evaluated yet. */
-  evaluationOf(group: RuleGroup): GroupEvaluation | null;
-  alert(id: string): Alert | null;
-  /** Resolves when no evaluation is running. Running ones end at their next time slice. */
-  run(signal: AbortSignal): Promise<void>;
-}
-
 export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly clock: Clock;
   readonly parts: () => RuleParts;
@@ -96,71 +77,135 @@ const bounded = (query: QueryFunc, clock: Pick<Clock, 'mono'>, isRemoved: () => 
 const fateOf = (alert: Alert, downMs: Ms): 'known' | 'forgotten' =>
   restoreAlert(alert, downMs) === null ? 'forgotten' : 'known';
 
-export const createRuleManager = (options: RuleManagerOptions): RuleManager => {
-  const { clock, scheduler, write, enrich } = options;
-  const states = new Map<string, RuleState>();
-  const rules = new Map<string, Rule>();
+/** Evaluates every rule group at its own interval, concurrently, and keeps the state of rules and alerts. */
+export class RuleManager {
+  readonly #options: RuleManagerOptions;
+  readonly #store: ReturnType<typeof createTransitionStore>;
+  readonly #schedule: ReturnType<typeof createRuleSchedule>;
+  readonly #states = new Map<string, RuleState>();
+  readonly #rules = new Map<string, Rule>();
   /** Group ids by rule id. */
-  const groupOf = new Map<string, string>();
-  const evaluations = new Map<string, GroupEvaluation>();
-  let groups: readonly RuleGroup[] = [];
+  readonly #groupOf = new Map<string, string>();
+  readonly #evaluations = new Map<string, GroupEvaluation>();
+  #groups: readonly RuleGroup[] = [];
 
-  const store = createTransitionStore(options);
+  constructor(options: RuleManagerOptions) {
+    this.#options = options;
+    this.#store = createTransitionStore(options);
+    this.#schedule = createRuleSchedule(
+      options.clock,
+      (group, at, signal) =>
+        this.#evaluate(group, at, signal)
+          .catch((cause: unknown) => (signal.aborted ? undefined : this.#fail(group, at, cause)))
+          .catch(() => undefined), // rejects only during shutdown
+    );
+  }
+
+  /**
+   * Continues with stored alerts.
+   * @param downMs how long no rules were evaluated
+   */
+  async restore(alerts: readonly Alert[], downMs: Ms): Promise<void> {
+    const active = alerts.filter((alert) => alert.state !== 'resolved');
+    const { known = [], forgotten = [] } = Object.groupBy(active, (alert) => fateOf(alert, downMs));
+    const byRule = Map.groupBy(known, (alert) => alert.ruleId);
+    for (const [id, list] of byRule) {
+      const byId = new Map(list.map((alert) => [alert.id, alert]));
+      this.#states.set(id, { ...unevaluated, alerts: byId, series: seriesOf(alertSamples(byId)) });
+    }
+    await this.#store(
+      forgotten.map((alert) => ({ alert, from: alert.state, to: 'inactive' })),
+      () => null,
+    ).catch(() => undefined); // they are gone all the same
+  }
+
+  /** Reloads the rules from all sources: files, the UI, and built-in rules that users enabled or disabled. */
+  async regroup(): Promise<void> {
+    const before = new Map(this.#rules);
+    this.#groups = allGroups(this.#options.parts());
+    this.#rules.clear();
+    this.#groupOf.clear();
+    for (const group of this.#groups)
+      for (const rule of group.rules) {
+        this.#rules.set(rule.id, rule);
+        this.#groupOf.set(rule.id, groupIdOf(group));
+      }
+    const now = this.#options.clock.wall();
+    for (const removed of this.#schedule.follow(this.#groups, now))
+      if (this.#evaluations.delete(groupIdOf(removed)))
+        this.#options.write([], evaluationSeries(removed), now);
+    await this.#retireGone(before);
+  }
+
+  groups(): readonly RuleGroup[] {
+    return this.#groups;
+  }
+
+  ruleOf(id: string): Rule | undefined {
+    return this.#rules.get(id);
+  }
+
+  stateOf(id: string): RuleState {
+    return this.#states.get(id) ?? unevaluated;
+  }
+
+  /** Null: not evaluated yet. */
+  evaluationOf(group: RuleGroup): GroupEvaluation | null {
+    return this.#evaluations.get(groupIdOf(group)) ?? null;
+  }
+
+  alert(id: string): Alert | null {
+    return this.#states.get(id.slice(0, id.lastIndexOf('/')))?.alerts.get(id) ?? null;
+  }
+
+  /** Resolves when no evaluation is running. Running ones end at their next time slice. */
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      this.#schedule.turn(signal);
+      await this.#options.pause(this.#schedule.restMs(), signal);
+    }
+    await this.#schedule.idle();
+  }
 
   /** Retires rules that no longer exist: their alerts and series end. */
-  const retireGone = async (before: ReadonlyMap<string, Rule>): Promise<void> => {
-    const at = clock.wall();
+  async #retireGone(before: ReadonlyMap<string, Rule>): Promise<void> {
+    const at = this.#options.clock.wall();
     const transitions: AlertTransition[] = [];
-    for (const [id, state] of states) {
-      if (rules.has(id)) continue;
-      states.delete(id);
+    for (const [id, state] of this.#states) {
+      if (this.#rules.has(id)) continue;
+      this.#states.delete(id);
       const retired = retireRule(state, at);
       transitions.push(...retired.transitions);
-      if (retired.ended.length > 0) write([], retired.ended, at);
+      if (retired.ended.length > 0) this.#options.write([], retired.ended, at);
     }
     // The alerts have ended even if the store refuses to record it.
-    await store(transitions, (id) => before.get(id) ?? null).catch(() => undefined);
-  };
+    await this.#store(transitions, (id) => before.get(id) ?? null).catch(() => undefined);
+  }
 
-  const regroup = async (): Promise<void> => {
-    const before = new Map(rules);
-    groups = allGroups(options.parts());
-    rules.clear();
-    groupOf.clear();
-    for (const group of groups)
-      for (const rule of group.rules) {
-        rules.set(rule.id, rule);
-        groupOf.set(rule.id, groupIdOf(group));
-      }
-    const now = clock.wall();
-    for (const removed of schedule.follow(groups, now))
-      if (evaluations.delete(groupIdOf(removed))) write([], evaluationSeries(removed), now);
-    await retireGone(before);
-  };
-
-  const noteEvaluation = (group: RuleGroup, evaluation: GroupEvaluation): void => {
+  #noteEvaluation(group: RuleGroup, evaluation: GroupEvaluation): void {
     const id = groupIdOf(group);
-    if (!schedule.has(id)) return; // it was removed in the meantime
-    evaluations.set(id, evaluation);
+    if (!this.#schedule.has(id)) return; // it was removed in the meantime
+    this.#evaluations.set(id, evaluation);
     try {
-      write(evaluationSamples(group, evaluation), [], evaluation.at);
+      this.#options.write(evaluationSamples(group, evaluation), [], evaluation.at);
     } catch (cause) {
       if (!(cause instanceof TooManySeries)) throw cause; // alerts work without series about their evaluation
     }
-  };
+  }
 
-  const evaluate = async (group: RuleGroup, at: Ms, signal: AbortSignal): Promise<void> => {
+  async #evaluate(group: RuleGroup, at: Ms, signal: AbortSignal): Promise<void> {
+    const { clock, scheduler, write } = this.#options;
     const began = clock.mono();
-    const before = new Map(group.rules.map(({ id }) => [id, states.get(id)]));
+    const before = new Map(group.rules.map(({ id }) => [id, this.#states.get(id)]));
     const made = await scheduler.run(
       'rules',
-      evaluateGroup(group, at, states, {
-        query: bounded(logged(options, group), clock, () => !schedule.has(groupIdOf(group))),
+      evaluateGroup(group, at, this.#states, {
+        query: bounded(logged(this.#options, group), clock, () => !this.#schedule.has(groupIdOf(group))),
         write: (_rule, samples, ended, when) => write(samples, ended, when),
         mono: () => clock.mono(),
-        templates: options.templates(),
-        enrich,
-        runsSince: schedule.runsSince(),
+        templates: this.#options.templates(),
+        enrich: this.#options.enrich,
+        runsSince: this.#schedule.runsSince(),
       }),
       () => signal.throwIfAborted(),
     );
@@ -168,81 +213,49 @@ export const createRuleManager = (options: RuleManagerOptions): RuleManager => {
     // another group continues there.
     const ours = new Set(
       [...before]
-        .filter(([id, state]) => groupOf.get(id) === groupIdOf(group) && states.get(id) === state)
+        .filter(([id, state]) => this.#groupOf.get(id) === groupIdOf(group) && this.#states.get(id) === state)
         .map(([id]) => id),
     );
     const extraEvents = healthEvents(
       group.rules.filter(({ id }) => ours.has(id)),
-      states,
+      this.#states,
       made.rules,
     );
     const failed = [...made.rules.values()].filter(({ health }) => health === 'err').length;
-    noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
+    this.#noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
     const end = Math.max(clock.wall(), at + 1); // a stale marker with the timestamp of a sample would end nothing
     for (const [id, state] of made.rules)
-      if (ours.has(id)) states.set(id, state);
-      else write([], endedSeries(state.series, states.get(id)?.series ?? new Map()), end);
-    await store(
+      if (ours.has(id)) this.#states.set(id, state);
+      else write([], endedSeries(state.series, this.#states.get(id)?.series ?? new Map()), end);
+    await this.#store(
       made.transitions.filter(({ alert }) => ours.has(alert.ruleId)),
-      (id) => rules.get(id) ?? null,
+      (id) => this.#rules.get(id) ?? null,
       made.touched.filter(({ ruleId }) => ours.has(ruleId)),
       extraEvents,
     ).catch((cause: unknown) => {
       // The store refused the transitions, so the next evaluation decides about them again.
       for (const [id, state] of made.rules)
-        if (states.get(id) === state)
-          states.set(id, { ...state, alerts: (before.get(id) ?? unevaluated).alerts });
+        if (this.#states.get(id) === state)
+          this.#states.set(id, { ...state, alerts: (before.get(id) ?? unevaluated).alerts });
       throw cause;
     });
-    const next = options.afterEvaluation?.(group, at) ?? null;
+    const next = this.#options.afterEvaluation?.(group, at) ?? null;
     if (next !== null) await scheduler.run('rules', next, () => signal.throwIfAborted());
-  };
+  }
 
   /** Marks the rules of a group as failed after an unexpected error. The next evaluation runs as scheduled. */
-  const fail = async (group: RuleGroup, at: Ms, cause: unknown): Promise<void> => {
+  async #fail(group: RuleGroup, at: Ms, cause: unknown): Promise<void> {
     const error = messageOf(cause);
-    const before = new Map(states);
-    const ours = group.rules.filter(({ id }) => groupOf.get(id) === groupIdOf(group));
+    const before = new Map(this.#states);
+    const ours = group.rules.filter(({ id }) => this.#groupOf.get(id) === groupIdOf(group));
     for (const { id } of ours)
-      states.set(id, { ...(states.get(id) ?? unevaluated), health: 'err', error, evaluatedAt: at });
-    await store([], () => null, [], healthEvents(ours, before, states));
-    noteEvaluation(group, { at, durationMs: 0, failed: ours.length });
-  };
-
-  const schedule = createRuleSchedule(
-    clock,
-    (group, at, signal) =>
-      evaluate(group, at, signal)
-        .catch((cause: unknown) => (signal.aborted ? undefined : fail(group, at, cause)))
-        .catch(() => undefined), // rejects only during shutdown
-  );
-
-  return {
-    restore: async (alerts, downMs) => {
-      const active = alerts.filter((alert) => alert.state !== 'resolved');
-      const { known = [], forgotten = [] } = Object.groupBy(active, (alert) => fateOf(alert, downMs));
-      const byRule = Map.groupBy(known, (alert) => alert.ruleId);
-      for (const [id, list] of byRule) {
-        const byId = new Map(list.map((alert) => [alert.id, alert]));
-        states.set(id, { ...unevaluated, alerts: byId, series: seriesOf(alertSamples(byId)) });
-      }
-      await store(
-        forgotten.map((alert) => ({ alert, from: alert.state, to: 'inactive' })),
-        () => null,
-      ).catch(() => undefined); // they are gone all the same
-    },
-    regroup,
-    groups: () => groups,
-    ruleOf: (id) => rules.get(id),
-    evaluationOf: (group) => evaluations.get(groupIdOf(group)) ?? null,
-    stateOf: (id) => states.get(id) ?? unevaluated,
-    alert: (id) => states.get(id.slice(0, id.lastIndexOf('/')))?.alerts.get(id) ?? null,
-    run: async (signal) => {
-      while (!signal.aborted) {
-        schedule.turn(signal);
-        await options.pause(schedule.restMs(), signal);
-      }
-      await schedule.idle();
-    },
-  };
-};
+      this.#states.set(id, {
+        ...(this.#states.get(id) ?? unevaluated),
+        health: 'err',
+        error,
+        evaluatedAt: at,
+      });
+    await this.#store([], () => null, [], healthEvents(ours, before, this.#states));
+    this.#noteEvaluation(group, { at, durationMs: 0, failed: ours.length });
+  }
+}

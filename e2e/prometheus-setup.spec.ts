@@ -75,7 +75,8 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   await expect(page.getByText(/Prometheus \d+\.\d+.*3 targets/)).toBeVisible();
   await act('start monitoring', address.press('Enter'));
   await expect(page.locator(`[data-host="${hostname()}"]`)).toContainText(/\d%/);
-  await expect(page.getByTestId('verdict')).toContainText(
+  await expect(page.getByTestId('verdict')).toHaveText('Requests to cart are failing.');
+  await expect(page.getByTestId('lede')).toContainText(
     '50% of the requests from web to cart fail. All 3 clusters are healthy.',
   );
 
@@ -112,7 +113,7 @@ test('by keyboard, a failing call leads from the map of services to its service,
 }) => {
   await addPrometheus();
   await openPage(page, `${product.url}/topology`);
-  await expect(page.getByTestId('verdict')).toContainText('50% of the requests from web to cart fail.');
+  await expect(page.locator('.lede')).toContainText('50% of the requests from web to cart fail.');
   await expect(page.locator('[data-call="shop/web shop/cart"]')).toContainText('50%');
   expect(await seriousFaultsOf(page)).toEqual([]);
   const overview = await page.request.get(product.url);
@@ -122,7 +123,7 @@ test('by keyboard, a failing call leads from the map of services to its service,
   const map = page.getByRole('group', { name: /^Map of the calls/ });
   await map.getByRole('link', { name: 'cart' }).press('Enter');
   await expect(page).toHaveURL(/\/services\/shop\/cart$/);
-  await expect(page.getByTestId('verdict')).toContainText('50% of the requests from web to cart fail.');
+  await expect(page.locator('.lede')).toContainText('50% of the requests from web to cart fail.');
   expect(await seriousFaultsOf(page)).toEqual([]);
   const at = new Date().toISOString();
   await openPage(page, `${product.url}/services/shop/cart?at=${at}`);

@@ -69,8 +69,8 @@ export const CallMap = ({
                     stroke="none"
                     className={`text-11 ${isFailing ? 'fill-suspect-ink font-strong' : 'fill-ink-3'}`}
                   >
-                    {isFailing && call?.errorShare !== null
-                      ? t('services.share-failing', { share: percentText(call?.errorShare ?? 0) })
+                    {isFailing && call?.currentErrorShare !== null
+                      ? t('services.share-failing', { share: percentText(call?.currentErrorShare ?? 0) })
                       : call?.requestsPerSecond == null
                         ? '?'
                         : t('services.per-second', { rate: valueText(call.requestsPerSecond) })}

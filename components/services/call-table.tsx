@@ -7,11 +7,12 @@ import type { CallDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
-const CallState = ({ call: { isFailing, requestsPerSecond } }: { call: CallDto }) => {
+const CallState = ({ call: { isFailing, hasFailed, requestsPerSecond } }: { call: CallDto }) => {
   const t = useTranslations();
   if (isFailing) return <Marked glyph="suspect" ink="text-suspect-ink" word={t('services.failing')} />;
   if (requestsPerSecond === null)
     return <Marked glyph="unknown" ink="text-unknown-ink" word={t('ui.state.unknown')} />;
+  if (hasFailed) return <Marked glyph="recovering" ink="text-ink-2" word={t('services.failed-earlier')} />;
   if (requestsPerSecond === 0) return <span className="text-ink-3">{t('services.idle')}</span>;
   return <Marked glyph="up" ink="text-ok-ink" word={t('services.ok')} />;
 };
@@ -39,7 +40,8 @@ export const CallTable = ({ calls }: { calls: readonly CallDto[] }) => {
         'ui.state',
         'services.call',
         ['services.requests', 'wide num'],
-        ['services.errors', 'num'],
+        ['services.errors-now', 'num'],
+        ['services.errors', 'wide num'],
         ['services.p50', 'wide num'],
         ['services.p99', 'num'],
       ]}
@@ -58,17 +60,18 @@ export const CallTable = ({ calls }: { calls: readonly CallDto[] }) => {
               : t('services.per-second', { rate: valueText(call.requestsPerSecond) })}
           </td>
           <td className={`num ${call.isFailing ? 'text-suspect-ink font-strong' : ''}`}>
-            {call.errorShare !== null
-              ? percentText(call.errorShare)
+            {call.currentErrorShare !== null
+              ? percentText(call.currentErrorShare)
               : call.isFailing
                 ? t('services.no-response')
-                : call.requestsPerSecond === 0
-                  ? '–'
-                  : '?'}
+                : call.requestsPerSecond === null
+                  ? '?'
+                  : '–'}
           </td>
+          <td className="wide num">{call.errorShare === null ? '–' : percentText(call.errorShare)}</td>
           {[call.p50Ms, call.p99Ms].map((ms, i) => (
             <td key={i === 0 ? 'p50' : 'p99'} className={`num ${i === 0 ? 'wide' : ''}`}>
-              {ms === null && call.requestsPerSecond === 0 ? '–' : spanOrUnknown(ms, lang)}
+              {ms === null && call.requestsPerSecond !== null ? '–' : spanOrUnknown(ms, lang)}
             </td>
           ))}
         </tr>

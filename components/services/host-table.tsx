@@ -14,7 +14,7 @@ export const Utilization = ({ share }: { share: number | null }) => {
   const isFull = share >= FULL_SHARE;
   return (
     <span className="inline-flex items-center justify-end gap-2">
-      <svg width="50" height="6" aria-hidden="true" className="flex-none">
+      <svg width="50" height="6" aria-hidden="true" className="wide flex-none">
         <rect x=".5" y=".5" width="49" height="5" fill="none" stroke="var(--line-2)" />
         <rect
           width={50 * Math.min(1, share)}
@@ -36,11 +36,11 @@ export const HostTable = ({ hosts }: { hosts: readonly HostDto[] }) => {
     <Table
       label={t('hosts.title')}
       testId="hosts"
-      columns={['ui.host', ['hosts.cpu', 'num'], ['hosts.memory', 'num'], ['hosts.disk', 'num']]}
+      columns={['ui.host', ['hosts.cpu-average', 'num'], ['hosts.memory', 'num'], ['hosts.disk', 'num']]}
     >
       {hosts.map(({ name, instance, node, cpuShare, memoryShare, disk }) => (
         <tr key={instance} data-host={name}>
-          <td>
+          <td className="wrap">
             {node === null ? (
               <b>{name}</b>
             ) : (

@@ -22,21 +22,29 @@ export const useWorst = ({ at, read }: FirstServices): InfrastructureDto | undef
   return data ?? (text === at ? (read ?? undefined) : undefined);
 };
 
-/** The worst calls between services and the busiest hosts. Nothing without such metrics. */
+/** The calls that need a look, and the busiest hosts. Nothing without such metrics. */
 export const InfrastructureSection = ({ data }: { data: InfrastructureDto | undefined }) => {
   const t = useTranslations();
   if (data === undefined || data.counts.hosts + data.counts.workloads === 0) return null;
-  const { calls, hosts, counts } = data;
+  const { hosts, counts } = data;
+  const calls = data.calls.filter(
+    ({ isFailing, hasFailed, requestsPerSecond }) => isFailing || hasFailed || requestsPerSecond === null,
+  );
   return (
-    <section className="mb-6 grid gap-x-8 gap-y-6 xl:grid-cols-[minmax(0,1.6fr)_minmax(0,1fr)]">
-      {calls.length > 0 && (
+    <section className="mb-6 grid gap-y-4">
+      {counts.calls > 0 && (
         <div className="min-w-0">
-          <SectionHead title={t('services.title')} note={t('ui.last-5min')}>
+          <SectionHead
+            title={t('services.title')}
+            note={t(calls.length === 0 ? 'services.none-failing' : 'ui.last-5min')}
+          >
             <Link href={SERVICES_HREF} className="quiet ml-auto text-12">
-              {t('services.some-calls', { shown: calls.length, count: counts.calls })}
+              {calls.length === 0
+                ? t('services.all')
+                : t('services.some-calls', { shown: calls.length, count: counts.calls })}
             </Link>
           </SectionHead>
-          <CallTable calls={calls} />
+          {calls.length > 0 && <CallTable calls={calls} />}
         </div>
       )}
       {hosts.length > 0 && (

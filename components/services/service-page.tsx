@@ -39,8 +39,8 @@ export const PodTable = ({ pods }: { pods: InfrastructureDto['pods'] }) => {
           <td>
             <PodState isReady={isReady} />
           </td>
-          <td>{name}</td>
-          <td className="text-ink-2">{node || '–'}</td>
+          <td className="wrap">{name}</td>
+          <td className="wrap text-ink-2">{node || '–'}</td>
         </tr>
       ))}
     </Table>
@@ -70,10 +70,13 @@ export const ServicePage = ({ id }: { id: string }) => {
   return (
     <>
       <Lead
-        glyph={LEVEL_GLYPH[trouble !== '' && level === 'healthy' ? 'degraded' : level]}
-        headline={trouble || t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })}
+        glyph={LEVEL_GLYPH[trouble.headline !== null && level === 'healthy' ? 'degraded' : level]}
+        headline={
+          trouble.headline ?? t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })
+        }
       >
         <p className="lede col-start-2 mt-1 flex flex-wrap gap-x-4">
+          {trouble.detail !== '' && <span className="w-full">{trouble.detail}</span>}
           <span>{[kind === null ? null : KIND_NAMES[kind], namespace].filter(Boolean).join(', ')}</span>
           <span>
             <Replicas workload={workload} />

@@ -30,7 +30,7 @@ export const ServiceTable = ({ workloads }: { workloads: readonly WorkloadDto[] 
               <td>
                 <LevelMark level={serviceLevel(workload, [])} />
               </td>
-              <td>
+              <td className="wrap">
                 <Link href={serviceHref(workload.id)} className="font-strong">
                   {workload.name}
                 </Link>

@@ -33,11 +33,11 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
   return (
     <>
       <Lead
-        glyph={trouble !== '' ? 'degraded' : counts.unknown > 0 ? 'unknown' : 'up'}
-        headline={trouble || t(counts.unknown > 0 ? 'services.none-known' : 'services.well')}
+        glyph={trouble.headline !== null ? 'degraded' : counts.unknown > 0 ? 'unknown' : 'up'}
+        headline={trouble.headline ?? t(counts.unknown > 0 ? 'services.none-known' : 'services.well')}
       >
         <p className="lede col-start-2 mt-1">
-          {t('services.counts', counts)} {counts.unknown > 0 && t('services.unread', counts)}
+          {trouble.detail} {t('services.counts', counts)} {counts.unknown > 0 && t('services.unread', counts)}
         </p>
       </Lead>
       {children}

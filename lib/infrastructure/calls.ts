@@ -25,6 +25,12 @@ export interface Call {
   readonly requestsPerSecond: number | null;
   /** The share of responses that are server errors, 0–1. Null: unknown, or there were no responses. */
   readonly errorShare: number | null;
+  /** The same share among the latest responses. */
+  readonly currentErrorShare: number | null;
+  /** Whether the latest requests fail, or get no response at all. */
+  readonly isFailing: boolean;
+  /** The same for the five minutes as a whole. */
+  readonly hasFailed: boolean;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
 }
@@ -33,16 +39,37 @@ const WINDOW_MS = 5 * 60_000;
 /** How long calls are remembered whose proxies can't be scraped. */
 const MEMORY_MS = 60 * 60_000;
 
-/** What is added up for one call. */
-interface Sum {
-  readonly from: CallEnd;
-  readonly to: CallEnd;
-  readonly reporter: number;
-  spanMs: number;
+/** From this share of errors on, a call counts as failing. */
+const FAILING_SHARE = 0.05;
+/** So few requests without a response may still be under way. */
+const MAX_IN_FLIGHT = 2;
+
+interface Counts {
   requests: number;
   responses: number;
   failures: number;
 }
+const NONE: Readonly<Counts> = { requests: 0, responses: 0, failures: 0 };
+
+/** What is added up for one call. */
+interface Sum extends Counts {
+  readonly from: CallEnd;
+  readonly to: CallEnd;
+  readonly reporter: number;
+  readonly recent: Counts;
+  spanMs: number;
+}
+
+const add = (sum: Sum, what: keyof Counts, { increase, recent }: Growth): void => {
+  sum[what] += increase;
+  sum.recent[what] += recent;
+};
+
+const shareOf = ({ responses, failures }: Counts): number | null =>
+  responses === 0 ? null : Math.min(1, failures / responses);
+
+const fails = ({ requests, responses, failures }: Counts, inFlight: number): boolean =>
+  responses === 0 ? requests > inFlight : failures / responses >= FAILING_SHARE;
 
 const UNKNOWN: CallEnd = { id: '', name: '', namespace: '' };
 const endOf = (name: WorkloadName | null): CallEnd =>
@@ -77,21 +104,24 @@ const createSums = ({ endsOf, reporterOf }: Mesh, pods: ReadonlyMap<string, Pod>
     const key = `${ends.from.id}\u0000${ends.to.id}`;
     const known = sums.get(key);
     if (known !== undefined && known.reporter <= reporter) return known.reporter === reporter ? known : null;
-    const sum = { ...ends, reporter, spanMs: 0, requests: 0, responses: 0, failures: 0 };
+    const sum = { ...ends, reporter, spanMs: 0, ...NONE, recent: { ...NONE } };
     sums.set(key, sum);
     return sum;
   };
   return { sums, learn, sumOf };
 };
 
-const callOf = ({ from, to, reporter, spanMs, requests, responses, failures }: Sum): Call => ({
+const callOf = ({ from, to, reporter, spanMs, recent, ...all }: Sum): Call => ({
   from,
   to,
   requestsPerSecond: Number.isFinite(reporter)
     ? // Requests that a proxy rejects itself are only counted as responses.
-      (1000 * Math.max(requests, responses)) / Math.max(1, spanMs)
+      (1000 * Math.max(all.requests, all.responses)) / Math.max(1, spanMs)
     : null,
-  errorShare: responses === 0 ? null : failures / responses,
+  errorShare: shareOf(all),
+  currentErrorShare: shareOf(recent),
+  isFailing: fails(recent, all.responses === 0 ? 0 : MAX_IN_FLIGHT),
+  hasFailed: fails(all, 0),
   p50Ms: null,
   p99Ms: null,
 });
@@ -124,23 +154,23 @@ function* graphOf(mesh: Mesh, { current, failed }: Sources, pods: ReadonlyMap<st
     learn(growth.labels);
     requests.push(growth);
   });
-  const addResponses = ({ labels, increase }: Growth): void => {
-    const sum = sumOf(labels);
+  const addResponses = (growth: Growth): void => {
+    const sum = sumOf(growth.labels);
     if (sum === null) return;
-    sum.responses += increase;
-    if (isFailure(labels)) sum.failures += increase;
+    add(sum, 'responses', growth);
+    if (isFailure(growth.labels)) add(sum, 'failures', growth);
   };
   for (const growth of requests) {
     const sum = sumOf(growth.labels);
     if (sum === null) continue;
-    sum.requests += growth.increase;
+    add(sum, 'requests', growth);
     sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
     if (metrics.responses === null) addResponses(growth);
   }
   if (metrics.failures !== undefined && requests.length > 0)
-    yield* each(current.growth(metrics.failures, isOwn, WINDOW_MS), ({ labels, increase }) => {
-      const sum = sumOf(labels);
-      if (sum !== null) sum.failures += increase;
+    yield* each(current.growth(metrics.failures, isOwn, WINDOW_MS), (growth) => {
+      const sum = sumOf(growth.labels);
+      if (sum !== null) add(sum, 'failures', growth);
     });
   if (metrics.responses !== null && requests.length > 0)
     yield* each(current.growth(metrics.responses, isOwn, WINDOW_MS), addResponses);

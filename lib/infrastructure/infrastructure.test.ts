@@ -70,6 +70,27 @@ test('Istio: a call that both proxies report counts once, with its errors and du
   assert.deepEqual(calls.map(textOf), ['shop/web → shop/cart-v1 10 0.1 3.6 49']);
 });
 
+test('a call fails as its latest requests do, whatever the average of five minutes is', () => {
+  const afterOutage = (from: number, to: number) => {
+    const failed = (s: number): number => Math.max(0, Math.min(s, to) - from);
+    const { calls } = known({
+      'istio/web': (s) =>
+        istioMetrics([
+          { ...call, requests: s - failed(s) },
+          { ...call, code: '503', requests: failed(s) },
+        ]),
+    });
+    return calls.map((each) => [
+      each.isFailing,
+      each.currentErrorShare,
+      each.hasFailed,
+      rounded(each.errorShare),
+    ]);
+  };
+  assert.deepEqual(afterOutage(280, 300), [[true, 1, true, 0.067]]);
+  assert.deepEqual(afterOutage(228, 278), [[false, 0, true, 0.17]]);
+});
+
 test('Istio: requests that reached no workload fail at the one behind the service, or else at the service', () => {
   const unreached = { from: 'web.shop', to: 'unknown.unknown', code: '503' };
   const { calls, counts } = known({

@@ -21,22 +21,19 @@ export interface Infrastructure extends CallGraph {
   readonly pods: readonly Pod[];
 }
 
-/** From this share of errors on, a call counts as failing. */
-const FAILING_SHARE = 0.05;
-
-/** Whether requests fail, or get no response at all. */
-export const isFailing = ({ requestsPerSecond, errorShare }: Call): boolean =>
-  errorShare === null ? (requestsPerSecond ?? 0) > 0 : errorShare >= FAILING_SHARE;
-
 /** Those with the fewest of their replicas come first, then unknown ones. */
 const workloadRank = ({ kind, desired, ready, isDegraded }: Workload): number => {
   if (isDegraded) return 2 - (ready ?? 0) / (desired ?? 1);
   return kind !== null && ready === null ? 0.5 : 0;
 };
 
-/** Failing calls first, then unknown ones, then the most frequent ones. */
-const callRank = (call: Call): number =>
-  isFailing(call) ? 2 + (call.errorShare ?? 1) : call.requestsPerSecond === null ? 1 : 0;
+/** Failing calls first, those of known callers before others; then unknown ones, and those that failed earlier. Self-calls last. */
+const callRank = ({ from, to, isFailing, hasFailed, currentErrorShare, requestsPerSecond }: Call): number => {
+  if (isFailing) return (from.id === '' ? 3 : 4) + (currentErrorShare ?? 1);
+  if (requestsPerSecond === null) return 2;
+  if (hasFailed) return 1;
+  return from.id === to.id ? -1 : 0;
+};
 
 /** The highest utilization. Unknown ones come first. */
 const load = ({ cpuShare, memoryShare, disk }: Host): number =>
@@ -141,7 +138,7 @@ export const partOf = (all: Infrastructure, selected: Selected, limit: number): 
     workloads: all.workloads.length,
     degraded: all.workloads.filter(({ isDegraded }) => isDegraded).length,
     calls: all.calls.length,
-    failing: all.calls.filter(isFailing).length,
+    failing: all.calls.filter(({ isFailing }) => isFailing).length,
     unknown:
       all.workloads.filter(({ kind, ready }) => kind !== null && ready === null).length +
       all.calls.filter(({ requestsPerSecond }) => requestsPerSecond === null).length,

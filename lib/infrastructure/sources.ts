@@ -28,6 +28,8 @@ export interface Source {
 export interface Growth {
   readonly labels: Labels;
   readonly increase: number;
+  /** The part of it in the last 15 seconds, or in the last interval of a counter that is scraped less often. */
+  readonly recent: number;
   readonly spanMs: Ms;
 }
 
@@ -39,26 +41,33 @@ export interface Sources {
   readonly failed: Source | null;
 }
 
+const RECENT_MS = 15_000;
+
 const FAILED = parsePromql('up == 0');
 
 const targetOf = (labels: Labels): string => `${labelOf(labels, 'job')}\u0000${labelOf(labels, 'instance')}`;
 
-const growthOf = ({ labels, samples }: FoundSeries): Growth => {
+const growthOf = ({ labels, samples }: FoundSeries, at: Ms): Growth => {
   const { points, stale } = samples instanceof SampleColumns ? samples : columnsOf(samples);
   const { instants, values } = points;
   let first = -1;
   let last = -1;
   let increase = 0;
+  let recent = 0;
   for (let i = 0; i < instants.length; i += 1) {
     if (stale.has(i)) continue;
     const value = values[i] ?? 0;
     const before = values[last] ?? value;
     // A counter that is lower than before was reset to 0 in between.
-    increase += value < before ? value : value - before;
+    const step = value < before ? value : value - before;
+    increase += step;
+    const time = instants[i] ?? 0;
+    const isLatest = i === instants.length - 1 && at - time < 2 * (time - (instants[last] ?? time));
+    if (at - time < RECENT_MS || isLatest) recent += step;
     if (first < 0) first = i;
     last = i;
   }
-  return { labels, increase, spanMs: (instants[last] ?? 0) - (instants[first] ?? 0) };
+  return { labels, increase, recent, spanMs: (instants[last] ?? 0) - (instants[first] ?? 0) };
 };
 
 const sourceOf = (samples: Samples, at: Ms, bounds: Partial<EvalOptions>, isOwn: Accepts): Source => ({
@@ -75,7 +84,7 @@ const sourceOf = (samples: Samples, at: Ms, bounds: Partial<EvalOptions>, isOwn:
   *growth(metric, accepts, fromMs) {
     const isWanted: Accepts = (labels) => accepts(labels) && isOwn(labels);
     for (const series of samples.named(metric, isWanted, at - fromMs, at))
-      yield series === null ? null : growthOf(series);
+      yield series === null ? null : growthOf(series, at);
   },
 });
 

@@ -7,7 +7,6 @@ import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 
-import { isFailing } from '../infrastructure.ts';
 import type { Selected } from '../infrastructure.ts';
 import { workloadId } from '../workloads.ts';
 import type { InfrastructureDto } from './schema.ts';
@@ -62,6 +61,6 @@ export const readInfrastructure = async (
       isReady,
       workload: workloadId(owner),
     })),
-    calls: calls.map((call) => ({ ...call, isFailing: isFailing(call) })),
+    calls: [...calls],
   };
 };

@@ -46,8 +46,12 @@ const CallSchema = z.object({
   errorShare: share,
   p50Ms: z.number().nullable(),
   p99Ms: z.number().nullable(),
-  /** Whether at least 5% of the requests fail, or none gets a response. */
+  /** The share of errors in the last 15 seconds, or between the last two scrapes if they are further apart. */
+  currentErrorShare: share,
+  /** Whether at least 5% of those latest requests fail, or none gets a response. */
   isFailing: z.boolean(),
+  /** The same for the last five minutes as a whole. */
+  hasFailed: z.boolean(),
 });
 export type CallDto = z.infer<typeof CallSchema>;
 

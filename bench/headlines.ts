@@ -100,7 +100,7 @@ const CASES: readonly Case[] = [
   {
     name: 'quorum-lost',
     inject: ({ leader, a, b }) => [leader, a, b].map((node) => ({ kind: 'kill', node })),
-    says: ({ a, b }) => new RegExp(`(?=.*${a})(?=.*${b}).*have been down since .*kv has lost quorum`, 's'),
+    says: ({ a, b }) => new RegExp(`(?=.*${a})(?=.*${b}).*kv has lost quorum.*have been down since`, 's'),
   },
 ];
 
@@ -132,7 +132,7 @@ try {
     await page.goto(product.url);
     const headline = page.getByTestId('verdict');
     await headline.filter({ hasText: 'healthy' }).waitFor();
-    const news = headline.or(page.getByTestId('monitor-isolated'));
+    const news = headline.or(page.getByTestId('lede')).or(page.getByTestId('monitor-isolated'));
     const said: string[] = [];
     const began = performance.now();
     for (const fault of inject(members)) {

@@ -63,7 +63,7 @@ try {
     const killed = first?.members.find(({ name, address }) => leading === name || leading.includes(address));
     if (first === undefined || killed === undefined) throw new Error(`no member is called ${leading}`);
     await first.kill(killed.name);
-    await page.getByTestId('verdict').filter({ hasText: leading }).waitFor();
+    await page.getByTestId('lede').filter({ hasText: leading }).waitFor();
     await capture('during');
 
     await first.restart(killed.name);

@@ -104,10 +104,10 @@ test('the top bar fits every width and the headline keeps its room, now and in t
   }
 });
 
-test('a headline never breaks the name of a node at its hyphen', async ({ page, sample }) => {
+test('the cause of an incident never breaks the name of a node at its hyphen', async ({ page, sample }) => {
   await openPage(page, `${sample.url}/incidents/1`);
-  await expect(page.getByTestId('verdict')).toContainText('o-1');
-  const broken = await page.getByTestId('verdict').evaluate((headline) => {
+  await expect(page.getByTestId('lede')).toContainText('o-1');
+  const broken = await page.getByTestId('lede').evaluate((headline) => {
     const texts = document.createTreeWalker(headline, NodeFilter.SHOW_TEXT);
     const name = document.createRange();
     for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
@@ -115,6 +115,7 @@ test('a headline never breaks the name of a node at its hyphen', async ({ page, 
       if (start < 0) continue;
       name.setStart(text, start);
       name.setEnd(text, start + 3);
+      break;
     }
     return Array.from({ length: 500 }, (_, i) => 200 + i).filter((width) => {
       headline.style.width = `${width}px`;

@@ -67,9 +67,8 @@ test('the headline names the silent rack, the legend counts every node, and the 
   page,
 }) => {
   await openPage(page, product.url);
-  await expect(page.getByTestId('verdict')).toHaveText(
-    /^Rack r07 is offline: all 25 nodes down since \d\d:\d\d:\d\d\.$/,
-  );
+  await expect(page.getByTestId('verdict')).toHaveText('Rack r07 is offline.');
+  await expect(page.locator('.lede')).toContainText(/^All 25 nodes have been down since \d\d:\d\d:\d\d/);
   await expect(page.locator('.lede')).toContainText(
     'The other 11 racks in edge are healthy. These nodes work independently; there is no quorum.',
   );
@@ -195,7 +194,7 @@ for (const [theme, lang, width] of [
   });
 
 test('nothing on the page shifts when the nodes load', async ({ page }) => {
-  // A font that arrives late moves text too, and so does the age of the canary when it gets another digit.
+  // A font that arrives late moves text too.
   await page.route('**/*.woff2', (route) => route.abort());
   await page.addInitScript(() => {
     const moved: string[] = [];
@@ -203,8 +202,7 @@ test('nothing on the page shifts when the nodes load', async ({ page }) => {
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries())
         for (const { node } of Reflect.get(entry, 'sources') as { node: Node | null }[])
-          if (node instanceof Element && node.matches('main *:not([data-testid="canary-age"])'))
-            moved.push(node.outerHTML.slice(0, 200));
+          if (node instanceof Element && node.matches('main *')) moved.push(node.outerHTML.slice(0, 200));
     }).observe({ type: 'layout-shift', buffered: true });
   });
   await openPage(page, product.url);
@@ -221,9 +219,7 @@ test('a past time still shows the rack as offline after it recovered', async ({ 
   await expect(legend(page, 'phi-4')).toHaveText('0');
   await expect.poll(() => pixelsOf(page, '--phi-4')).toBe(0);
   await openPage(page, `${product.url}/?at=${settledAt}`);
-  await expect(page.getByTestId('verdict')).toHaveText(
-    /^Rack r07 is offline: all 25 nodes down since \d\d:\d\d:\d\d\.$/,
-  );
+  await expect(page.getByTestId('verdict')).toHaveText('Rack r07 is offline.');
   await expect(legend(page, 'phi-4')).toHaveText('25');
   await expect(worstRows(page).first()).toHaveAttribute('data-node', /^e-07-/);
   await expect(worstRows(page).first()).toContainText(/\d\s(?:s|min)/);

@@ -42,7 +42,8 @@ test('a closed incident can be found by keyboard, and keeps its cause, its owner
   await page.keyboard.press('j');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/incidents\/1$/);
-  await expect(page.getByTestId('verdict')).toContainText('Resolved. Last status: o-1 has been down');
+  await expect(page.getByTestId('verdict')).toHaveText(/^orders (had an outage|was degraded)/);
+  await expect(page.getByTestId('lede')).toContainText('Resolved. Last status: o-1 has been down');
   await expect(page.getByTestId('lede')).toContainText('Everything recovered at');
   await expect(page.getByTestId('owner')).toHaveText('Ann');
   await expect(page.getByTestId('history')).toContainText('o-1 is down');
@@ -190,7 +191,8 @@ test.describe('when the leader is killed', () => {
     await link.click();
     await expect(page).toHaveURL(/\/incidents\/\d+$/);
     const id = page.url().split('/').at(-1) ?? '';
-    await expect(page.getByTestId('verdict')).toContainText(`${old} has been down since`);
+    await expect(page.getByTestId('verdict')).toHaveText('kv is degraded but working.');
+    await expect(page.getByTestId('lede')).toContainText(`${old} has been down since`);
     await expect(page.getByTestId('certainty')).toContainText('process crashed (certain)');
     await expect(page.getByTestId('hypothesis').first()).toContainText(`${old}: process crashed`);
     await expect(page.getByTestId('evidence')).toContainText(`${old} refuses connections`);
@@ -234,9 +236,7 @@ test.describe('when the leader is killed', () => {
     );
     await expect(alertRow(alerts, 'NodeDown')).toHaveCount(0);
     await expect(alerts.getByTestId('bands-table')).toContainText('NodeDown');
-    await expect(overview.getByTestId('verdict')).toContainText(
-      `Resolved. Last status: ${old} has been down`,
-    );
+    await expect(overview.getByTestId('lede')).toContainText(`Resolved. Last status: ${old} has been down`);
     await expect(overview.getByTestId('lede')).toContainText('Everything has recovered since');
   });
 });

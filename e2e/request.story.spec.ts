@@ -18,7 +18,7 @@ test('two clicks lead from the headline to a failed request, the hop where it fa
   await sample.fault({ kind: 'slow', node: 'web-2' });
   await sample.fault({ kind: 'kill', node: dead });
   const verdict = page.getByTestId('verdict');
-  await expect(verdict).toContainText(new RegExp(`^${dead} (is|has been) down`));
+  await expect(page.getByTestId('lede')).toContainText(new RegExp(`${dead} (is|has been) down`));
   await page
     .getByRole('link', { name: /^Incident \d+$/ })
     .first()

@@ -21,7 +21,7 @@ import { Evidence } from './evidence.tsx';
 import { Explanations, NextCheck } from './explanation.tsx';
 import { Impact } from './impact.tsx';
 import { IncidentAlerts } from './incident-alerts.tsx';
-import { IncidentLink, News } from './news.tsx';
+import { Cause, IncidentLink } from './news.tsx';
 import { Owner } from './owner.tsx';
 import { IncidentHistory } from './incident-history.tsx';
 
@@ -54,7 +54,10 @@ const Meaning = ({ incident }: { incident: IncidentPageDto }) => {
       ? concerned
           .map(({ verdict }) => verdict)
           .filter(({ level, sentence }) => level !== 'healthy' && !mentioned.has(sentence.code))
-          .map(({ sentence }) => write(sentence))
+          .flatMap(({ sentence, headline, detail }) =>
+            headline.text === incident.title.text ? (detail ?? []) : sentence,
+          )
+          .map(write)
       : []),
     ...(next === null ? [] : [write(next)]),
     ...(endedAt === null
@@ -73,13 +76,14 @@ const Meaning = ({ incident }: { incident: IncidentPageDto }) => {
   ];
   return (
     <p className="lede col-start-2 mt-1" data-testid="lede">
+      <Cause incident={incident} />{' '}
       {explanation !== null && (
-        <b className="text-ink" data-testid="certainty">
+        <span data-testid="certainty">
           {t(`incidents.${explanation.certainty}`, {
             cause: write(explanation.cause),
             share: Math.min(explanation.hypotheses[0]?.share ?? 0, 0.99),
           })}
-        </b>
+        </span>
       )}{' '}
       {sentences.join(between)}
       {partOf !== null && (
@@ -172,8 +176,8 @@ export const IncidentPage = ({ id }: { id: string }) => {
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead
           glyph={state === 'open' ? severity : incident.isUnmonitored ? 'unknown' : 'up'}
-          headline={<News incident={incident} />}
-          className="min-w-[min(100%,420px)] flex-1"
+          headline={incident.title.text}
+          className="min-w-[min(100%,620px)] flex-1"
         >
           <Meaning incident={incident} />
         </Lead>

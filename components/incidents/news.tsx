@@ -8,14 +8,18 @@ import type { IncidentDto } from '#lib/incidents/api/schema.ts';
  * What broke, as far as it is known. If the incident is over, the text says so first. One that was merged into another
  * isn't over.
  */
-export const News = ({
-  incident: { state, partOf, news, isUnmonitored },
+export const Cause = ({
+  incident: { state, partOf, title, news, isUnmonitored },
 }: {
-  incident: Pick<IncidentDto, 'state' | 'partOf' | 'news' | 'isUnmonitored'>;
+  incident: IncidentDto;
 }) => {
   const t = useTranslations();
   const write = useText();
-  const text = news.map(write).join(useBetween());
+  const between = useBetween();
+  const text = news
+    .filter(({ code }) => code !== title.code)
+    .map(write)
+    .join(between);
   return (
     <WholeNames
       text={
@@ -24,6 +28,22 @@ export const News = ({
           : t(isUnmonitored ? 'incidents.unmonitored' : 'incidents.resolved', { text })
       }
     />
+  );
+};
+
+/** An incident in a list: its consequence, then its cause in plain weight. */
+export const News = ({ incident }: { incident: IncidentDto }) => {
+  const { title, news } = incident;
+  // The news of a rack or zone begins with its title.
+  if ('place' in title.params && news[0]?.code.startsWith('verdict.place'))
+    return <Cause incident={incident} />;
+  return (
+    <>
+      <WholeNames text={title.text} />{' '}
+      <span className="font-normal text-ink-2">
+        <Cause incident={incident} />
+      </span>
+    </>
   );
 };
 

@@ -1,49 +1,30 @@
-import { useMemo } from 'react';
-
-import { useBetween, useText } from '#components/translations.tsx';
+import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import type { TextDto } from '#lib/http/schema.ts';
-
-type Verdict = ClusterRowDto['verdict'];
 
 interface VerdictText {
-  /** What broke, as far as it is known, and what the cluster can still do. */
+  /** The consequence, in one short sentence. */
   readonly sentence: string;
-  /** What to do or, if the cause is unknown, why the cluster isn't healthy. */
+  /** The cause, as far as it is known, and what to do. */
   readonly lede: string;
 }
 
-/** The texts about clusters, starting with what broke. */
+/** The texts about a cluster. */
 export const useVerdictTexts = (): {
-  readonly verdictText: (verdict: Verdict) => VerdictText;
-  /** Only what broke, and what to do. */
-  readonly newsText: (verdict: Verdict) => VerdictText;
-  /** What stands between two sentences. */
-  readonly between: string;
+  readonly verdictText: (verdict: ClusterRowDto['verdict']) => VerdictText;
 } => {
+  const t = useTranslations();
   const text = useText();
   const between = useBetween();
-  return useMemo(() => {
-    const joined = (texts: readonly (TextDto | null | undefined)[]): string =>
-      texts.flatMap((each) => (each == null ? [] : text(each))).join(between);
-    const newsText = ({ diagnosis }: Verdict): VerdictText => ({
-      sentence: joined(diagnosis?.news ?? []),
-      lede: joined([diagnosis?.next]),
-    });
-    return {
-      between,
-      newsText,
-      verdictText: (verdict) => {
-        const { sentence, why, diagnosis } = verdict;
-        const news = diagnosis?.news ?? [];
-        // A diagnosis that leaves clusters healthy doesn't say why this one isn't.
-        if (diagnosis !== null && !diagnosis.isQuiet)
-          return { ...newsText(verdict), sentence: joined([...news, sentence]) };
-        // That only the monitor can't reach a member is known long before its cause.
-        if (why?.code === 'why.withheld')
-          return { sentence: joined([why, ...news, sentence]), lede: joined([diagnosis?.next]) };
-        return { sentence: joined([...news, sentence]), lede: joined([why, diagnosis?.next]) };
-      },
-    };
-  }, [text, between]);
+  return {
+    verdictText: ({ level, headline, detail, why, diagnosis }) => ({
+      sentence:
+        level === 'healthy' && diagnosis !== null
+          ? t('headline.attention', { name: String(headline.params.name) })
+          : text(headline),
+      // A diagnosis that leaves clusters healthy doesn't say why this one isn't.
+      lede: [detail, diagnosis?.isQuiet === false ? null : why, ...(diagnosis?.news ?? []), diagnosis?.next]
+        .flatMap((each) => (each == null ? [] : text(each)))
+        .join(between),
+    }),
+  };
 };

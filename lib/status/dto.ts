@@ -1,4 +1,5 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
+import { consequenceOf, detailOf } from '#lib/consensus/consequence.ts';
 import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
@@ -122,6 +123,8 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     verdict: {
       level: status.level,
       sentence: textDto(status.sentence, lang),
+      headline: textDto(consequenceOf(status.sentence), lang),
+      detail: textOrNull(detailOf(status.sentence), lang),
       why: textOrNull(status.why, lang),
       since: iso(status.since),
       diagnosis: diagnosisDto(status, lang),

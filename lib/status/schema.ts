@@ -97,6 +97,10 @@ export const ClusterRowSchema = z.object({
   verdict: z.object({
     level,
     sentence: TextSchema,
+    /** Only the consequence, in a few words. */
+    headline: TextSchema,
+    /** What `headline` leaves out of `sentence`; null: at most the numbers in `quorum`. */
+    detail: TextSchema.nullable(),
     why: TextSchema.nullable(),
     since: instant,
     /** What failed, since when, why, and what to do. Null: nothing is wrong, or the cause isn't known yet. */

@@ -29,6 +29,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
 import { live } from './services.ts';
 import type { IncidentServices } from './services.ts';
+import { titleOf } from './title.ts';
 
 const INCIDENT_STATES = ['open', 'ending', 'closed'] as const;
 const MAX_HISTORY = 500;
@@ -52,7 +53,8 @@ const closedBy = async (engine: IncidentServices, at: Ms): Promise<ClosedInciden
 const stateOf = ({ closedAt, endedAt }: Shown): IncidentDto['state'] =>
   closedAt !== undefined ? 'closed' : endedAt === null ? 'open' : 'ending';
 
-const incidentDto = (incident: Shown, { clusters }: State, lang: Lang): IncidentDto => {
+const incidentDto = (incident: Shown, known: State, lang: Lang): IncidentDto => {
+  const { clusters } = known;
   const state = stateOf(incident);
   return {
     id: incident.id,
@@ -63,6 +65,7 @@ const incidentDto = (incident: Shown, { clusters }: State, lang: Lang): Incident
     isUnmonitored: incident.isUnmonitored,
     clusters: incident.clusters.map((id) => ({ id, name: clusters.get(id)?.status.name ?? id })),
     nodes: [...incident.nodes],
+    title: textDto(titleOf(incident, state === 'open', known), lang),
     news: incident.news.map((text) => textDto(text, lang)),
     next: incident.next === null || state !== 'open' ? null : textDto(incident.next, lang),
     correction: incident.correction === null ? null : textDto(incident.correction, lang),
@@ -81,8 +84,8 @@ export const INCIDENTS_QUERY = {
 };
 
 const matches = (incident: IncidentDto, status: readonly string[]): boolean => {
-  const { id, news, correction, owner, clusters, nodes } = incident;
-  const text = [`#${id}`, id, owner, correction?.text, ...news.map((each) => each.text), ...nodes]
+  const { id, title, news, correction, owner, clusters, nodes } = incident;
+  const text = [`#${id}`, id, owner, title.text, correction?.text, ...news.map((each) => each.text), ...nodes]
     .concat(clusters.flatMap((cluster) => [cluster.id, cluster.name]))
     .join('\n')
     .toLowerCase();

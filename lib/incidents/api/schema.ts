@@ -20,6 +20,8 @@ export const IncidentSchema = z.object({
   clusters: z.array(z.object({ id: z.string(), name: z.string() })),
   /** All nodes that were down or suspect during the incident. */
   nodes: z.array(z.string()),
+  /** The consequence, in one short sentence. */
+  title: TextSchema,
   /** What failed, as far as it is known. Each sentence can be read on its own. */
   news: z.array(TextSchema),
   /** The recommended next step. */

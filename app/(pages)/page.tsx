@@ -1,5 +1,5 @@
 import { Overview } from '#components/overview/overview.tsx';
-import { FirstStart } from '#components/start/first-start.tsx';
+import { FirstStart } from '#components/start/lazy-first-start.ts';
 import { systemNames } from '#lib/pages/forms.ts';
 import { readFirst, readFirstServices, readPreferences } from '#lib/pages/page.ts';
 

@@ -15,7 +15,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
-import { EventSchema } from '#lib/events/api/schema.ts';
+import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 
 const GLYPHS: Readonly<Partial<Record<EventDto['kind'], GlyphName>>> = {
@@ -52,7 +52,7 @@ const DETAIL: ReadonlySet<EventDto['kind']> = new Set([
   'incident.changed',
 ]);
 
-const NOTABLE = EventSchema.shape.kind.options.filter((kind) => !DETAIL.has(kind));
+const NOTABLE = EVENT_KINDS.filter((kind) => !DETAIL.has(kind));
 
 const FOLD_FROM = 4;
 

@@ -10,8 +10,7 @@ import { CopyButton } from '#components/shell/copy-button.tsx';
 import { WatchAddress } from '#components/settings/add-address.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
-import { localeOf } from '#lib/messages/lang.ts';
+import { useTranslations } from '#components/translations.tsx';
 import { request } from '#lib/view/client/http.ts';
 import { bytesText } from '#lib/view/format/number.ts';
 import { STARTER_CONFIG } from '#lib/view/format/starter-config.ts';
@@ -113,7 +112,6 @@ const Readiness = () => {
  */
 export const FirstStart = ({ systems }: { systems: readonly string[] }) => {
   const t = useTranslations();
-  const lang = useLang();
   const router = useRouter();
   const { isEditor } = useRights();
   if (!isEditor) return <h1 className="verdict">{t('accounts.nothing-to-read')}</h1>;
@@ -122,14 +120,18 @@ export const FirstStart = ({ systems }: { systems: readonly string[] }) => {
       <h1 className="verdict">{t('ui.start.verdict')}</h1>
       <p className="lede mt-1">{t('ui.start.lede')}</p>
       <div className="mt-8 grid border-y border-line-2 max-md:divide-y md:grid-cols-3 md:divide-x divide-line-2">
-        <Door
-          icon={Link2}
-          title={t('ui.watch.title')}
-          text={t('ui.watch.text', {
-            systems: new Intl.ListFormat(localeOf(lang), { type: 'disjunction' }).format(systems),
-          })}
-        >
+        <Door icon={Link2} title={t('ui.watch.title')} text={t('ui.watch.text')}>
           <WatchAddress focus onAdded={() => router.refresh()} />
+          <details className="border-t border-line pt-3">
+            <summary className="cursor-pointer">{t('ui.start.systems', { count: systems.length })}</summary>
+            <ul className="mt-2 columns-2 text-ink-2">
+              {systems
+                .toSorted((a, b) => a.localeCompare(b, 'en'))
+                .map((name) => (
+                  <li key={name}>{name}</li>
+                ))}
+            </ul>
+          </details>
         </Door>
         <PrometheusDoor />
         <SampleDoor />

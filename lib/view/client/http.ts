@@ -1,4 +1,3 @@
-import { ProblemSchema } from '#lib/http/schema.ts';
 import type { ProblemDto } from '#lib/http/schema.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 
@@ -23,9 +22,18 @@ const logIn = (): void => {
   location.assign(withBasePath(`/login?to=${encodeURIComponent(withoutBasePath(pathname + search))}`));
 };
 
+/** A proxy in between may answer with other JSON. Checked without the schema, whose library every page would load. */
+const isProblem = (body: unknown): body is ProblemDto =>
+  typeof body === 'object' &&
+  body !== null &&
+  'code' in body &&
+  typeof body.code === 'string' &&
+  'message' in body &&
+  typeof body.message === 'string';
+
 const problemOf = async (response: Response): Promise<ApiError> => {
   const body: unknown = await response.json().catch(() => null);
-  const problem = ProblemSchema.safeParse(body).data ?? null;
+  const problem = isProblem(body) ? body : null;
   if (problem?.code === 'login-needed') logIn();
   return new ApiError(response.status, problem, problem?.message ?? `${response.url}: ${response.status}`);
 };

@@ -1,4 +1,3 @@
-import { StreamDeltaSchema, StreamSnapshotSchema } from '#lib/status/schema.ts';
 import type {
   ClusterRowDto,
   NodeRowDto,
@@ -6,7 +5,6 @@ import type {
   StreamDelta,
   StreamSnapshot,
 } from '#lib/status/schema.ts';
-import { EventSchema } from '#lib/events/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
@@ -119,12 +117,6 @@ const HERE_MS = 60_000;
 /** Same as the server's `Retry-After`, which EventSource doesn't expose. */
 const REFUSED_RETRY_MS = 10_000;
 
-/** Frames come from a server of the same version, so they are validated only in development. */
-const parse = <T>(text: string, check: (value: unknown) => T): T => {
-  const value: unknown = JSON.parse(text);
-  return process.env.NODE_ENV === 'development' ? check(value) : (value as T); // same build on both ends
-};
-
 let snapshot: Snapshot = emptySnapshot;
 let close: (() => void) | null = null;
 let openedFor: Lang | null = null;
@@ -139,30 +131,9 @@ const take = ({ kind, data = '' }: Frame): void => {
   const now = Date.now();
   if (kind === 'lost') set({ ...snapshot, connected: false });
   else if (kind === 'rejected') set({ ...snapshot, connected: false, rejected: true });
-  else if (kind === 'snapshot')
-    set(
-      applySnapshot(
-        snapshot,
-        parse<StreamSnapshot>(data, (value) => StreamSnapshotSchema.parse(value)),
-        now,
-      ),
-    );
-  else if (kind === 'delta')
-    set(
-      applyDelta(
-        snapshot,
-        parse<StreamDelta>(data, (value) => StreamDeltaSchema.parse(value)),
-        now,
-      ),
-    );
-  else if (kind === 'events')
-    set(
-      applyEvents(
-        snapshot,
-        parse<EventDto[]>(data, (value) => EventSchema.array().parse(value)),
-        now,
-      ),
-    );
+  else if (kind === 'snapshot') set(applySnapshot(snapshot, JSON.parse(data) as StreamSnapshot, now)); // same build on both ends
+  else if (kind === 'delta') set(applyDelta(snapshot, JSON.parse(data) as StreamDelta, now)); // likewise
+  else if (kind === 'events') set(applyEvents(snapshot, JSON.parse(data) as EventDto[], now)); // likewise
 };
 
 /** Joins the stream that all tabs share. Without shared workers, this tab opens its own. */

@@ -38,8 +38,8 @@ export const Lead = ({
   className?: string;
   children?: React.ReactNode;
 }) => (
-  <div className={`grid grid-cols-[26px_1fr] items-start gap-x-1.5 ${className}`}>
-    <span className="pt-1.5">
+  <div className={`grid grid-cols-[26px_minmax(0,1fr)] items-start gap-x-1.5 ${className}`}>
+    <span className="pt-1.5 max-[720px]:pt-0.5">
       <Glyph name={glyph} size={20} />
     </span>
     <Headline>{headline}</Headline>

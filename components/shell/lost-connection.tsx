@@ -1,3 +1,5 @@
+import { useState } from 'react';
+
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
 
@@ -7,13 +9,19 @@ import { StoppedProvider, useClock, useStoppedAt } from './use-now.ts';
 
 /** Frames arrive every two seconds, even if nothing changes. */
 const MAX_QUIET_MS = 5000;
+/** The first frame holds every node, and competes with the rest of the page for the network. */
+const MAX_CONNECTING_MS = 15_000;
 
 /** When the last live frame arrived, if frames have stopped; otherwise null. Always null for past times. */
 const useLostAt = (): number | null => {
   const clock = useClock();
   const { isPast } = useInstant();
   const { receivedAt } = useSnapshot();
-  if (isPast || clock === 0) return null;
+  const isLive = !isPast && clock !== 0;
+  const [liveSince, setLiveSince] = useState<number | null>(null);
+  if (isLive !== (liveSince !== null)) setLiveSince(isLive ? clock : null);
+  if (!isLive || liveSince === null) return null;
+  if (receivedAt < liveSince && clock - liveSince <= MAX_CONNECTING_MS) return null;
   const lastAt = receivedAt === 0 ? performance.timeOrigin : receivedAt;
   return clock - lastAt > MAX_QUIET_MS ? lastAt : null;
 };

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { usePathname } from 'next/navigation';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 
 import { useTranslations } from '#components/translations.tsx';
 
@@ -28,7 +28,7 @@ const More = ({ path }: { path: string }) => {
         onClick={() => setOpen(true)}
       >
         <Ellipsis size={17} strokeWidth={1.5} aria-hidden="true" />
-        <span className="tab phone">{t('ui.more')}</span>
+        <span className="tab">{t('ui.more')}</span>
       </button>
       <Overlay open={open} onClose={() => setOpen(false)} title={t('ui.more')} shape="pop">
         <ul className="mb-2">
@@ -61,7 +61,7 @@ export const Rail = () => {
   const firing = counts === null ? 0 : counts.critical + counts.warning;
   return (
     <nav className="rail" aria-label={t('ui.pages')}>
-      <span className="logo mb-1 grid h-9 w-9 place-items-center" aria-hidden="true">
+      <span className="logo" aria-hidden="true">
         <svg width="22" height="22" viewBox="0 0 22 22" fill="currentColor">
           <circle cx="11" cy="3.5" r="2.4" />
           <circle cx="18.2" cy="8.8" r="2.4" />
@@ -69,25 +69,31 @@ export const Rail = () => {
           <circle cx="6.6" cy="17.4" r="2" opacity=".45" />
           <circle cx="3.8" cy="8.8" r="2" opacity=".45" />
         </svg>
+        <b>Quorate</b>
       </span>
-      {PAGES.map(({ href, code, icon: Icon, onPhone }, i) => (
-        <Link
-          key={href}
-          href={href}
-          title={t(code)}
-          aria-label={href === '/alerts' && firing > 0 ? t('alerts.badge', { count: firing }) : t(code)}
-          aria-current={isCurrent(href, path) ? 'page' : undefined}
-          className={`${onPhone ? '' : 'wide'} ${i === PAGES.length - 1 ? 'last' : ''}`}
-        >
-          <Icon size={17} strokeWidth={1.5} aria-hidden="true" />
-          <span className="tab phone">{t(code)}</span>
-          {href === '/alerts' && firing > 0 && (
-            <span
-              className={counts?.critical === 0 ? 'badge' : 'badge critical'}
-              data-count={firing > 99 ? '99+' : firing}
-            />
+      {PAGES.map(({ href, code, icon: Icon, onPhone, group }, i) => (
+        <Fragment key={href}>
+          {group !== null && group !== PAGES[i - 1]?.group && (
+            <span className="section wide">
+              <span>{t(`ui.nav.${group}`)}</span>
+            </span>
           )}
-        </Link>
+          <Link
+            href={href}
+            aria-label={href === '/alerts' && firing > 0 ? t('alerts.badge', { count: firing }) : t(code)}
+            aria-current={isCurrent(href, path) ? 'page' : undefined}
+            className={`${onPhone ? '' : 'wide'} ${i === PAGES.length - 1 ? 'last' : ''}`}
+          >
+            <Icon size={17} strokeWidth={1.5} aria-hidden="true" />
+            <span className="tab">{t(code)}</span>
+            {href === '/alerts' && firing > 0 && (
+              <span
+                className={counts?.critical === 0 ? 'badge' : 'badge critical'}
+                data-count={firing > 99 ? '99+' : firing}
+              />
+            )}
+          </Link>
+        </Fragment>
       ))}
       <More path={path} />
     </nav>

@@ -1,5 +1,6 @@
 'use client';
 
+import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
@@ -7,7 +8,6 @@ import { toast, Toaster } from 'sonner';
 import { RightsNote } from '#components/accounts/rights-note.tsx';
 import { useRights } from '#components/accounts/rights.tsx';
 import { Maintenance } from '#components/alerts/maintenance.tsx';
-import { FaultDrawer } from '#components/faults/fault-drawer.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
@@ -32,6 +32,10 @@ import { isTyping } from './typing.ts';
 import { mayLeave } from './unsaved.ts';
 import { useStoppedAt } from './use-now.ts';
 import { useWall } from './use-wall.ts';
+
+const FaultDrawer = dynamic(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer, {
+  ssr: false,
+});
 
 const GO = {
   o: '/',
@@ -190,7 +194,7 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         {!isWall && <RightsNote />}
         {children}
       </main>
-      <FaultDrawer open={open === 'faults' && !isPast && isEditor} onClose={() => setOpen(null)} />
+      {open === 'faults' && !isPast && isEditor && <FaultDrawer open onClose={() => setOpen(null)} />}
       <Palette
         open={open === 'palette'}
         onClose={() => setOpen(null)}

@@ -14,7 +14,7 @@ import { useSnapshot } from './live.ts';
 import { LostBand } from './lost-connection.tsx';
 import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
 import { mayLeave } from './unsaved.ts';
-import { useClock } from './use-now.ts';
+import { useClock, useStoppedAt } from './use-now.ts';
 
 const STALE_MS = 10_000;
 
@@ -27,6 +27,7 @@ const SnapshotAge = () => {
   const t = useTranslations();
   const lang = useLang();
   const now = useClock();
+  const isLost = useStoppedAt() !== null;
   const { isPast } = useInstant();
   const { connected, rejected, receivedAt, at } = useSnapshot();
   if (isPast && now !== 0) {
@@ -53,7 +54,7 @@ const SnapshotAge = () => {
       </span>
     );
   if (now === 0 || receivedAt === 0 || at === null)
-    return <span className="text-ink-3">{t('ui.connecting')}</span>;
+    return isLost ? null : <span className="text-ink-3">{t('ui.connecting')}</span>;
   const ageMs = Math.max(0, now - receivedAt);
   const isStale = ageMs > STALE_MS || (!connected && ageMs > 3000);
   return (
@@ -83,7 +84,7 @@ const ClusterPicker = () => {
     id === '' ? '/' : consensusOf === '' ? topologyHref(id) : clusterHref(id);
   return (
     <select
-      className="select min-w-0"
+      className="select max-w-52 min-w-0"
       aria-label={t('ui.pick-cluster')}
       value={consensusOf === '' ? (path === '/topology' ? named : '') : consensusOf}
       onChange={(event) => {
@@ -140,11 +141,6 @@ export const Strip = ({
       {time}
       <span className="flex-1" />
       <SnapshotAge />
-      {status !== null && !isPast && status.scrapers.total > 0 && (
-        <span className="text-ink-3 max-xl:hidden">
-          {t('ui.scraped-count', { count: status.scrapers.total })}
-        </span>
-      )}
       <Button onClick={onSearch}>
         <Search size={14} strokeWidth={1.5} aria-hidden="true" />
         <span className="sr-only">{t('palette.title')}</span>

@@ -69,7 +69,7 @@ export const FleetSection = ({
           <FleetLegend counts={counts} colouring={colouring} limit={limit} />
         </div>
       </div>
-      <div className="grid gap-x-9 gap-y-6 min-[1180px]:grid-cols-[minmax(0,1fr)_336px]">
+      <div className="grid gap-x-6 gap-y-6 min-[1180px]:grid-cols-[minmax(0,1fr)_384px]">
         <div className="min-h-[640px] min-w-0">
           {!isKnown ? (
             <div className="skeleton h-[640px]" aria-label={t('ui.loading')} />

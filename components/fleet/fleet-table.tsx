@@ -22,7 +22,7 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
       <td>
         <StateMark state={node.state} />
       </td>
-      <td>
+      <td className="wrap">
         <Link href={nodeHref(node.id)} prefetch={false} className="font-strong after:absolute after:inset-0">
           {node.name}
         </Link>
@@ -30,7 +30,9 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
       </td>
       <td>
         <span className="flex items-center gap-2">
-          <PhiBar node={node} />
+          <span className="wide">
+            <PhiBar node={node} />
+          </span>
           <b>{phiText(node.phi)}</b>
         </span>
       </td>

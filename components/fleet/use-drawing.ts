@@ -1,8 +1,9 @@
-import { useCallback } from 'react';
+import { useCallback, useMemo } from 'react';
 
 import type { Paint } from '#components/charts/use-canvas.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { NodeRowDto } from '#lib/status/schema.ts';
+import { shortNames } from '#lib/view/format/short-names.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { hexagonAppearances } from '#lib/view/topology/hexagon-appearance.ts';
 import type { Caption, Honeycomb } from '#lib/view/topology/honeycomb.ts';
@@ -15,6 +16,8 @@ import { useKept } from './use-kept.ts';
 
 /** The number of abnormal nodes from which a place's name is emphasized. */
 const LOUD_FROM = 3;
+/** A wide character of a caption, in pixels. */
+const CHAR_WIDTH = 7;
 
 /**
  * Returns a function that draws the map. It changes only if the map would look different, so that updates of the nodes
@@ -55,16 +58,27 @@ export const useDrawing = (
   );
   const loud = useKept(highlighted, highlighted.join('\n'));
   const ringed = useKept(marked, marked.join('\n'));
+  const captions = useMemo(() => {
+    const texts = honeycomb.captions.map(({ text }) => text);
+    const widths = new Set(honeycomb.captions.map(({ width }) => width));
+    const suffix = kind === 'run' ? 2 : 0;
+    return new Map(
+      [...widths].map((width) => [
+        width,
+        shortNames(texts, Math.max(5, Math.floor(width / CHAR_WIDTH) - suffix)),
+      ]),
+    );
+  }, [honeycomb, kind]);
 
   return useCallback(
     (context: CanvasRenderingContext2D, paint: Paint): void =>
       drawHoneycomb(context, paint, honeycomb, {
         appearances,
         zones,
-        captionText: (caption: Caption) => placeName(caption.text),
+        captionText: ({ text, width }: Caption) => placeName(captions.get(width)?.get(text) ?? text),
         loud: new Set(loud),
         ringed,
       }),
-    [honeycomb, appearances, loud, placeName, ringed, zones],
+    [honeycomb, appearances, captions, loud, placeName, ringed, zones],
   );
 };

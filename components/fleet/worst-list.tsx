@@ -2,6 +2,7 @@ import { memo, useMemo } from 'react';
 
 import { Glyph, STATE_INK } from '#components/marks/glyphs.tsx';
 import { PhiBar } from '#components/marks/phi-bar.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
@@ -31,13 +32,15 @@ export const Silent = ({ node }: { node: NodeRowDto }) => {
 
 interface RowProps {
   readonly node: NodeRowDto;
+  readonly names: ReadonlyMap<string, string>;
+  readonly places: ReadonlyMap<string, string>;
   /** Null: there is no such column. */
   readonly place: string | null;
   readonly isSelected: boolean;
   readonly onPoint: (node: string | null) => void;
 }
 
-const Row = memo(({ node, place, isSelected, onPoint }: RowProps) => (
+const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps) => (
   <tr
     className={`pick relative h-7 max-[720px]:h-11 ${isSelected ? 'picked' : ''}`}
     data-node={node.id}
@@ -50,22 +53,26 @@ const Row = memo(({ node, place, isSelected, onPoint }: RowProps) => (
         <Link
           href={nodeHref(node.id)}
           prefetch={false}
-          className="truncate font-mono text-12 font-normal after:absolute after:inset-0"
+          className="text-12 whitespace-normal wrap-anywhere font-normal after:absolute after:inset-0"
           onFocus={() => onPoint(node.id)}
           onBlur={() => onPoint(null)}
         >
-          {node.name}
+          <ShortName name={node.name} among={names} />
         </Link>
       </span>
     </td>
-    {place !== null && <td className="max-w-0 truncate text-ink-3">{place}</td>}
+    {place !== null && (
+      <td className="wrap text-12 text-ink-3">
+        <ShortName name={place} among={places} />
+      </td>
+    )}
     <td>
       <span className="flex items-center gap-2">
-        <PhiBar node={node} />
+        <PhiBar node={node} width={32} />
         <span>{phiText(node.phi)}</span>
       </span>
     </td>
-    <td className="num">
+    <td className="num text-12">
       <Silent node={node} />
     </td>
   </tr>
@@ -102,6 +109,14 @@ export const WorstList = ({
       ),
     [fleet],
   );
+  const names = useShortNames(
+    Array.from(members.values(), ({ name }) => name),
+    15,
+  );
+  const places = useShortNames(
+    fleet.zones.flatMap((zone) => zone.places.map(({ name }) => name)),
+    6,
+  );
   // A run is named after its first node, which would only take room from the names.
   const hasPlaces = fleet.kind !== 'run';
   return (
@@ -109,15 +124,16 @@ export const WorstList = ({
       <div className="head">
         <h2 id="worst-first">{t('fleet.worst')}</h2>
         <span className="note">
-          {t('fleet.some', { from: Math.min(1, rows.length), to: rows.length, count: members.size })}
+          {members.size > 0 &&
+            t('fleet.some', { from: Math.min(1, rows.length), to: rows.length, count: members.size })}
         </span>
       </div>
       <table className="grid-table table-fixed" data-testid="worst" ref={table}>
         <colgroup>
           <col />
           {hasPlaces && <col className="w-13" />}
-          <col className="w-25" />
-          <col className="w-18" />
+          <col className="w-20" />
+          <col className="w-20" />
         </colgroup>
         <thead>
           <tr>
@@ -125,8 +141,10 @@ export const WorstList = ({
               {t('ui.node')}
             </th>
             {hasPlaces && <th scope="col">{t(`fleet.${fleet.kind}`)}</th>}
-            <th scope="col">{t('fleet.phi-down', { limit: limit === null ? 'Φ*' : phiText(limit) })}</th>
-            <th scope="col" className="num">
+            <th scope="col" className="pr-0">
+              {t('fleet.phi-down', { limit: limit === null ? 'Φ*' : phiText(limit) })}
+            </th>
+            <th scope="col" className="num whitespace-normal">
               {t('ui.silent')}
             </th>
           </tr>
@@ -136,6 +154,8 @@ export const WorstList = ({
             <Row
               key={node.id}
               node={node}
+              names={names}
+              places={places}
               place={hasPlaces ? (placeOf.get(node.id) ?? '') : null}
               isSelected={node.id === selected}
               onPoint={onPoint}

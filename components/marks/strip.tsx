@@ -9,21 +9,21 @@ export const LEVEL_SHAPES: Readonly<Record<Level, { readonly height: number; rea
   lost: { height: 18, fill: 'var(--st-down)' },
 };
 
-/** A cluster's level over six hours. Gaps are missing observations. */
+/** A cluster's level over a range. Gaps are missing observations. */
 export const LevelStrip = ({
   segments,
   until,
+  spanMs,
   label,
-  width = 154,
+  width,
 }: {
   segments: readonly { readonly from: string; readonly to: string; readonly level: Level }[];
-  until: string;
+  until: number;
+  spanMs: number;
   label: string;
-  width?: number;
+  width: number;
 }) => {
-  const end = Date.parse(until);
-  const start = end - 6 * 3_600_000;
-  const x = (iso: string): number => (width * Math.max(0, Date.parse(iso) - start)) / (end - start);
+  const x = (iso: string): number => width * Math.max(0, 1 - (until - Date.parse(iso)) / spanMs);
   return (
     <svg
       viewBox={`0 0 ${width} 18`}

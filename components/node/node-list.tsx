@@ -76,7 +76,7 @@ export const NodeList = () => {
         columns={[
           'ui.state',
           'ui.node',
-          ['ui.suspicion', 'num'],
+          ['ui.suspicion', 'wide num'],
           ['ui.cluster', 'wide'],
           ['ui.place', 'wide'],
           ['ui.since', 'num'],
@@ -87,17 +87,17 @@ export const NodeList = () => {
             <td>
               <StateMark state={node.state} />
             </td>
-            <td>
-              <Link href={nodeHref(node.id)} className="font-strong">
+            <td className="wrap">
+              <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">
                 {node.name}
               </Link>
               <Flags flags={node.flags} />
             </td>
-            <td className="num">
+            <td className="wide num">
               <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
             </td>
-            <td className="wide">{node.clusters.map((cluster) => cluster.id).join(', ')}</td>
-            <td className="wide text-ink-2">
+            <td className="wide wrap text-ink-2">{node.clusters.map((cluster) => cluster.id).join(', ')}</td>
+            <td className="wide wrap text-ink-2">
               {[node.labels.zone, node.labels.rack, hostName(node)].filter(Boolean).join(', ')}
             </td>
             <td className="num text-ink-2">{since(node.since)}</td>

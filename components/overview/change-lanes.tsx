@@ -14,9 +14,10 @@ import type { MessageCode } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const LEFT = 110;
-const ROW = 38;
-const BASE = 28;
+const ROW = 28;
+const BASE = 23;
 const ROWS = ['ui.leaders', 'ui.nodes', 'alerts.title', 'ui.faults-notes'] as const;
+const HEIGHT = ROW * ROWS.length + 24;
 const BARS = [
   { row: 1, kind: 'state' },
   { row: 2, kind: 'alert' },
@@ -72,16 +73,16 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
     events[0]?.id,
   );
   if (error !== undefined && log === undefined) return <p className="text-down-ink">{error.message}</p>;
-  if (log === undefined || now === 0) return <div className="skeleton" style={{ height: ROW * 4 }} />;
+  if (log === undefined || now === 0) return <div className="skeleton" style={{ height: HEIGHT }} />;
   const bottom = ROW * ROWS.length;
   const scale = timeScale(now - spanMs, now, LEFT, Math.max(LEFT + 1, width - 1));
   const isLeader = ({ kind }: EventDto): boolean => kind === 'leader.elected';
   return (
-    <div ref={box} className="w-full min-w-0">
+    <div ref={box} className="w-full min-w-0" style={{ height: HEIGHT }}>
       {width > LEFT && (
         <svg
           width={width}
-          height={bottom + 24}
+          height={HEIGHT}
           className="block"
           role="img"
           aria-label={t('ui.what-changed')}
@@ -90,7 +91,7 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
           <TimeAxis scale={scale} top={0} bottom={bottom} />
           {ROWS.map((code, row) => (
             <g key={code}>
-              <text x="0" y={row * ROW + 24} fontSize="12" fill="var(--ink-2)">
+              <text x="0" y={row * ROW + 18} fontSize="12" fill="var(--ink-2)">
                 {t(code)}
               </text>
               <path d={`M0 ${(row + 1) * ROW - 0.5}H${width}`} stroke="var(--line)" />
@@ -105,7 +106,7 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
                 base={row * ROW + BASE}
               />
               {kind === 'alert' && log.timeline.hasTooManyAlerts && (
-                <text x={LEFT} y={row * ROW + 24} fontSize="12" fill="var(--ink-3)">
+                <text x={LEFT} y={row * ROW + 18} fontSize="12" fill="var(--ink-3)">
                   {t('alerts.too-many-drawn')}
                 </text>
               )}

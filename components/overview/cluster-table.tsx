@@ -1,3 +1,8 @@
+import { useState } from 'react';
+
+import type { Log } from '#components/charts/use-event-log.ts';
+import { Button } from '#components/marks/button.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { AlertCount } from '#components/alerts/marks.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
@@ -9,28 +14,45 @@ import { Table } from '#components/marks/table.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { LevelMark, StateCount } from '#components/marks/state.tsx';
-import { LevelStrip } from '#components/marks/strip.tsx';
 import { clusterHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
-import { useSnapshot } from '#components/shell/live.ts';
-import { useNow } from '#components/shell/use-now.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
+import { STATES_WORST_FIRST } from './counts.tsx';
+import { LevelHistory, useLevelLog } from './level-history.tsx';
+
+/** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */
+const SHOWN = 8;
+
+interface RowProps {
+  readonly cluster: ClusterRowDto;
+  /** The short names of all voters and leaders. */
+  readonly names: ReadonlyMap<string, string>;
+  readonly log: Log | undefined;
+  /** Whether the headline is about this cluster. */
+  readonly isFirst: boolean;
+}
+
+const hasNews = ({ verdict }: ClusterRowDto): boolean =>
+  verdict.level !== 'healthy' || verdict.diagnosis !== null;
+
 /** The page with the cluster's leader, or with its nodes if it needs no leader. */
 const pageOf = ({ id, leader }: ClusterRowDto): string =>
   leader === null ? topologyHref(id) : clusterHref(id);
 
-const Leader = ({ cluster }: { cluster: ClusterRowDto }) => {
+const Leader = ({ cluster, names }: Pick<RowProps, 'cluster' | 'names'>) => {
   const { since } = useTimes();
   const { leader } = cluster;
   if (leader?.state !== 'one' || leader.node === null) return <NoLeader leader={leader} />;
   return (
-    <span className="flex items-center gap-1.5">
+    <span className="flex flex-wrap items-center gap-x-1.5">
       <Glyph name="leader" />
-      <Link href={nodeHref(leader.node)}>{leader.node}</Link>
+      <Link href={nodeHref(leader.node)}>
+        <ShortName name={leader.node} among={names} />
+      </Link>
       {leader.term !== null && (
         <span className="text-12 text-ink-3">
           <TermText term={leader.term} />
@@ -43,74 +65,62 @@ const Leader = ({ cluster }: { cluster: ClusterRowDto }) => {
   );
 };
 
-/** The member closest to its down limit, with its φ. For one that is down, how long it has been silent says more. */
-const Suspicion = ({ cluster, isWide }: { cluster: ClusterRowDto; isWide: boolean }) => {
+/** The φ of the member that is closest to being marked down, while it is suspect. */
+const Suspicion = ({
+  cluster: {
+    summary: { mostSuspect, nodes },
+  },
+}: {
+  cluster: ClusterRowDto;
+}) => {
   const t = useTranslations();
-  const now = useNow();
-  const { nodes } = useSnapshot();
-  const { mostSuspect } = cluster.summary;
-  if (mostSuspect === null) return <span className="text-ink-3">?</span>;
-  const node = nodes.get(mostSuspect.node);
-  const name = <span className={`truncate ${isWide ? 'w-48' : 'w-16'}`}>{mostSuspect.node}</span>;
-  if (node?.state === 'down' && node.silentSince !== null && now !== 0)
-    return (
-      <span className="flex items-center gap-2.5">
-        {name}
-        <span className="text-12 text-down-ink">
-          {t(node.failure === undefined ? 'ui.silent-for' : 'ui.failing-for', {
-            silentMs: Math.max(0, now - Date.parse(node.silentSince)),
-          })}
-        </span>
-      </span>
-    );
+  if (mostSuspect === null || nodes.suspect === 0 || nodes.down > 0) return null;
   return (
-    <span className="flex items-center gap-2.5">
-      {name}
+    <span className="float-right ml-4 flex items-center gap-2">
+      {mostSuspect.node}
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
-      <span>
-        <b className={mostSuspect.phi >= 3 ? 'text-suspect-ink' : ''}>{phiText(mostSuspect.phi)}</b>{' '}
-        <span className="text-ink-3">/ {phiText(mostSuspect.downLimit)}</span>
-      </span>
+      <b className="text-suspect-ink">φ {phiText(mostSuspect.phi)}</b> / {phiText(mostSuspect.downLimit)}
     </span>
   );
 };
 
-/** Why the cluster isn't healthy. `why` doesn't cover a silent failure domain, which the sentence already names. */
-const Why = ({ cluster }: { cluster: ClusterRowDto }) => {
+/** Why the cluster isn't healthy. The first one's cause is below the headline, so it gets its whole verdict instead. */
+const Why = ({ cluster, isFirst }: Pick<RowProps, 'cluster' | 'isFirst'>) => {
   const text = useText();
   const incident = openIncidentOf(useIncidents(), cluster.id);
-  const { why, sentence, diagnosis } = cluster.verdict;
+  const { why, sentence, detail, diagnosis } = cluster.verdict;
+  if (isFirst) return text(sentence);
+  const causes = diagnosis?.news ?? (why === null ? [] : [why]);
   return (
     <>
-      {diagnosis === null
-        ? text('place' in sentence.params ? sentence : (why ?? sentence))
-        : diagnosis.news.map(text).join(' ')}{' '}
+      {(detail !== null || causes.length === 0 ? [sentence, ...causes] : causes).map(text).join(' ')}{' '}
       {incident !== undefined && <IncidentLink id={incident.id} />}
     </>
   );
 };
 
-const Row = ({ cluster, hasConsensus }: { cluster: ClusterRowDto; hasConsensus: boolean }) => {
+const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
-  const hasWhy = verdict.level !== 'healthy';
+  const hasWhy = hasNews(cluster);
+  const firing = (['critical', 'warning'] as const).filter((word) => summary.firing[word] > 0);
   return (
     <>
       <tr className={hasWhy ? 'has-why' : ''} data-cluster={cluster.id}>
         <td>
           <LevelMark level={verdict.level} />
         </td>
-        <td>
-          <Link href={pageOf(cluster)} className="font-head">
+        <td className="wrap py-1">
+          <Link href={pageOf(cluster)} className="mr-1 font-head">
             {cluster.name}
-          </Link>
-          <span className="ml-2 text-12 text-ink-3">{cluster.system}</span>
+          </Link>{' '}
+          <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
         </td>
         {hasConsensus && (
           <>
             <td>
               {quorum !== null && (
-                <span className="flex items-center gap-3">
+                <span className="flex flex-wrap items-center gap-x-3 whitespace-normal">
                   <span className="min-w-6 whitespace-nowrap">
                     <Tolerance quorum={quorum} testId={`margin-${cluster.id}`} />
                   </span>
@@ -119,43 +129,44 @@ const Row = ({ cluster, hasConsensus }: { cluster: ClusterRowDto; hasConsensus: 
               )}
             </td>
             <td data-testid={`leader-${cluster.id}`}>
-              <Leader cluster={cluster} />
+              <Leader cluster={cluster} names={names} />
             </td>
           </>
         )}
         <td>
-          <Suspicion cluster={cluster} isWide={!hasConsensus} />
-        </td>
-        <td>
-          <span className="inline-grid grid-cols-[34px_34px_44px]">
-            <StateCount state="down" count={summary.nodes.down} />
-            <StateCount state="suspect" count={summary.nodes.suspect} />
-            <StateCount state="up" count={summary.nodes.up} />
+          <span className="flex flex-wrap gap-x-3">
+            {STATES_WORST_FIRST.filter((state) => summary.nodes[state] > 0).map((state) => (
+              <StateCount key={state} state={state} count={summary.nodes[state]} />
+            ))}
           </span>
         </td>
         <td data-testid={`firing-${cluster.id}`}>
-          <Link
-            href={`/alerts?q=${encodeURIComponent(`cluster="${cluster.id}"`)}`}
-            className="inline-grid grid-cols-[34px_34px]"
-          >
-            <span className="sr-only">
-              {t('alerts.firing')}, {cluster.name}:
-            </span>
-            <AlertCount word="critical" count={summary.firing.critical} />
-            <AlertCount word="warning" count={summary.firing.warning} />
-          </Link>
+          {firing.length > 0 && (
+            <Link
+              href={`/alerts?q=${encodeURIComponent(`cluster="${cluster.id}"`)}`}
+              className="flex flex-wrap gap-x-3"
+            >
+              <span className="sr-only">
+                {t('alerts.firing')}, {cluster.name}:
+              </span>
+              {firing.map((word) => (
+                <AlertCount key={word} word={word} count={summary.firing[word]} />
+              ))}
+            </Link>
+          )}
         </td>
-        <td className="max-[1400px]:hidden">
-          <LevelStrip segments={summary.strip} until={cluster.at} label={t('ui.last-6h')} />
+        <td className="max-xl:hidden">
+          <LevelHistory log={log} cluster={cluster.id} width={108} />
         </td>
       </tr>
       {hasWhy && (
         <tr className="why">
-          <td colSpan={hasConsensus ? 7 : 5}>
-            <Why cluster={cluster} />
+          <td colSpan={hasConsensus ? 6 : 4}>
+            <Suspicion cluster={cluster} />
+            <Why cluster={cluster} isFirst={isFirst} />
           </td>
           {/* A span over the hidden column would keep it, and halve the room for names. */}
-          <td aria-hidden="true" className="max-[1400px]:hidden" />
+          <td aria-hidden="true" className="max-xl:hidden" />
         </tr>
       )}
     </>
@@ -163,23 +174,22 @@ const Row = ({ cluster, hasConsensus }: { cluster: ClusterRowDto; hasConsensus: 
 };
 
 /** A cluster on phones: two lines with the reason in between. The whole row links to the cluster's page. */
-const Phone = ({ cluster }: { cluster: ClusterRowDto }) => {
+const Phone = ({ cluster, names, log, isFirst }: RowProps) => {
   const t = useTranslations();
-  const { now, since } = useTimes();
   const { leader, quorum, summary, verdict } = cluster;
   return (
     <li className="relative grid grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-1 border-t border-line py-2.5">
       <LevelMark level={verdict.level} />
-      <span className="truncate">
+      <span>
         <Link href={pageOf(cluster)} className="font-head after:absolute after:inset-0">
           {cluster.name}
-        </Link>
-        <span className="ml-2 text-12 text-ink-3">{cluster.system}</span>
+        </Link>{' '}
+        <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
       </span>
-      <LevelStrip segments={summary.strip} until={cluster.at} label={t('ui.last-6h')} width={72} />
-      {verdict.level !== 'healthy' && (
+      <LevelHistory log={log} cluster={cluster.id} width={72} />
+      {hasNews(cluster) && !isFirst && (
         <span className="col-span-3 text-12 text-ink-2">
-          <Why cluster={cluster} />
+          <Why cluster={cluster} isFirst={isFirst} />
         </span>
       )}
       {(quorum !== null || leader !== null) && (
@@ -187,13 +197,12 @@ const Phone = ({ cluster }: { cluster: ClusterRowDto }) => {
           <span className="text-12 text-ink-2">
             {quorum !== null && <Tolerance quorum={quorum} isSentence />}
           </span>
-          <span className="truncate text-12 text-ink-2">
+          <span className="text-12 text-ink-2">
             {leader === null ? (
               t('ui.none-needed')
             ) : leader.state === 'one' && leader.node !== null ? (
               <>
-                <Glyph name="leader" /> {leader.node}
-                {leader.since !== null && now !== 0 && ` · ${since(leader.since)}`}
+                <Glyph name="leader" /> <ShortName name={leader.node} among={names} />
               </>
             ) : (
               <>
@@ -209,38 +218,57 @@ const Phone = ({ cluster }: { cluster: ClusterRowDto }) => {
 };
 
 const CONSENSUS_COLUMNS = [
-  ['ui.survives', 'w-[176px] xl:w-[200px]'],
-  ['ui.leader', 'w-[168px] xl:w-[216px]'],
+  ['ui.survives', 'w-[176px] xl:w-[204px]'],
+  ['ui.leader', 'w-[196px] xl:w-[268px]'],
 ] as const;
 
 /** One row per cluster, worst first. If none has a quorum or a leader, the names get the room of those columns. */
 export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] }) => {
+  const t = useTranslations();
+  const [isWhole, setWhole] = useState(false);
+  const log = useLevelLog(clusters);
+  const names = useShortNames(
+    clusters.flatMap(({ leader, summary }) =>
+      [leader?.node ?? [], summary.voters.map(({ node }) => node)].flat(),
+    ),
+    16,
+  );
   const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
+  const rows = clusters
+    .filter((cluster, i) => {
+      const { critical, warning } = cluster.summary.firing;
+      return isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0;
+    })
+    .map((cluster, i) => ({ cluster, names, log, isFirst: i === 0 }));
   return (
-    <>
-      <div className="wide mb-6">
+    <div className="mb-5">
+      <div className="max-lg:hidden">
         <Table
           columns={[
             ['ui.state', 'w-[108px]'],
             'ui.cluster',
             ...(hasConsensus ? CONSENSUS_COLUMNS : []),
-            ['ui.most-suspect', hasConsensus ? 'w-[236px]' : 'w-[380px]'],
-            ['ui.nodes', 'w-[136px]'],
-            ['alerts.firing', 'w-[92px]'],
-            ['ui.last-6h', 'w-[166px] max-[1400px]:hidden'],
+            ['ui.nodes', 'w-[112px]'],
+            ['alerts.firing', 'w-[88px]'],
+            ['ui.history', 'w-[108px] max-xl:hidden'],
           ]}
-          className="steady"
+          className="table-fixed"
         >
-          {clusters.map((cluster) => (
-            <Row key={cluster.id} cluster={cluster} hasConsensus={hasConsensus} />
+          {rows.map((row) => (
+            <Row key={row.cluster.id} {...row} hasConsensus={hasConsensus} />
           ))}
         </Table>
       </div>
-      <ul className="phone mb-4">
-        {clusters.map((cluster) => (
-          <Phone key={cluster.id} cluster={cluster} />
+      <ul className="lg:hidden">
+        {rows.map((row) => (
+          <Phone key={row.cluster.id} {...row} />
         ))}
       </ul>
-    </>
+      {rows.length < clusters.length && (
+        <Button className="ghost" onClick={() => setWhole(true)}>
+          {t('ui.more-healthy', { count: clusters.length - rows.length })}
+        </Button>
+      )}
+    </div>
   );
 };

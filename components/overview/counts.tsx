@@ -1,0 +1,73 @@
+import { AlertCount } from '#components/alerts/marks.tsx';
+import { LEVEL_GLYPH, LEVEL_INK } from '#components/marks/glyphs.tsx';
+import { Count, StateCount } from '#components/marks/state.tsx';
+import { useAlertCounts } from '#components/shell/alert-counts.ts';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useTranslations } from '#components/translations.tsx';
+
+export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
+const LEVELS = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'] as const;
+const ALERTS = ['critical', 'warning', 'pending', 'suppressed'] as const;
+
+const Total = ({ id, word, children }: { id: string; word: string; children: React.ReactNode }) => (
+  <span className="inline-flex gap-1" data-total={id}>
+    {children} <span aria-hidden="true">{word}</span>
+  </span>
+);
+
+const Line = ({ term, children }: { term: string; children: React.ReactNode }) => (
+  <>
+    <dt>{term}</dt>
+    <dd className="flex flex-wrap gap-x-3">{children}</dd>
+  </>
+);
+
+/** How many clusters, nodes and alerts are in each state. Zeros are left out. */
+export const Totals = () => {
+  const t = useTranslations();
+  const { clusters, nodes } = useSnapshot();
+  const alerts = useAlertCounts();
+  const byLevel = Object.groupBy(clusters, ({ verdict }) => verdict.level);
+  const byState = Object.groupBy(nodes.values(), ({ state }) => state);
+  return (
+    <dl className="grid w-84 grid-cols-[auto_1fr] gap-x-4 gap-y-1 pt-1.5 text-12 whitespace-nowrap text-ink-3 max-xl:hidden">
+      <Line term={t('ui.clusters')}>
+        {LEVELS.map(
+          (level) =>
+            byLevel[level] && (
+              <Total key={level} id={level} word={t(`ui.level.${level}`)}>
+                <Count
+                  glyph={LEVEL_GLYPH[level]}
+                  ink={LEVEL_INK[level]}
+                  word={t(`ui.level.${level}`)}
+                  count={byLevel[level].length}
+                />
+              </Total>
+            ),
+        )}
+      </Line>
+      <Line term={t('ui.nodes')}>
+        {STATES_WORST_FIRST.map(
+          (state) =>
+            byState[state] && (
+              <Total key={state} id={state} word={t(`ui.state.${state}`)}>
+                <StateCount state={state} count={byState[state].length} />
+              </Total>
+            ),
+        )}
+      </Line>
+      <Line term={t('alerts.title')}>
+        {ALERTS.map(
+          (word) =>
+            alerts !== null &&
+            alerts[word] > 0 && (
+              <Total key={word} id={word} word={t(`alerts.${word}`)}>
+                <AlertCount word={word} count={alerts[word]} />
+              </Total>
+            ),
+        )}
+        {ALERTS.every((word) => alerts?.[word] === 0) && t('ui.no-warnings')}
+      </Line>
+    </dl>
+  );
+};

@@ -5,6 +5,8 @@ export interface FleetShape {
   readonly perRack: number;
   readonly racksPerZone: number;
   readonly intervalMs?: number;
+  /** What all names begin with. */
+  readonly prefix?: string;
 }
 
 /** Nodes that push heartbeats, grouped into racks and zones. */
@@ -23,12 +25,12 @@ const two = (number: number): string => String(number).padStart(2, '0');
 /** Starts pushing. Quorate must have a heartbeat job that accepts pushes. */
 export const pushFleet = (
   product: Product,
-  { nodes, perRack, racksPerZone, intervalMs = 1000 }: FleetShape,
+  { nodes, perRack, racksPerZone, intervalMs = 1000, prefix = 'e' }: FleetShape,
 ): PushedFleet => {
   const all = Array.from({ length: nodes }, (_, i) => {
     const rack = Math.floor(i / perRack);
     return {
-      node: `e-${two(rack + 1)}-${two((i % perRack) + 1)}`,
+      node: `${prefix}-${two(rack + 1)}-${two((i % perRack) + 1)}`,
       rack: rack + 1,
       labels: {
         zone: String.fromCharCode(97 + Math.floor(rack / racksPerZone)),

@@ -44,6 +44,7 @@ const PROOFS: Readonly<
     isUnbuilt: true,
     needsKafka: true,
   },
+  'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
   load: { args: ['bench/load.ts', '600'] },

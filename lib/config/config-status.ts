@@ -22,7 +22,9 @@ export interface ConfigStatus extends LoadStatus {
   /** Sorted. */
   readonly scrapeJobs: readonly string[];
   /** What limits the stored samples. */
-  readonly retention: Readonly<Record<'samplesMs' | 'maxBytes' | 'maxPercentage', number | null>>;
+  readonly retention: Readonly<Record<'samplesMs' | 'maxBytes' | 'maxPercentage', number | null>> & {
+    readonly thinnedMs: readonly number[];
+  };
   readonly listen: string;
   readonly dataFolder: string;
 }

@@ -87,6 +87,10 @@ export const statusDto = (
       dismissed: isDismissed,
     })),
     recordedSince: data.recordedSince === null ? null : iso(data.recordedSince),
+    retentionMs:
+      config.retention.samplesMs === null
+        ? null
+        : Math.max(config.retention.samplesMs, ...config.retention.thinnedMs),
     demo: engine.demo.describe() !== null,
     configured: config.configured,
     embed: { allowedOrigins: [...config.allowedOrigins], externalUrl: config.externalUrl },

@@ -79,6 +79,8 @@ export const StatusSchema = z.object({
   ),
   /** When history begins. Null: storage is still loading. */
   recordedSince: instant.nullable(),
+  /** How long samples are kept, thinned ones included. Null: only their size is limited. */
+  retentionMs: z.number().nullable(),
   demo: z.boolean(),
   configured: z.boolean(),
   /** The settings that determine where panels can be embedded. */

@@ -3,7 +3,6 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
-import { RangePicker, useRange } from '#components/charts/range.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { News, OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
@@ -16,6 +15,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { SearchBox } from '#components/shell/search-box.tsx';
+import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useText, useTranslations } from '#components/translations.tsx';
@@ -38,7 +38,6 @@ import { useFirstPage, useShownPage } from './use-pages.ts';
 import { useBands } from './use-bands.ts';
 import type { BandLane } from './use-bands.ts';
 
-const RANGES = ['1h', '6h', '24h', '7d'] as const;
 const GROUPINGS = ['incident', 'cluster', 'time'] as const;
 const BANDS_DRAWN = 40;
 
@@ -139,7 +138,7 @@ const BandsSection = ({
   changed: unknown;
 }) => {
   const t = useTranslations();
-  const { name, spanMs } = useRange(RANGES);
+  const { text, spanMs } = useRange();
   const { data, error, isTooMany } = useBands(spanMs, changed);
   const clustersOf = useClustersOf();
   const bands = useMemo(() => {
@@ -161,11 +160,10 @@ const BandsSection = ({
   }, [data, matches, alerts, clustersOf]);
   return (
     <section className="mt-3.5 border-t border-line-2 pt-2.5">
-      <SectionHead title={t(`alerts.bands-of.${name}`)} className="flex-wrap">
+      <SectionHead title={text} className="flex-wrap">
         <span className="note wide">{t('alerts.bands-note')}</span>
         <span className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-2">
           <BandsLegend />
-          <RangePicker names={RANGES} chosen={name} />
           <EmbedButton panel="alerts" />
         </span>
       </SectionHead>

@@ -6,6 +6,7 @@ import { clockTime } from '#lib/view/format/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { TimeScale } from './time-scale.ts';
+import { useZoom } from './use-zoom.tsx';
 
 interface Cursor {
   /** The time under the cursor; null if there is none. */
@@ -66,12 +67,13 @@ const useCursorHandlers = (scale: TimeScale) => {
   };
 };
 
-/** A chart whose cursor can be moved with the pointer and the keyboard. */
+/** A chart whose cursor can be moved with the pointer and the keyboard. A drag zooms. */
 export const CursorChart = ({
   scale,
   at,
   label,
   said,
+  children,
   ...svg
 }: Omit<React.ComponentProps<'svg'>, 'scale'> & {
   scale: TimeScale;
@@ -80,20 +82,27 @@ export const CursorChart = ({
   label: string;
   /** What the chart shows at the cursor, for screen readers. */
   said: string;
-}) => (
-  <svg
-    className="block touch-pan-y"
-    role="slider"
-    tabIndex={0}
-    aria-label={label}
-    aria-valuemin={Math.round(scale.from / 1000)}
-    aria-valuemax={Math.round(scale.to / 1000)}
-    aria-valuenow={Math.round(at / 1000)}
-    aria-valuetext={said}
-    {...useCursorHandlers(scale)}
-    {...svg}
-  />
-);
+}) => {
+  const zoom = useZoom(scale);
+  return (
+    <svg
+      className="block"
+      role="slider"
+      tabIndex={0}
+      aria-label={label}
+      aria-valuemin={Math.round(scale.from / 1000)}
+      aria-valuemax={Math.round(scale.to / 1000)}
+      aria-valuenow={Math.round(at / 1000)}
+      aria-valuetext={said}
+      {...useCursorHandlers(scale)}
+      {...zoom.handlers}
+      {...svg}
+    >
+      {children}
+      {zoom.selection}
+    </svg>
+  );
+};
 
 const CHIP_WIDTH = 60;
 

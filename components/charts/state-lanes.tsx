@@ -1,14 +1,17 @@
 import { useInstant } from '#components/shell/instant.tsx';
-import { useJson } from '#components/shell/read.ts';
+import { LoadingChart } from '#components/shell/failure.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
+import { getJson } from '#lib/view/client/http.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LaneBar } from './lane-bar.tsx';
 import { TimeAxis } from './time-axis.tsx';
 import { timeScale } from './time-scale.ts';
+import { useLatest } from './use-latest.ts';
 import { useWidth } from './use-width.ts';
+import { useZoom } from './use-zoom.tsx';
 
 const LABEL = 110;
 const ROW = 30;
@@ -26,29 +29,40 @@ export const StateLanes = ({
   const t = useTranslations();
   const now = useNow();
   const [box, width] = useWidth<HTMLDivElement>();
-  const { isPast } = useInstant();
-  const to = isPast ? now : Math.ceil(now / REFRESH_MS) * REFRESH_MS;
-  const { data } = useJson(
-    now === 0
-      ? null
-      : address('/api/timeline', {
-          from: new Date(Math.max(0, to - spanMs)).toISOString(),
-          to: new Date(to).toISOString(),
-          kinds: ['state'],
-          ...of,
-        }),
-    { keepPreviousData: true },
+  const instant = useInstant();
+  const { data, error, isLoading } = useLatest(
+    ['states', of, spanMs],
+    null,
+    async () => {
+      const to = instant.now();
+      const range = {
+        from: new Date(Math.max(0, to - spanMs)).toISOString(),
+        to: new Date(to).toISOString(),
+      };
+      const { lanes } = await getJson(address('/api/timeline', { ...range, kinds: ['state'], ...of }));
+      return { lanes, to };
+    },
+    REFRESH_MS,
   );
-  if (data === undefined) return <div className="skeleton" style={{ height: ROW * 3 }} />;
-  const { lanes } = data;
+  const scale = timeScale(now - spanMs, now, LABEL, Math.max(LABEL + 1, width - 1));
+  const zoom = useZoom(scale);
+  if (data === undefined || isLoading || error !== undefined)
+    return <LoadingChart error={error} className="h-[52px]" />;
+  const { lanes, to } = data;
   if (lanes.every(({ segments }) => segments.length === 0))
     return <p className="text-ink-3">{t('ui.no-data')}</p>;
   const height = lanes.length * ROW;
-  const scale = timeScale(now - spanMs, now, LABEL, Math.max(LABEL + 1, width - 1));
   return (
     <div ref={box} className="w-full min-w-0">
       {width > LABEL && (
-        <svg width={width} height={height + 22} className="block" role="img" aria-label={t('ui.state')}>
+        <svg
+          width={width}
+          height={height + 22}
+          className="block"
+          role="img"
+          aria-label={t('ui.state')}
+          {...zoom.handlers}
+        >
           <TimeAxis scale={scale} top={0} bottom={height} />
           {lanes.map((lane, row) => (
             <g key={lane.subject} transform={`translate(0 ${row * ROW})`}>
@@ -57,7 +71,6 @@ export const StateLanes = ({
               </text>
               <path d={`M${LABEL} ${ROW - 3.5}H${width}`} stroke="var(--line)" />
               {lane.segments.map((segment, i) => {
-                if (Date.parse(segment.from) > now) return null; // stale data, while the selected time loads
                 const isLast = i === lane.segments.length - 1;
                 const stands = isLast && Date.parse(segment.to) >= to - 2 * REFRESH_MS;
                 return (
@@ -72,6 +85,7 @@ export const StateLanes = ({
               })}
             </g>
           ))}
+          {zoom.selection}
         </svg>
       )}
     </div>

@@ -1,3 +1,4 @@
+import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const SECOND = 1000;
@@ -18,7 +19,7 @@ const STEPS: readonly Ms[] = [
   4 * HOUR,
   6 * HOUR,
   12 * HOUR,
-  24 * HOUR,
+  ...[1, 2, 7, 14, 30, 61, 122, 183, 365].map((days) => days * DAY_MS),
 ];
 const TICK_WIDTH = 96;
 
@@ -39,7 +40,7 @@ export interface TimeScale {
 /** Maps a time range to a range of x positions. */
 export const timeScale = (from: Ms, to: Ms, left: number, right: number): TimeScale => {
   const perPixel = (to - from) / Math.max(1, right - left);
-  const stepMs = STEPS.find((step) => step / perPixel >= TICK_WIDTH) ?? 24 * HOUR;
+  const stepMs = STEPS.find((step) => step / perPixel >= TICK_WIDTH) ?? 1461 * DAY_MS;
   const zone = new Date(to).getTimezoneOffset() * MINUTE;
   const ticks: Ms[] = [];
   for (let at = Math.ceil((from - zone) / stepMs) * stepMs + zone; at <= to; at += stepMs) ticks.push(at);

@@ -1,6 +1,3 @@
-import { useEffect } from 'react';
-import useSWR from 'swr';
-
 import { useInstant } from '#components/shell/instant.tsx';
 import { useLang } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
@@ -10,12 +7,15 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
+import { useLatest } from './use-latest.ts';
+
 const REFRESH_MS = 5000;
 const EVENTS_READ = 200;
 
 export interface Log {
   /** The end of the range that was read. */
   readonly to: Ms;
+  readonly spanMs: Ms;
   readonly timeline: TimelineDto;
   readonly events: EventsDto;
 }
@@ -33,7 +33,7 @@ const readLog = async (query: LogQuery, spanMs: Ms, end: Ms, lang: string): Prom
     getJson(address('/api/timeline', { from, to, ...query.lanes })),
     getJson(address('/api/events', { from, to, lang, limit: EVENTS_READ, ...query.events })),
   ]);
-  return { to: end, timeline, events };
+  return { to: end, spanMs, timeline, events };
 };
 
 /**
@@ -42,17 +42,15 @@ const readLog = async (query: LogQuery, spanMs: Ms, end: Ms, lang: string): Prom
  */
 export const useEventLog = (spanMs: Ms, query: LogQuery, changed: unknown) => {
   const lang = useLang();
-  const { at } = useInstant();
-  const instant = at === null ? null : at.getTime();
-  const { data, error, mutate } = useSWR<Log, Error>(
-    ['story', query, spanMs, instant, lang],
-    () => readLog(query, spanMs, instant ?? Date.now(), lang),
-    { refreshInterval: instant === null ? REFRESH_MS : 0, keepPreviousData: true },
+  const { now } = useInstant();
+  const { data, error } = useLatest(
+    ['story', query, spanMs, lang],
+    changed,
+    () => readLog(query, spanMs, now(), lang),
+    REFRESH_MS,
   );
-  useEffect(() => {
-    void mutate();
-  }, [changed, mutate]);
-  return { log: data, error };
+  // A shorter log would say that nothing happened before it.
+  return { log: data !== undefined && data.spanMs >= spanMs ? data : undefined, error };
 };
 
 /** The end of a segment. If it reaches the end of the data, the segment is still ongoing. */

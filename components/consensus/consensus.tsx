@@ -5,7 +5,6 @@ import { Segments } from '#components/marks/segments.tsx';
 import { Loading, LoadingChart } from '#components/shell/failure.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/state-lanes.tsx';
-import { RangePicker, useRange } from '#components/charts/range.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
@@ -15,6 +14,7 @@ import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
+import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
@@ -33,8 +33,6 @@ import { useRoleHistory } from './use-role-history.ts';
 import type { RoleHistory } from './use-role-history.ts';
 import { Verdict } from './verdict.tsx';
 
-const RANGES = ['15m', '1h', '6h'] as const;
-
 const VIEWS = ['lanes', 'table'] as const;
 
 const Roles = ({
@@ -48,7 +46,7 @@ const Roles = ({
 }) => {
   const t = useTranslations();
   const { options, setOptions } = useOptions();
-  const { name, spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const view = options.get('view') === 'table' ? 'table' : 'lanes';
   return (
     <section className="border-t border-line-2 pt-3">
@@ -62,7 +60,6 @@ const Roles = ({
             choose={(next) => setOptions({ view: next })}
             textOf={(each) => t(each === 'table' ? 'ui.table' : 'consensus.lanes')}
           />
-          <RangePicker names={RANGES} chosen={name} />
           <EmbedButton panel="leader" cluster={cluster.id} />
         </span>
       </SectionHead>
@@ -82,7 +79,7 @@ const Roles = ({
 
 const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) => {
   const t = useTranslations();
-  const { spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const { history, error } = useRoleHistory(cluster.id, spanMs, changed);
   return (
     <CursorProvider>
@@ -116,7 +113,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const t = useTranslations();
   const text = useText();
   const { nodes } = useSnapshot();
-  const { name, spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const isLarge = cluster.protocol === 'none' && isFleet(cluster.members.length);
   // An outage matters more than what kind of group this is.
   const isPlain = cluster.quorum === null && cluster.system !== 'auto' && cluster.verdict.level !== 'lost';
@@ -137,11 +134,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
         </p>
       </Lead>
       <section className="border-t border-line-2 pt-3">
-        <SectionHead title={t('consensus.states')}>
-          <span className="ml-auto">
-            <RangePicker names={RANGES} chosen={name} />
-          </span>
-        </SectionHead>
+        <SectionHead title={t('consensus.states')} />
         <StateLanes of={{ cluster: cluster.id, ...(isLarge ? { merge: 'worst' } : {}) }} spanMs={spanMs} />
         <div className="mt-5">
           {isLarge ? (

@@ -1,5 +1,4 @@
-import useSWR from 'swr';
-
+import { useLatest } from '#components/charts/use-latest.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { traceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -19,11 +18,8 @@ export const Exemplars = ({ expressions, grid }: { expressions: readonly string[
   const lang = useLang();
   const units = useUnits();
   const { clock } = useTimes();
-  const { data = [] } = useSWR(
-    ['exemplars', expressions, grid.from, grid.to],
-    async () =>
-      (await Promise.all(expressions.map((expr) => queryExemplars(expr, grid.from, grid.to)))).flat(),
-    { keepPreviousData: true, revalidateOnFocus: false, shouldRetryOnError: false },
+  const { data = [] } = useLatest(['exemplars', expressions, grid.stepMs], grid.to, async () =>
+    (await Promise.all(expressions.map((expr) => queryExemplars(expr, grid.from, grid.to)))).flat(),
   );
   // A trace may have been measured several times.
   const traces = data.filter(

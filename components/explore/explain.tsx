@@ -1,10 +1,11 @@
-import useSWR from 'swr';
-
+import { useLatest } from '#components/charts/use-latest.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { Ms } from '#lib/model/time.ts';
 import { partsOf } from '#lib/view/query/parts.ts';
 import type { Part } from '#lib/view/query/parts.ts';
 import { queryAt, QueryError } from '#lib/view/client/prometheus.ts';
+
+const REFRESH_MS = 10_000;
 
 interface Counted extends Part {
   /** How many series it returns; null if it can't be evaluated alone. */
@@ -28,7 +29,7 @@ const countParts = (expr: string, at: Ms): Promise<Counted[]> =>
 /** How many series each part of an expression returns, so that one sees which part finds nothing. */
 const Explain = ({ expr, at }: { expr: string; at: Ms }) => {
   const t = useTranslations();
-  const { data } = useSWR(['explain', expr, at], () => countParts(expr, at), { keepPreviousData: true });
+  const { data } = useLatest(['explain', expr], Math.floor(at / REFRESH_MS), () => countParts(expr, at));
   return (
     <ul className="mb-3 ml-6 text-12" data-testid="explain" aria-busy={data === undefined}>
       {(data ?? []).map((part, i) => (

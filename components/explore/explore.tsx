@@ -18,6 +18,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { timeGrid } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { chartLines } from './chart-lines.ts';
@@ -28,7 +29,7 @@ import { pastQueries, rememberQueries } from './past-queries.ts';
 import { QueryRows, useQueryRows } from './query-rows.tsx';
 import type { QueryRow } from './query-rows.tsx';
 import { SeriesTable } from './series-table.tsx';
-import { useChart, useValues } from './use-answers.ts';
+import { useRanges, useValues } from './use-answers.ts';
 import type { Answered } from './use-answers.ts';
 import { DRAWINGS, useExplore, VIEWS } from './use-explore.ts';
 import type { Drawing } from './use-explore.ts';
@@ -143,14 +144,14 @@ export const Explore = () => {
   const now = useNow();
   const { isAnyEditor } = useRights();
   const { isPast } = useInstant();
-  const range = useRange();
+  const { spanMs } = useRange();
   const { expressions, view, drawing: wanted, run, show, draw } = useExplore();
   const written = useQueryRows(expressions);
   const [open, setOpen] = useState<'metrics' | 'history' | null>(null);
   const [isExplained, setExplained] = useState(false);
-  const { grid, spanMs, ...ranges } = useChart(view === 'graph' ? expressions : [], now, range.spanMs);
+  const { grid, ...ranges } = useRanges(view === 'graph' ? expressions : [], timeGrid(now, spanMs));
   const values = useValues(view === 'graph' ? [] : expressions, now, isPast);
-  const { data: answers = [], error } = view === 'graph' ? ranges : values;
+  const { data: answers = [], error, isLoading } = view === 'graph' ? ranges : values;
   const drawing = answers.length > 0 && answers.every(isNative) ? 'heat' : wanted;
   const [first] = expressions;
   const runRows = (rows: readonly QueryRow[]): void => {
@@ -213,7 +214,7 @@ export const Explore = () => {
         )}
         {first !== undefined && <EmbedButton panel="chart" query={first} />}
       </div>
-      {isExplained && expressions.map((expr) => <Explain key={expr} expr={expr} at={grid?.to ?? 0} />)}
+      {isExplained && expressions.map((expr) => <Explain key={expr} expr={expr} at={now} />)}
       {error !== undefined && (
         <p role="alert" className="text-down-ink">
           {t('ui.failed')}: {error.message}
@@ -225,12 +226,17 @@ export const Explore = () => {
         </p>
       ))}
       {expressions.length === 0 && <p className="text-ink-2">{t('explore.begin')}</p>}
-      {spanMs < range.spanMs && <p className="note">{t('explore.recent', { spanMs })}</p>}
-      {view === 'graph' && grid !== null && (
-        <Graph answers={answers} grid={grid} spanMs={spanMs} drawing={drawing} />
+      {isLoading && answers.length === 0 ? (
+        <div className="skeleton h-80" role="status" aria-label={t('ui.loading')} />
+      ) : (
+        <div aria-busy={isLoading} className={isLoading ? 'opacity-50 transition-opacity delay-300' : ''}>
+          {view === 'graph' && grid !== null && (
+            <Graph answers={answers} grid={grid} spanMs={spanMs} drawing={drawing} />
+          )}
+          {view === 'table' && <ValueTable answers={answers} />}
+          {view === 'json' && <ValueJson answers={answers} />}
+        </div>
       )}
-      {view === 'table' && <ValueTable answers={answers} />}
-      {view === 'json' && <ValueJson answers={answers} />}
       {open === 'metrics' && <MetricBrowser onChoose={choose} onClose={() => setOpen(null)} />}
       {open === 'history' && <PastQueries choose={choose} onClose={() => setOpen(null)} />}
     </>

@@ -4,6 +4,7 @@ import { Table } from '#components/marks/table.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { stepOf } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import { measureText } from '#lib/view/format/measure.ts';
 
@@ -56,9 +57,7 @@ const Row = ({
           </span>
         </button>
       </td>
-      <td className="num">
-        {write(at === null ? null : (line.values[Math.round((at - grid.from) / grid.stepMs)] ?? null))}
-      </td>
+      <td className="num">{write(at === null ? null : (line.values[stepOf(grid, at)] ?? null))}</td>
       <td className={`num ${isOver ? 'text-ink-3' : 'font-semibold'}`}>
         {isOver
           ? t('explore.no-data-since', { endedAt: clock(grid.from + last * grid.stepMs) })

@@ -1,12 +1,17 @@
-import useSWR from 'swr';
+import { useRef } from 'react';
 
+import { useLatest } from '#components/charts/use-latest.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useNow } from '#components/shell/use-now.ts';
+import { appendAnswer } from '#lib/view/query/append.ts';
 import { queryAt, QueryError, queryRange } from '#lib/view/client/prometheus.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
-import { timeGrid } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const REFRESH_MS = 10_000;
+/** Long steps are read again this often, for samples that arrive late. */
+const REREAD_MS = 60_000;
 /** Nobody can distinguish more lines. */
 const MAX_SERIES = 100;
 /** A table of more rows is slow, and nobody reads it. */
@@ -32,50 +37,41 @@ const eachOf = (
     }),
   );
 
-const OPTIONS = { keepPreviousData: true, revalidateOnFocus: false, shouldRetryOnError: true };
-
-/** The expressions over a range. */
-export const useRanges = (expressions: readonly string[], grid: TimeGrid | null) =>
-  useSWR<Answered[], Error>(
-    grid === null || expressions.length === 0 ? null : ['ranges', expressions, grid],
-    () =>
-      grid === null ? [] : eachOf(expressions, (expr) => queryRange({ expr, limit: MAX_SERIES, ...grid })),
-    OPTIONS,
+/**
+ * The expressions over a range, up to the page's time. Draw them on the `grid` that is returned: it is the one that
+ * they were read for. Between two long steps, only the newest value is read, so that a long range is current and cheap.
+ */
+export const useRanges = (expressions: readonly string[], steps: TimeGrid | null) => {
+  const now = useNow();
+  const { isPast } = useInstant();
+  const kept = useRef({ key: '', answers: new Map<string, QueryAnswer>() });
+  const { from = 0, to = 0, stepMs = 1 } = steps ?? {};
+  const end = isPast || stepMs > REFRESH_MS ? Math.min(Math.max(to, now), to + stepMs) : to;
+  const ask = async (expr: string): Promise<QueryAnswer> => {
+    const key = [from, to, stepMs, Math.floor(now / REREAD_MS)].join();
+    if (kept.current.key !== key) kept.current = { key, answers: new Map() };
+    const { answers } = kept.current;
+    const [whole, newest] = await Promise.all([
+      answers.get(expr) ?? queryRange({ expr, limit: MAX_SERIES, from, to, stepMs }),
+      end > to ? queryRange({ expr, limit: MAX_SERIES, from: end, to: end, stepMs }) : null,
+    ]);
+    answers.set(expr, whole);
+    return newest === null ? whole : appendAnswer(whole, newest);
+  };
+  const { data, ...state } = useLatest(
+    steps === null || now === 0 || expressions.length === 0
+      ? null
+      : ['ranges', expressions, to - from, stepMs],
+    Math.floor(now / Math.min(stepMs, REFRESH_MS)),
+    async () => ({ answers: await eachOf(expressions, ask), grid: { from, to: end, stepMs } }),
   );
-
-/** Charts without older values show this range, because they would be nearly empty otherwise. */
-const RECENT_MS = 15 * 60_000;
-
-/** Whether there is nothing older. The newest values may still be missing, as they are later than the last step. */
-const isRecent = (answers: readonly Answered[], now: Ms): boolean =>
-  answers.every(
-    (answered) =>
-      'answer' in answered &&
-      answered.answer.series.every(({ points, histograms }) =>
-        [points[0], histograms[0]].every((first) => (first?.at ?? now) > now - RECENT_MS),
-      ),
-  );
-
-const hasSeries = (answered: Answered): boolean => 'answer' in answered && answered.answer.series.length > 0;
-
-/** The expressions over a range that ends at the page's time, or only over its last minutes if nothing is older. */
-export const useChart = (expressions: readonly string[], now: Ms, spanMs: Ms) => {
-  const grid = now === 0 ? null : timeGrid(now, spanMs);
-  const { data, error } = useRanges(expressions, grid);
-  const isNew = spanMs > 2 * RECENT_MS && data !== undefined && isRecent(data, now);
-  const recentGrid = isNew ? timeGrid(now, RECENT_MS) : null;
-  const recent = useRanges(expressions, recentGrid).data ?? [];
-  return recentGrid !== null && recent.some(hasSeries)
-    ? { data: recent, error, grid: recentGrid, spanMs: RECENT_MS }
-    : { data, error, grid, spanMs };
+  return { ...state, data: data?.answers, grid: data?.grid ?? null };
 };
 
 /** The expressions at the page's time. They are read again every ten seconds, unless that is past. */
-export const useValues = (expressions: readonly string[], now: Ms, isPast: boolean) => {
-  const at = isPast ? now : Math.floor(now / REFRESH_MS) * REFRESH_MS;
-  return useSWR<Answered[], Error>(
-    now === 0 || expressions.length === 0 ? null : ['values', expressions, at],
-    () => eachOf(expressions, (expr) => queryAt({ expr, limit: MAX_ROWS, at })),
-    OPTIONS,
+export const useValues = (expressions: readonly string[], now: Ms, isPast: boolean) =>
+  useLatest(
+    now === 0 || expressions.length === 0 ? null : ['values', expressions],
+    isPast ? now : Math.floor(now / REFRESH_MS),
+    () => eachOf(expressions, (expr) => queryAt({ expr, limit: MAX_ROWS, at: now })),
   );
-};

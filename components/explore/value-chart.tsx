@@ -12,6 +12,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EventDto } from '#lib/events/api/schema.ts';
+import { stepOf } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import { measureText, tickText } from '#lib/view/format/measure.ts';
 
@@ -264,7 +265,7 @@ export const ValueChart = ({
     y: (value) => values(value),
   };
   const at = cursor.at ?? grid.to;
-  const stepAt = Math.round((at - grid.from) / grid.stepMs);
+  const stepAt = stepOf(grid, at);
   const said = lines
     .slice(0, MAX_ENDS)
     .map((line) =>

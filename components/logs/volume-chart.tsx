@@ -5,6 +5,7 @@ import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
+import { zoomTo } from '#components/shell/travel.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { LogLevel, LogVolumeDto } from '#lib/logs/api/schema.ts';
@@ -49,7 +50,7 @@ const pathsOf = (volume: LogVolumeDto, scale: TimeScale, most: number): { level:
   });
 };
 
-/** How many lines there are, by time and level, with the events of the clusters. A part can be selected. */
+/** How many lines there are, by time and level, with the events of the clusters. A click selects, a drag zooms. */
 export const VolumeChart = ({
   volume,
   events,
@@ -135,7 +136,11 @@ export const VolumeChart = ({
             if (isDragging.current && drag !== null) setDrag({ ...drag, end: placeOf(event) });
           }}
           onPointerUp={() => {
-            if (isDragging.current && drag !== null) onSelect(windowOf(drag));
+            if (isDragging.current && drag !== null) {
+              const part = windowOf(drag);
+              if (drag.start === drag.end) onSelect(part);
+              else zoomTo(part.from, part.to, { window: null });
+            }
             stop();
           }}
           onPointerCancel={stop}

@@ -1,12 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 
+import { useLatest } from '#components/charts/use-latest.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { EventDensityDto } from '#lib/events/api/schema.ts';
+import { getJson } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { useInstant } from './instant.tsx';
-import { useJson } from './read.ts';
 import { useRange } from './time-range.ts';
 import { goTo } from './travel.ts';
 import { useClock } from './use-now.ts';
@@ -71,15 +72,14 @@ export const Scrubber = () => {
   const held = grip?.over === chosen ? grip.at : null;
   const setHeld = (instant: number): void => setGrip({ at: instant, over: chosen });
   const { from, to } = windowOf(chosen, Math.ceil(clock / REFRESH_MS) * REFRESH_MS, spanMs);
-  const { data } = useJson(
-    clock === 0
-      ? null
-      : address('/api/events/density', {
-          from: new Date(from).toISOString(),
-          to: new Date(to).toISOString(),
-          buckets: BUCKETS,
-        }),
-    { keepPreviousData: true, revalidateOnFocus: false },
+  const { data } = useLatest(clock === 0 ? null : ['density', spanMs], to, () =>
+    getJson(
+      address('/api/events/density', {
+        from: new Date(from).toISOString(),
+        to: new Date(to).toISOString(),
+        buckets: BUCKETS,
+      }),
+    ),
   );
 
   const settle = (value: number): void => {

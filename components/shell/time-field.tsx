@@ -1,6 +1,6 @@
 import { ChevronDown, History } from 'lucide-react';
 import { Popover } from 'radix-ui';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
@@ -10,37 +10,16 @@ import { address } from '#lib/view/api.ts';
 import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
 
 import { useInstant } from './instant.tsx';
+import { RangePicker } from './range-picker.tsx';
 import { useJson } from './read.ts';
 import { Scrubber } from './scrubber.tsx';
-import { RANGE_NAMES, useRange } from './time-range.ts';
-import { goTo, NOTABLE, setRange } from './travel.ts';
+import { useFormerRange } from './time-range.ts';
+import { goTo, isZoomed, NOTABLE, resetZoom, setRange } from './travel.ts';
 import { useClock, useNow, useStoppedAt } from './use-now.ts';
 
 const MINUTE_MS = 60_000;
 const PRESETS_MS = [5, 15, 60, 360, 1440].map((minutes) => minutes * MINUTE_MS);
 const LISTED = 40;
-
-const RangePicker = () => {
-  const t = useTranslations();
-  const { name } = useRange();
-  return (
-    <select
-      className="select bare"
-      aria-label={t('ui.time.range')}
-      value={name}
-      onChange={(event) => {
-        const chosen = RANGE_NAMES.find((known) => known === event.target.value);
-        if (chosen !== undefined) setRange(chosen);
-      }}
-    >
-      {RANGE_NAMES.map((each) => (
-        <option key={each} value={each}>
-          {t(`ui.time.range.${each}`)}
-        </option>
-      ))}
-    </select>
-  );
-};
 
 /** A field for an exact time, to the second, in the user's time zone. */
 const Exact = ({ onGo }: { onGo: (at: number) => void }) => {
@@ -118,7 +97,12 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
   const t = useTranslations();
   const lang = useLang();
   const clock = useClock();
-  const { isPast } = useInstant();
+  const { isPast, text: at } = useInstant();
+  const formerMs = useFormerRange();
+  useEffect(() => {
+    // Links only pass `range` on. Next.js follows changes of the URL once the page has started.
+    if (formerMs !== null && clock !== 0) setRange(formerMs, { span: null });
+  }, [formerMs, clock]);
   const go = (instant: number | null): void => {
     goTo(instant);
     onOpen(false);
@@ -160,6 +144,11 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
                   <RangePicker />
                 </div>
               </div>
+              {isZoomed(at) && (
+                <Button className="justify-center" onClick={resetZoom}>
+                  {t('ui.time.reset-zoom')}
+                </Button>
+              )}
               <Exact onGo={go} />
               <div className="flex flex-wrap gap-1.5" role="group" aria-label={t('ui.time.presets')}>
                 {PRESETS_MS.map((spanMs) => (
@@ -185,8 +174,8 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
         </div>
       </div>
       {isPast && (
-        <Button className="wide" onClick={() => go(null)}>
-          {t('ui.time.now-button')}
+        <Button className="wide" onClick={isZoomed(at) ? resetZoom : () => go(null)}>
+          {t(isZoomed(at) ? 'ui.time.reset-zoom' : 'ui.time.now-button')}
         </Button>
       )}
     </>

@@ -1,30 +1,54 @@
 import { useSearchParams } from 'next/navigation';
 
+import { useTranslations } from '#components/translations.tsx';
+import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { formatRange, parseRange } from '#lib/view/time-range.ts';
 
+import { useInstant } from './instant.tsx';
 import { useHistoryMs } from './live.ts';
 
-const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
+const NAMES = ['15m', '1h', '6h', '24h', '7d'] as const;
 
-/** The ranges that the scrubber and the charts next to it support. */
-export const RANGES = {
-  '15m': 15 * MINUTE_MS,
-  '1h': 60 * MINUTE_MS,
-  '6h': 360 * MINUTE_MS,
-  '24h': 1440 * MINUTE_MS,
-  '7d': 10_080 * MINUTE_MS,
-} as const;
-export type RangeName = keyof typeof RANGES;
-export const RANGE_NAMES = ['15m', '1h', '6h', '24h', '7d'] as const;
+interface Range {
+  readonly spanMs: Ms;
+  /** What headings call the range, such as "Last 6 h". */
+  readonly text: string;
+  /** The nearest range that embeds offer. It may be another length, so it is no heading. */
+  readonly name: (typeof NAMES)[number];
+}
+
+/** The range in `?span=`, which saved links to alerts and clusters have. On a trace, that is the ID of a span. */
+export const useFormerRange = (): Ms | null => {
+  const span = useSearchParams().get('span');
+  return NAMES.some((name) => name === span) ? parseRange(span) : null;
+};
+
+/** Returns a function that names a range that ends at the page's time. */
+export const useRangeText = (): ((spanMs: Ms) => string) => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  return (spanMs) => {
+    if (isPast) return t('ui.time.range.before', { spanMs });
+    const name = NAMES.find((each) => each === formatRange(spanMs));
+    if (name !== undefined) return t(`ui.time.range.${name}`);
+    const count = spanMs / (365 * DAY_MS);
+    return Number.isInteger(count)
+      ? t('ui.time.range.years', { count })
+      : t('ui.time.range.last', { spanMs });
+  };
+};
 
 /**
- * The range that the page shows, from `?range=`. By default, six hours, or less if there is less history, so that the
- * charts of a new installation aren't nearly empty.
+ * The range that every chart shows, from `?range=`. It ends at the page's time. By default, six hours, or less if
+ * there is less history, so that the charts of a new installation aren't nearly empty.
  */
-export const useRange = (): { readonly name: RangeName; readonly spanMs: Ms } => {
-  const range = useSearchParams().get('range');
+export const useRange = (): Range => {
+  const chosenMs = parseRange(useSearchParams().get('range'));
   const historyMs = useHistoryMs() ?? Infinity;
-  const usual = (['15m', '1h'] as const).find((each) => historyMs <= RANGES[each]) ?? '6h';
-  const name = RANGE_NAMES.find((known) => known === range) ?? usual;
-  return { name, spanMs: RANGES[name] };
+  const usualMs = [HOUR_MS / 4, HOUR_MS].find((each) => historyMs <= each) ?? 6 * HOUR_MS;
+  const spanMs = useFormerRange() ?? chosenMs ?? usualMs;
+  const name = NAMES.find((each) => (parseRange(each) ?? 0) >= spanMs) ?? '7d';
+  return { spanMs, text: useRangeText()(spanMs), name };
 };

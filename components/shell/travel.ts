@@ -1,9 +1,10 @@
 import { address } from '#lib/view/api.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { formatRange, rangeBetween } from '#lib/view/time-range.ts';
 
 import { readInstant } from './instant.tsx';
-import type { RangeName } from './time-range.ts';
 import { mayLeave } from './unsaved.ts';
 
 /** Events worth jumping to: they change the leader, the state of a node, or whether the group has a quorum. */
@@ -25,11 +26,15 @@ export const NOTABLE: readonly EventDto['kind'][] = [
   'alert.resolved',
 ];
 
+/** Null removes a parameter. */
+type Params = Readonly<Record<string, string | null>>;
+
 /** Changes only the URL. Pages read their time from it, so no page has to be requested from the server again. */
-const setParam = (name: 'at' | 'range' | 'wall', value: string | null, keep: 'push' | 'replace'): void => {
+const setParams = (params: Params, keep: 'push' | 'replace'): void => {
   const url = new URL(location.href);
-  if (value === null) url.searchParams.delete(name);
-  else url.searchParams.set(name, value);
+  for (const [name, value] of Object.entries(params))
+    if (value === null) url.searchParams.delete(name);
+    else url.searchParams.set(name, value);
   if (url.href === location.href) return;
   if (keep === 'push') history.pushState(null, '', url);
   else history.replaceState(null, '', url);
@@ -48,22 +53,49 @@ const chosenInstant = (): string | null =>
     ? chosen.at
     : new URL(location.href).searchParams.get('at');
 
+const travel = (params: Params & { readonly at: string | null }, keep: 'push' | 'replace'): boolean => {
+  if (params.at !== chosenInstant() && !mayLeave()) return false;
+  chosen = { at: params.at, since: performance.now() };
+  setParams(params, keep);
+  return true;
+};
+
 /**
  * Shows a time; null for now.
  * @returns false if the user stays, because changes would be lost
  */
-export const goTo = (at: number | null, keep: 'push' | 'replace' = 'push'): boolean => {
-  const text = at === null ? null : iso(at);
-  if (text !== chosenInstant() && !mayLeave()) return false;
-  chosen = { at: text, since: performance.now() };
-  setParam('at', text, keep);
-  return true;
-};
+export const goTo = (at: number | null, keep: 'push' | 'replace' = 'push'): boolean =>
+  travel({ at: at === null ? null : iso(at) }, keep);
 
 /** Wall mode shows only the page, enlarged, for a screen that everybody sees. */
-export const setWall = (isOn: boolean): void => setParam('wall', isOn ? '1' : null, 'replace');
+export const setWall = (isOn: boolean): void => setParams({ wall: isOn ? '1' : null }, 'replace');
 
-export const setRange = (name: RangeName): void => setParam('range', name, 'replace');
+/** Sets the length of the range, and with it `others` in the URL. */
+export const setRange = (spanMs: Ms, others: Params = {}): void =>
+  setParams({ ...others, range: formatRange(spanMs) }, 'replace');
+
+/** For each time that a zoom ended at, what the page showed before the first zoom in a row. */
+const beforeZoom = new Map<string | null, Readonly<Record<'at' | 'range', string | null>>>();
+
+/** Shows the range between two times. The later one becomes the page's time. */
+export const zoomTo = (a: Ms, b: Ms, others: Params = {}): void => {
+  const { to, spanMs } = rangeBetween(a, b, Date.now());
+  const at = chosenInstant();
+  beforeZoom.set(
+    iso(to),
+    beforeZoom.get(at) ?? { at, range: new URL(location.href).searchParams.get('range') },
+  );
+  travel({ ...others, at: iso(to), range: formatRange(spanMs) }, 'push');
+};
+
+/** Whether a zoom led to the page's time. */
+export const isZoomed = (at: string | null): boolean => beforeZoom.has(at);
+
+/** Shows the time and range from before the zoom. */
+export const resetZoom = (): void => {
+  const before = beforeZoom.get(chosenInstant());
+  if (before !== undefined && travel(before, 'push')) beforeZoom.delete(before.at);
+};
 
 /** The log is sorted by storage time, which differs from the order of timestamps by a few events at most. */
 const NEIGHBOURS = 20;

@@ -3,6 +3,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
+import { zoomTo } from '#components/shell/travel.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
@@ -45,9 +46,10 @@ const Differences = ({
   return (
     <section className="mt-4" data-testid="differences">
       <SectionHead title={t('traces.differs')}>
-        <Button className="ml-auto" onClick={onClear}>
-          {t('traces.clear')}
+        <Button className="ml-auto" onClick={() => zoomTo(area.from, area.to, { area: null })}>
+          {t('ui.time.zoom')}
         </Button>
+        <Button onClick={onClear}>{t('traces.clear')}</Button>
       </SectionHead>
       {data === undefined ? (
         <LoadingChart error={error} className="h-24" />

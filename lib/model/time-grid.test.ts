@@ -16,3 +16,11 @@ test('points keep their places as time passes, and missing ones stay gaps', () =
     [1, null, null, 4],
   );
 });
+
+test('a shorter last step has a value of its own', () => {
+  const points = [
+    { at: 72_000, value: 1 },
+    { at: 75_000, value: 2 },
+  ];
+  assert.deepEqual(valuesOn({ from: 0, to: 75_000, stepMs: 72_000 }, points), [null, 1, 2]);
+});

@@ -3,7 +3,7 @@ import type { Ms } from './time.ts';
 const POINTS = 300;
 const MIN_STEP_MS = 1000;
 
-/** The times that a chart has values for. */
+/** The times that a chart has values for: each step after `from`, and `to`. The last step may be shorter. */
 export interface TimeGrid {
   readonly from: Ms;
   readonly to: Ms;
@@ -17,13 +17,16 @@ export const timeGrid = (at: Ms, rangeMs: Ms): TimeGrid => {
   return { from: to - Math.floor(rangeMs / stepMs) * stepMs, to, stepMs };
 };
 
+/** The index of the value that is nearest to a time. */
+export const stepOf = ({ from, to, stepMs }: TimeGrid, at: Ms): number =>
+  at >= to ? Math.ceil((at - from) / stepMs) : Math.round((at - from) / stepMs);
+
 /** One value per step; null if there is none, or if it isn't finite. */
 export const valuesOn = (
-  { from, to, stepMs }: TimeGrid,
+  grid: TimeGrid,
   points: Iterable<{ readonly at: Ms; readonly value: number }>,
 ): (number | null)[] => {
-  const values: (number | null)[] = Array.from({ length: Math.round((to - from) / stepMs) + 1 }, () => null);
-  for (const { at, value } of points)
-    if (Number.isFinite(value)) values[Math.round((at - from) / stepMs)] = value;
+  const values: (number | null)[] = Array.from({ length: stepOf(grid, grid.to) + 1 }, () => null);
+  for (const { at, value } of points) if (Number.isFinite(value)) values[stepOf(grid, at)] = value;
   return values;
 };

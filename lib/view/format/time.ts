@@ -25,11 +25,16 @@ export const sinceSpan = (iso: string, lang: Lang, now: Ms): string =>
 export const spanOrUnknown = (ms: number | null, lang: Lang): string =>
   ms === null ? '?' : writeSpan(ms, lang);
 
+const dayFormat = (daysApart: number): Intl.DateTimeFormatOptions => {
+  if (daysApart < 2) return { weekday: 'short', day: 'numeric' };
+  return daysApart < 60 ? { month: 'short', day: 'numeric' } : { year: 'numeric', month: 'short' };
+};
+
 /** A time axis label: with seconds if ticks are less than a minute apart, as a day if at least a day apart. */
 export const axisTime = (at: number, stepMs: number, lang: Lang): string =>
   new Intl.DateTimeFormat(localeOf(lang), {
     ...(stepMs >= 86_400_000
-      ? { weekday: 'short', day: 'numeric' }
+      ? dayFormat(stepMs / 86_400_000)
       : { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
     ...(stepMs < 60_000 ? { second: '2-digit' } : {}),
   }).format(at);

@@ -30,13 +30,17 @@ export const useFleetMap = (members: ReadonlyMap<string, NodeRowDto>, colouring:
 
 /** The positions of the members, recalculated only when a member is added, removed or moved. */
 export const useFleet = (members: ReadonlyMap<string, NodeRowDto>): Fleet => {
-  const all = [...members.values()];
-  const shape = all
-    .map(
-      ({ id, name, labels: { zone = '', rack = '', host = '' } }) =>
-        `${id}\t${name}\t${zone}\t${rack}\t${host}`,
-    )
-    .join('\n');
+  const all = useMemo(() => [...members.values()], [members]);
+  const shape = useMemo(
+    () =>
+      all
+        .map(
+          ({ id, name, labels: { zone = '', rack = '', host = '' } }) =>
+            `${id}\t${name}\t${zone}\t${rack}\t${host}`,
+        )
+        .join('\n'),
+    [all],
+  );
   const kept = useKept(all, shape);
   return useMemo(() => fleetOf(kept), [kept]);
 };

@@ -5,6 +5,7 @@ import { timeScale } from '#components/charts/time-scale.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { openEnd, useEventLog } from '#components/charts/use-event-log.ts';
 import { useWidth } from '#components/charts/use-width.ts';
+import { useZoom } from '#components/charts/use-zoom.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -72,10 +73,11 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
     { lanes: { kinds: ['state', 'alert'], merge: 'worst' }, events: { kind: MARK_KINDS } },
     events[0]?.id,
   );
+  const scale = timeScale(now - spanMs, now, LEFT, Math.max(LEFT + 1, width - 1));
+  const zoom = useZoom(scale);
   if (error !== undefined && log === undefined) return <p className="text-down-ink">{error.message}</p>;
   if (log === undefined || now === 0) return <div className="skeleton" style={{ height: HEIGHT }} />;
   const bottom = ROW * ROWS.length;
-  const scale = timeScale(now - spanMs, now, LEFT, Math.max(LEFT + 1, width - 1));
   const isLeader = ({ kind }: EventDto): boolean => kind === 'leader.elected';
   return (
     <div ref={box} className="w-full min-w-0" style={{ height: HEIGHT }}>
@@ -87,6 +89,7 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
           role="img"
           aria-label={t('ui.what-changed')}
           data-testid="change-lanes"
+          {...zoom.handlers}
         >
           <TimeAxis scale={scale} top={0} bottom={bottom} />
           {ROWS.map((code, row) => (
@@ -125,6 +128,7 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
             scale={scale}
             y={ROW * 3.5}
           />
+          {zoom.selection}
         </svg>
       )}
     </div>

@@ -2,7 +2,6 @@ import { useEventLog } from '#components/charts/use-event-log.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { LevelStrip } from '#components/marks/strip.tsx';
 import { useRange } from '#components/shell/time-range.ts';
-import { useTranslations } from '#components/translations.tsx';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
@@ -23,20 +22,13 @@ export const LevelHistory = ({
   cluster: string;
   width: number;
 }) => {
-  const t = useTranslations();
-  const { spanMs } = useRange();
+  const { spanMs, text } = useRange();
   const segments = log?.timeline.lanes
     .find(({ subject }) => subject === cluster)
     ?.segments.flatMap(({ from, to, value }) =>
       LEVELS.filter((level) => level === value).map((level) => ({ from, to, level })),
     );
   return (
-    <LevelStrip
-      segments={segments ?? []}
-      until={log?.to ?? 0}
-      spanMs={spanMs}
-      label={t('ui.history')}
-      width={width}
-    />
+    <LevelStrip segments={segments ?? []} until={log?.to ?? 0} spanMs={spanMs} label={text} width={width} />
   );
 };

@@ -87,10 +87,10 @@ const Topology = ({ cluster: { id, name } }: { cluster: ClusterRowDto }) => {
 
 const Timeline = () => {
   const t = useTranslations();
-  const { spanMs } = useRange();
+  const { spanMs, text } = useRange();
   return (
     <section className="mb-3">
-      <SectionHead title={t('ui.what-changed')} note={t('ui.all-clusters')} />
+      <SectionHead title={t('ui.what-changed')} note={`${text} · ${t('ui.all-clusters')}`} />
       <ChangeLanes spanMs={spanMs} />
     </section>
   );

@@ -1,5 +1,6 @@
 import { useWidth } from '#components/charts/use-width.ts';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -27,6 +28,10 @@ export const CallMap = ({
   const t = useTranslations();
   const calls = all.slice(0, MAX_CALLS);
   const [holder, width] = useWidth<HTMLDivElement>();
+  const names = useShortNames(
+    workloads.map(({ name }) => name),
+    18,
+  );
   const layout = layoutCalls(
     calls.map(({ from, to }) => ({ from: from.id, to: to.id })),
     width,
@@ -91,7 +96,9 @@ export const CallMap = ({
               <Link key={id} href={serviceHref(id)} className={`${box} hover:border-ink`} style={place}>
                 <span className="flex items-center gap-2 font-strong">
                   <Glyph name={LEVEL_GLYPH[serviceLevel(workload, all)]} />
-                  <span className="truncate">{workload.name}</span>
+                  <span className="truncate">
+                    <ShortName name={workload.name} among={names} />
+                  </span>
                 </span>
                 <span className="truncate pl-5 text-12 text-ink-3">
                   {workload.kind === null ? workload.namespace : <Replicas workload={workload} />}

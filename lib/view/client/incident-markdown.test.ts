@@ -33,6 +33,7 @@ const INCIDENT: IncidentPageDto = {
   endedAt: at(42),
   clusters: [{ id: 'kv', name: 'kv' }],
   nodes: ['kv-1'],
+  title: text('headline.was-degraded', { name: 'kv' }),
   news: [text('incident.nodes', { nodes: 'kv-1', count: 1, sinceAt: at(0) })],
   next: null,
   correction: null,

@@ -6,7 +6,8 @@ import type { Served } from '#lib/engine/testdata/servers.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
 import { LANGS } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { renderText } from '#lib/messages/render.ts';
+import { createTranslator } from '#lib/messages/translator.ts';
+import zh from '#lib/messages/zh.json' with { type: 'json' };
 import { QUORUM_RULES } from '#lib/model/clusters/node.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 
@@ -135,13 +136,13 @@ const allHeadlines = (lang: Lang): string[] => {
     down: 999,
     suspect: 999,
   };
+  const translate = createTranslator(lang, { en, zh }[lang]);
   const texts = Object.keys(en)
     .filter((code) => /^(verdict|headline)\./.test(code))
     .flatMap((code) =>
       [...QUORUM_RULES, 'servers', 'all'].map((choice) =>
-        renderText(
+        translate(
           consequenceOf({ code, params: { ...known, rule: choice, lack: choice, writes: choice } }),
-          lang,
         ),
       ),
     );

@@ -1,12 +1,12 @@
 'use client';
 
+import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Headline, Lead } from '#components/shell/headline.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
@@ -19,7 +19,6 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
-import { ClusterPicture } from '#components/topology/cluster-picture.tsx';
 import { Headings } from '#components/topology/headings.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/view/topology/fleet.ts';
@@ -33,6 +32,15 @@ import { Totals } from './counts.tsx';
 import { EventList } from './event-list.tsx';
 import { largestFleet, sizeOf, useHeadline, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
+
+// Most installations need only one of the two.
+const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection, {
+  loading: () => <div className="skeleton h-160" />,
+});
+const ClusterPicture = dynamic(
+  async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
+  { loading: () => <div className="skeleton h-56" /> },
+);
 
 /** The page's summary sentence. Problems with services come first if all clusters are healthy. */
 const Verdict = ({

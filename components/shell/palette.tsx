@@ -194,6 +194,8 @@ const SaveView = ({ onClose }: { onClose: () => void }) => {
 };
 
 const Finder = ({
+  text,
+  setText,
   go,
   commands,
   onClose,
@@ -201,11 +203,12 @@ const Finder = ({
 }: {
   go: (href: string) => void;
   commands: readonly Entry[];
+  text: string;
+  setText: (text: string) => void;
   onClose: () => void;
   onSave: () => void;
 }) => {
   const t = useTranslations();
-  const [text, setText] = useState('');
   const words = text.trim();
   const asked = useDebounced(words, TYPING_MS);
   const { data, error } = useRead(asked === '' ? null : address('/api/search', { q: asked }));
@@ -251,6 +254,8 @@ export const Palette = ({
   /** Opens a page. */
   go: (href: string) => void;
   commands: readonly Entry[];
+  text: string;
+  setText: (text: string) => void;
 }) => {
   const t = useTranslations();
   const [isSaving, setSaving] = useState(false);

@@ -5,7 +5,7 @@ import { Fragment, useState } from 'react';
 import { useTranslations } from '#components/translations.tsx';
 
 import { useAlertCounts } from './alert-counts.ts';
-import { Overlay } from './dialog.tsx';
+import { LazyOverlay } from './on-demand.tsx';
 import { Link } from './link.tsx';
 import { PAGES } from './pages.ts';
 import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
@@ -30,7 +30,7 @@ const More = ({ path }: { path: string }) => {
         <Ellipsis size={17} strokeWidth={1.5} aria-hidden="true" />
         <span className="tab">{t('ui.more')}</span>
       </button>
-      <Overlay open={open} onClose={() => setOpen(false)} title={t('ui.more')} shape="pop">
+      <LazyOverlay open={open} onClose={() => setOpen(false)} title={t('ui.more')} shape="pop">
         <ul className="mb-2">
           {pages.map(({ href, code, icon: Icon }) => (
             <li key={href}>
@@ -49,7 +49,7 @@ const More = ({ path }: { path: string }) => {
           <ThemeButton />
           <LanguageButton />
         </div>
-      </Overlay>
+      </LazyOverlay>
     </>
   );
 };

@@ -1,8 +1,7 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
 
 import { RightsNote } from '#components/accounts/rights-note.tsx';
@@ -13,7 +12,7 @@ import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
 
 import { Canary } from './canary.tsx';
-import { Overlay } from './dialog.tsx';
+import { LazyOverlay, onDemand } from './on-demand.tsx';
 import { showFailure } from './failure.tsx';
 import { useInstant } from './instant.tsx';
 import { useHref } from './link.tsx';
@@ -21,7 +20,6 @@ import { FirstProvider, useSnapshot } from './live.ts';
 import type { FirstSnapshot } from './live.ts';
 import { Timed, useIsolated } from './lost-connection.tsx';
 import { toggleTheme } from './preferences.ts';
-import { Palette } from './palette.tsx';
 import type { Entry } from './palette.tsx';
 import { Rail } from './rail.tsx';
 import { Strip } from './strip.tsx';
@@ -33,9 +31,8 @@ import { mayLeave } from './unsaved.ts';
 import { useStoppedAt } from './use-now.ts';
 import { useWall } from './use-wall.ts';
 
-const FaultDrawer = dynamic(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer, {
-  ssr: false,
-});
+const FaultDrawer = onDemand(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer);
+const Palette = onDemand(async () => (await import('./palette.tsx')).Palette);
 
 const GO = {
   o: '/',
@@ -69,7 +66,7 @@ const KEYS = [
 const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
   const t = useTranslations();
   return (
-    <Overlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
+    <LazyOverlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
       <dl className="mt-2 grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
         {KEYS.map(([keys, code]) => (
           <div key={keys} className="contents">
@@ -80,7 +77,7 @@ const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
           </div>
         ))}
       </dl>
-    </Overlay>
+    </LazyOverlay>
   );
 };
 
@@ -141,17 +138,29 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
   const isIsolated = useIsolated() !== null;
   const isOld = useStoppedAt() !== null || isIsolated;
   const [open, setOpen] = useState<Opened | null>(null);
+  const [searched, setSearched] = useState('');
+  if (open !== 'palette' && searched !== '') setSearched('');
   const isWall = useWall();
   const commands = useCommands(setOpen);
   /** When `g` was pressed, on the clock of event timestamps, which starts at zero. */
   const wentAt = useRef(-Infinity);
+  /** Takes the keys that are meant for a dialog that is still loading. @returns whether it took this one */
+  const typeAhead = useEffectEvent((event: KeyboardEvent): boolean => {
+    if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return false;
+    if (event.key === 'Escape') setOpen(null);
+    if (open !== 'palette' || event.key.length > 1) return false;
+    event.preventDefault();
+    setSearched((text) => text + event.key);
+    return true;
+  });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
         event.preventDefault(); // some browsers would focus their address bar
         setOpen('palette');
       }
-      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
+      if (event.ctrlKey || event.metaKey || event.altKey || typeAhead(event) || isTyping(event.target))
+        return;
       const isSecond = event.timeStamp - wentAt.current < 1000;
       wentAt.current = -Infinity;
       if (isSecond && event.key in GO && mayLeave()) router.push(href(GO[event.key as keyof typeof GO]));
@@ -194,7 +203,7 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         {!isWall && <RightsNote />}
         {children}
       </main>
-      {open === 'faults' && !isPast && isEditor && <FaultDrawer open onClose={() => setOpen(null)} />}
+      <FaultDrawer open={open === 'faults' && !isPast && isEditor} onClose={() => setOpen(null)} />
       <Palette
         open={open === 'palette'}
         onClose={() => setOpen(null)}
@@ -202,6 +211,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
           if (mayLeave()) router.push(href(to));
         }}
         commands={commands}
+        text={searched}
+        setText={setSearched}
       />
       <Help open={open === 'help'} onClose={() => setOpen(null)} />
       <Toaster position="bottom-right" style={{ fontFamily: 'inherit' }} />

@@ -1,0 +1,33 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+
+import { showFailure } from './failure.tsx';
+
+interface Openable {
+  readonly open: boolean;
+  readonly onClose: () => void;
+}
+
+/**
+ * A dialog whose code is loaded when it first opens. If that fails, as while Quorate is unreachable, the page stays
+ * and says so; `next/dynamic` would replace it with an error.
+ */
+export const onDemand = <Props extends Openable>(load: () => Promise<React.ComponentType<Props>>) =>
+  function OnDemand(props: Props) {
+    const [loaded, setLoaded] = useState<{ readonly Dialog: React.ComponentType<Props> } | null>(null);
+    const fail = useEffectEvent((cause: unknown) => {
+      showFailure(cause);
+      props.onClose();
+    });
+    const isWanted = props.open && loaded === null;
+    useEffect(() => {
+      if (isWanted)
+        load().then(
+          (Dialog) => setLoaded({ Dialog }),
+          (cause: unknown) => fail(cause),
+        );
+    }, [isWanted]);
+    return loaded !== null && <loaded.Dialog {...props} />;
+  };
+
+/** For the frame, which every page loads. */
+export const LazyOverlay = onDemand(async () => (await import('./dialog.tsx')).Overlay);

@@ -1,5 +1,4 @@
 import { ChevronDown, History } from 'lucide-react';
-import { Popover } from 'radix-ui';
 import { useEffect, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
@@ -10,12 +9,15 @@ import { address } from '#lib/view/api.ts';
 import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
 
 import { useInstant } from './instant.tsx';
+import { onDemand } from './on-demand.tsx';
 import { RangePicker } from './range-picker.tsx';
 import { useJson } from './read.ts';
 import { Scrubber } from './scrubber.tsx';
 import { useFormerRange } from './time-range.ts';
 import { goTo, isZoomed, NOTABLE, resetZoom, setRange } from './travel.ts';
 import { useClock, useNow, useStoppedAt } from './use-now.ts';
+
+const TimePopover = onDemand(async () => (await import('./time-popover.tsx')).TimePopover);
 
 const MINUTE_MS = 60_000;
 const PRESETS_MS = [5, 15, 60, 360, 1440].map((minutes) => minutes * MINUTE_MS);
@@ -98,6 +100,7 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
   const lang = useLang();
   const clock = useClock();
   const { isPast, text: at } = useInstant();
+  const [button, setButton] = useState<HTMLElement | null>(null);
   const formerMs = useFormerRange();
   useEffect(() => {
     // Links only pass `range` on. Next.js follows changes of the URL once the page has started.
@@ -114,58 +117,58 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
   return (
     <>
       <div className={isPast ? 'time-field past' : 'time-field'} data-testid="time-field">
-        <Popover.Root open={open} onOpenChange={onOpen}>
-          <Popover.Trigger className="instant" title={t('ui.time.open', { zone })}>
-            {isPast ? (
-              <>
-                <History size={14} strokeWidth={1.5} aria-hidden="true" className="wide" />
-                <b>{shown}</b>
-              </>
-            ) : (
-              <>
-                <Glyph name={isLost ? 'unknown' : 'up'} size={9} />
-                <b>{t(isLost ? 'ui.last-known' : 'ui.now')}</b>
-                <span className="wide text-ink-3">{shown}</span>
-              </>
+        <button
+          type="button"
+          ref={setButton}
+          aria-haspopup="dialog"
+          aria-expanded={open}
+          onClick={() => onOpen(!open)}
+          className="instant"
+          title={t('ui.time.open', { zone })}
+        >
+          {isPast ? (
+            <>
+              <History size={14} strokeWidth={1.5} aria-hidden="true" className="wide" />
+              <b>{shown}</b>
+            </>
+          ) : (
+            <>
+              <Glyph name={isLost ? 'unknown' : 'up'} size={9} />
+              <b>{t(isLost ? 'ui.last-known' : 'ui.now')}</b>
+              <span className="wide text-ink-3">{shown}</span>
+            </>
+          )}
+          <ChevronDown size={12} strokeWidth={1.5} aria-hidden="true" />
+        </button>
+        {button !== null && (
+          <TimePopover open={open} onClose={() => onOpen(false)} button={button}>
+            <div className="min-[1100px]:hidden">
+              <Scrubber />
+              <div className="mt-1 flex justify-end">
+                <RangePicker />
+              </div>
+            </div>
+            {isZoomed(at) && (
+              <Button className="justify-center" onClick={resetZoom}>
+                {t('ui.time.reset-zoom')}
+              </Button>
             )}
-            <ChevronDown size={12} strokeWidth={1.5} aria-hidden="true" />
-          </Popover.Trigger>
-          <Popover.Portal>
-            <Popover.Content
-              className="time-pop"
-              align="start"
-              sideOffset={8}
-              collisionPadding={12}
-              aria-label={t('ui.time')}
-            >
-              <div className="min-[1100px]:hidden">
-                <Scrubber />
-                <div className="mt-1 flex justify-end">
-                  <RangePicker />
-                </div>
-              </div>
-              {isZoomed(at) && (
-                <Button className="justify-center" onClick={resetZoom}>
-                  {t('ui.time.reset-zoom')}
+            <Exact onGo={go} />
+            <div className="flex flex-wrap gap-1.5" role="group" aria-label={t('ui.time.presets')}>
+              {PRESETS_MS.map((spanMs) => (
+                <Button key={spanMs} onClick={() => go(Date.now() - spanMs)}>
+                  {t('ui.time.ago', { spanMs })}
                 </Button>
-              )}
-              <Exact onGo={go} />
-              <div className="flex flex-wrap gap-1.5" role="group" aria-label={t('ui.time.presets')}>
-                {PRESETS_MS.map((spanMs) => (
-                  <Button key={spanMs} onClick={() => go(Date.now() - spanMs)}>
-                    {t('ui.time.ago', { spanMs })}
-                  </Button>
-                ))}
-              </div>
-              <NotableEvents onGo={go} />
-              {isPast && (
-                <Button className="primary justify-center" onClick={() => go(null)}>
-                  {t('ui.time.now-button')}
-                </Button>
-              )}
-            </Popover.Content>
-          </Popover.Portal>
-        </Popover.Root>
+              ))}
+            </div>
+            <NotableEvents onGo={go} />
+            {isPast && (
+              <Button className="primary justify-center" onClick={() => go(null)}>
+                {t('ui.time.now-button')}
+              </Button>
+            )}
+          </TimePopover>
+        )}
         <div className="max-[1100px]:hidden">
           <Scrubber />
         </div>

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
 
 import { chromium } from '@playwright/test';
 import type { Page } from '@playwright/test';
@@ -20,15 +21,22 @@ const MAX_RATIO = 3;
 /** Real nodes don't push in step, so these many parts take turns. */
 const PARTS = 10;
 
-/** The compressed size of all scripts so far, including lazy and prefetched ones. */
-const scriptKb = (page: Page): Promise<number> =>
-  page.evaluate(
-    () =>
-      performance
-        .getEntriesByType('resource')
-        .filter(({ name }) => new URL(name).pathname.endsWith('.js'))
-        .reduce((sum, entry) => sum + (entry as PerformanceResourceTiming).encodedBodySize / 1000, 0), // as all of this type
+/** All scripts so far, including lazy and prefetched ones: as sent, and with gzip, which plain HTTP to another host gets. */
+const scriptSizes = async (page: Page) => {
+  const scripts = await page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .filter((entry) => entry instanceof PerformanceResourceTiming)
+      .filter(({ name }) => new URL(name).pathname.endsWith('.js'))
+      .map(({ name, encodedBodySize }) => [name, encodedBodySize] as const),
   );
+  const sizes = { scriptKb: 0, gzipKb: 0 };
+  for (const [url, bytes] of new Map(scripts)) {
+    sizes.scriptKb += bytes / 1000;
+    sizes.gzipKb += gzipSync(await (await fetch(url)).bytes()).length / 1000;
+  }
+  return sizes;
+};
 
 /** Per second: bytes of the stream, bytes of all responses, and CPU time of the page's process. */
 const measurePage = async (page: Page, url: string) => {
@@ -52,7 +60,7 @@ const measurePage = async (page: Page, url: string) => {
     stream: stream / SECONDS,
     all: all / SECONDS,
     cpuMs: (1000 * ((await cpuSeconds()) - before)) / SECONDS,
-    scriptKb: await scriptKb(page),
+    ...(await scriptSizes(page)),
   };
 };
 
@@ -78,7 +86,8 @@ const measure = async (nodes: number) => {
 const [few, many] = [await measure(10), await measure(1000)];
 console.log('| Overview | 10 nodes | 1,000 nodes | Ratio |\n| --- | --- | --- | --- |');
 for (const [key, name] of [
-  ['scriptKb', 'JavaScript, compressed, kB'],
+  ['scriptKb', 'JavaScript, as sent, kB'],
+  ['gzipKb', 'JavaScript, gzip, kB'],
   ['stream', 'Live stream, bytes/s'],
   ['all', 'All responses, bytes/s'],
   ['cpuMs', 'CPU, ms/s'],

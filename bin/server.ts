@@ -16,6 +16,7 @@ import { builtCommit, DIST, ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { startLog } from '#lib/runtime/log/log.ts';
 
 import { restart } from './become.js';
+import { respondWithScript } from './compressed-scripts.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
 
@@ -45,6 +46,7 @@ const respondWithPage: Handler = async (request, response) => {
     return;
   }
   try {
+    if (!dev && (await respondWithScript(request, response))) return;
     pages ??= loadPages().catch((cause: unknown) => {
       pages = null; // the next request tries again: perhaps there were too many open files
       throw cause;

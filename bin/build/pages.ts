@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
 
 import next from 'next/package.json' with { type: 'json' };
 
@@ -32,6 +33,14 @@ const isUsed = (file: string): boolean => {
   return !UNUSED.some((pattern) => pattern.test(name));
 };
 
+/** For `bin/compressed-scripts.ts`. */
+const compressScripts = (): void => {
+  const [from, to] = [path.join(DIST, '.next/static/chunks'), path.join(DIST, 'scripts')];
+  mkdirSync(to);
+  for (const name of globSync('*.js', { cwd: from }))
+    writeFileSync(path.join(to, `${name}.br`), brotliCompressSync(readFileSync(path.join(from, name))));
+};
+
 /** Builds the pages, and copies them into `dist` with what serves them. @throws Error if Next.js fails */
 export const buildPages = (basePath: string): void => {
   execFileSync(process.execPath, ['node_modules/next/dist/bin/next', 'build'], {
@@ -46,4 +55,5 @@ export const buildPages = (basePath: string): void => {
       dereference: true,
       filter: isUsed,
     });
+  compressScripts();
 };

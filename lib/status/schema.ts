@@ -120,7 +120,14 @@ export const ClusterRowSchema = z.object({
     .nullable(),
   quorum: QuorumSchema.omit({ zones: true }).nullable(),
   summary: z.object({
-    voters: z.array(z.object({ node: z.string(), state: nodeState })),
+    voters: z.array(
+      z.object({
+        node: z.string(),
+        state: nodeState,
+        /** It is up, but doesn't count toward the quorum, because it isn't connected to those that do. */
+        isCutOff: z.boolean(),
+      }),
+    ),
     nodes: z.object({
       up: z.number(),
       suspect: z.number(),
@@ -234,6 +241,8 @@ export const ClusterSchema = ClusterRowSchema.extend({
       lag: z.number().nullable(),
       /** For how long at least the group has been ahead of it. */
       lagMs: z.number().nullable(),
+      /** Whether it is so far behind that the cluster is degraded. */
+      isLagging: z.boolean().nullable(),
       performance: z
         .object({
           fsyncP99Ms: z.number().nullable(),

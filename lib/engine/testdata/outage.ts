@@ -34,7 +34,7 @@ const statusOf = (level: Level, leader: string, major: number, since: number): C
     sentence:
       level === 'healthy'
         ? message('verdict.healthy', { rule: 'majority', name: 'orders', margin })
-        : message('verdict.at-risk', { lack: 'majority', name: 'orders', alive, voters: 3, quorumSize: 2 }),
+        : message('verdict.at-risk', { reach: 'up', lack: 'majority', name: 'orders', alive, voters: 3, quorumSize: 2 }),
     why: null,
     since: minute(since),
     leader: { state: 'one', node: leader, term: term(major), since: minute(since), claims: [] },

@@ -48,9 +48,18 @@ export const KeyFacts = ({ cluster }: { cluster: ClusterDto }) => {
       {quorum !== null && (
         <Fact label={t('ui.survives')} className={VALUE}>
           <span className="text-18 font-head">
-            {cluster.verdict.level === 'unknown' ? '?' : <Tolerance quorum={quorum} />}
+            {cluster.verdict.level === 'unknown' ? (
+              '?'
+            ) : quorum.margin.optimistic < 0 ? (
+              t('ui.tolerates-none')
+            ) : (
+              <Tolerance quorum={quorum} />
+            )}
           </span>
           <QuorumPips voters={cluster.summary.voters} quorum={quorum} />
+          {cluster.verdict.level !== 'unknown' && quorum.margin.optimistic < 0 && (
+            <Tolerance quorum={quorum} />
+          )}
         </Fact>
       )}
       {commit !== null && commit.index !== null && (

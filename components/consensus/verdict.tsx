@@ -25,7 +25,11 @@ const useSentence = () => {
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
     if (voters.size === 0 || OF_SETTINGS.test(verdict.sentence.code)) return verdict.sentence.text;
-    const backers = members.filter((member) => member.agrees === true && voters.has(member.node)).length;
+    // A voter that is cut off may go on naming the leader.
+    const cutOff = new Set(summary.voters.filter(({ isCutOff }) => isCutOff).map(({ node }) => node));
+    const backers = members.filter(
+      ({ node, agrees }) => agrees === true && voters.has(node) && !cutOff.has(node),
+    ).length;
     const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
     const silent = members.filter((member) => member.role === 'unknown').map((member) => member.node);
     const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;

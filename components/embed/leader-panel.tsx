@@ -21,7 +21,7 @@ const useSentence = (cluster: ClusterDto): string => {
   if (leader.state === 'none') return t('embed.leaderless', { name });
   if (leader.state === 'unknown' || leader.node === null) return t('embed.leader-unknown', { name });
   const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;
-  const voters = new Set(cluster.summary.voters.map(({ node }) => node));
+  const voters = new Set(cluster.summary.voters.filter(({ isCutOff }) => !isCutOff).map(({ node }) => node));
   return t('embed.leads', {
     rule: cluster.quorum?.rule ?? 'majority',
     node: leader.node,

@@ -5,6 +5,7 @@ export type GlyphName =
   | 'suspect'
   | 'degraded'
   | 'down'
+  | 'cut-off'
   | 'unknown'
   | 'recovering'
   | 'maintenance'
@@ -38,6 +39,12 @@ const SHAPES: Readonly<Record<GlyphName, React.ReactNode>> = {
       <path d="M1 1h10v10H1z" fill="currentColor" />
       <path d="m3.6 3.6 4.8 4.8m0-4.8L3.6 8.4" stroke="var(--ground)" strokeWidth="1.5" />
     </>
+  ),
+  'cut-off': (
+    <g fill="none" stroke="currentColor" strokeWidth="1.5">
+      <circle cx="6" cy="6" r="4.2" />
+      <path d="M1.2 10.8 10.8 1.2" />
+    </g>
   ),
   unknown: (
     <circle
@@ -114,6 +121,7 @@ const COLOURS: Readonly<Record<GlyphName, string>> = {
   suspect: 'text-suspect',
   degraded: 'text-suspect',
   down: 'text-down',
+  'cut-off': 'text-down',
   unknown: 'text-unknown',
   recovering: 'text-ok',
   maintenance: 'text-unknown',

@@ -1,34 +1,35 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { Glyph } from './glyphs.tsx';
 
-const ORDER: Readonly<Record<NodeState, number>> = { up: 0, recovering: 1, suspect: 2, unknown: 3, down: 4 };
+const ORDER = ['up', 'recovering', 'suspect', 'unknown', 'cut-off', 'down'] as const;
 const MAX_DRAWN = 9;
 
-/** One glyph per voter, healthy ones first, with a bar where the majority is reached. */
+/** One glyph per voter, those that count first, with a bar where the majority is reached. */
 export const QuorumPips = ({
   voters,
-  quorum: { quorumSize, rule },
+  quorum: { quorumSize, rule, voters: total },
 }: {
-  voters: readonly { readonly node: string; readonly state: NodeState }[];
-  quorum: Pick<NonNullable<ClusterDto['quorum']>, 'quorumSize' | 'rule'>;
+  voters: Readonly<ClusterDto['summary']['voters']>;
+  quorum: Pick<NonNullable<ClusterDto['quorum']>, 'quorumSize' | 'rule' | 'voters'>;
 }) => {
   const t = useTranslations();
-  const sorted = voters.toSorted((a, b) => ORDER[a.state] - ORDER[b.state] || a.node.localeCompare(b.node));
-  const label = t('ui.pips', {
-    up: voters.filter((voter) => voter.state === 'up').length,
-    voters: voters.length,
-    quorumSize,
-    rule,
-  });
+  const sorted = [
+    ...voters.map(({ state, isCutOff }) => (isCutOff ? ('cut-off' as const) : state)),
+    // Voters that aren't monitored count as well.
+    ...Array.from({ length: total - voters.length }, () => 'unknown' as const),
+  ].sort((a, b) => ORDER.indexOf(a) - ORDER.indexOf(b));
+  const up = sorted.filter((mark) => mark === 'up' || mark === 'recovering').length;
+  const cutOff = voters.filter(({ isCutOff }) => isCutOff).length;
+  const counts = { up, voters: sorted.length, quorumSize };
+  const label = cutOff > 0 ? t('ui.pips-cut', { ...counts, cutOff }) : t('ui.pips', { ...counts, rule });
   if (sorted.length > MAX_DRAWN) return <span>{label}</span>;
   return (
     <span role="img" aria-label={label} title={label} className="inline-flex items-center gap-1">
-      {sorted.map((voter, place) => (
-        <span key={voter.node} className="inline-flex items-center gap-1">
-          <Glyph name={voter.state} size={13} />
+      {sorted.map((mark, place) => (
+        <span key={place} className="inline-flex items-center gap-1">
+          <Glyph name={mark} size={13} />
           {place === quorumSize - 1 && <span className="mx-0.5 h-5 w-0.5 bg-ink" />}
         </span>
       ))}

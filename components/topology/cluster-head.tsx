@@ -19,7 +19,7 @@ export const ClusterHead = ({ cluster }: { cluster: ClusterDto }) => {
     <Lead glyph={LEVEL_GLYPH[verdict.level]} headline={said.sentence}>
       <div className="lede col-start-2 mt-1 flex flex-wrap items-center gap-x-4">
         {quorum !== null && <QuorumPips voters={summary.voters} quorum={quorum} />}
-        {quorum !== null && (
+        {quorum !== null && verdict.level !== 'unknown' && (
           <span>
             <Tolerance quorum={quorum} isSentence />
           </span>

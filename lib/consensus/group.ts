@@ -32,6 +32,7 @@ import type { MemberMetrics, MemberMetricsLog } from './member-metrics.ts';
 import type { MemberIndexes, PeerLiveness } from './member-numbers.ts';
 import { plainGroup } from './plain-group.ts';
 import type { PlainMember } from './plain-group.ts';
+import { withReach } from './reach.ts';
 import { unreadableIn, withReasons } from './readability.ts';
 import { groupEvents } from './replication-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
@@ -497,7 +498,9 @@ export const createGroup = (
           ...snapshot,
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
-      snapshot = { ...snapshot, status: withWrites(snapshot.status, snapshot.writes, snapshot.groups) };
+      const stateOf = (node: NodeId): NodeState => liveness(node).state;
+      const corrected = withWrites(snapshot.status, snapshot.writes, snapshot.groups);
+      snapshot = { ...snapshot, status: withReach(corrected, stateOf) };
       if (adapter.forgets === true)
         snapshot = {
           ...snapshot,
@@ -508,7 +511,6 @@ export const createGroup = (
       const known = identity?.follow(snapshot.status, snapshot.evidence, liveness, mono);
       const judged = blindSpots.follow(known?.status ?? snapshot.status, mono);
       snapshot = { ...snapshot, status: withReasons(judged, unread, liveness, status, wall) };
-      const stateOf = (node: NodeId): NodeState => liveness(node).state;
       const index = snapshot.commit?.index ?? null;
       const changes = transitions(status, snapshot.status, stateOf, leadership, (node) => nameIn(plan, node));
       const drafts = leaderChanges.follow(changes, snapshot.status, mono).map(withCommitIndex(index));

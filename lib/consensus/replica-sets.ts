@@ -163,6 +163,7 @@ export const withReplicas = (status: ClusterStatus, { replicas, quorum }: Writes
     sentence:
       blocked === null
         ? message('verdict.quorum-lost', {
+            reach: 'up',
             lack: 'metadata',
             name,
             alive: alive.optimistic,

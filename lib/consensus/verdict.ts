@@ -132,6 +132,7 @@ export const judge = (input: VerdictInput): ClusterVerdict => {
   const { name, quorum, leader } = input;
   const { margin, voters, quorumSize, alive, rule } = quorum;
   const lack = lackOf(quorum);
+  const counts = { name, alive: alive.optimistic, voters, quorumSize, reach: 'up' };
   // Each member of a component knows how large it is.
   const needed = isMajority(rule) && !isByView(rule) ? quorumSize : Math.min(1, voters);
   /** Where the leader goes on alone, or its election takes long, a missing one is worse than a missing replacement. */
@@ -159,7 +160,7 @@ export const judge = (input: VerdictInput): ClusterVerdict => {
   if (margin.optimistic < 0)
     return {
       level: unmanaged,
-      sentence: message('verdict.quorum-lost', { lack, name, alive: alive.optimistic, voters, quorumSize }),
+      sentence: message('verdict.quorum-lost', { lack, ...counts }),
       why,
     };
   if (input.everRead < needed)
@@ -193,10 +194,7 @@ export const judge = (input: VerdictInput): ClusterVerdict => {
           : message('verdict.at-risk', {
               // Enough members are left, but one of them is worth more than the others.
               lack: isByView(rule) && alive.optimistic > quorumSize ? 'component' : lack,
-              name,
-              alive: alive.optimistic,
-              voters,
-              quorumSize,
+              ...counts,
             }),
       why,
     };

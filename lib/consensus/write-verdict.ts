@@ -13,7 +13,7 @@ const byMargin = (
   { name, level }: ClusterStatus,
   { rule, margin, alive, voters, quorumSize }: QuorumStatus,
 ): Partial<ClusterStatus> => {
-  const counts = { lack: rule, name, alive: alive.optimistic, voters, quorumSize };
+  const counts = { lack: rule, name, alive: alive.optimistic, voters, quorumSize, reach: 'up' };
   if (margin.optimistic < 0) return { level: 'lost', sentence: message('verdict.quorum-lost', counts) };
   if (level !== 'healthy' && level !== 'degraded') return {};
   if (margin.optimistic === 0 && voters > 2)

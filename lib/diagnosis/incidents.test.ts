@@ -45,6 +45,7 @@ const createProjection = (
       protocol: mustAgree ? 'raft' : 'none',
       level,
       sentence: message('verdict.quorum-lost', {
+        reach: 'up',
         lack: 'majority',
         name: id,
         alive: 1,

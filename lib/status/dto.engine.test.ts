@@ -128,8 +128,8 @@ test('a member that isn’t monitored counts as unknown, and only voters stand f
     [summary.voters, summary.nodes.up, summary.nodes.unknown],
     [
       [
-        { node: 'x', state: 'up' },
-        { node: 'gone', state: 'unknown' },
+        { node: 'x', state: 'up', isCutOff: false },
+        { node: 'gone', state: 'unknown', isCutOff: false },
       ],
       1,
       0,

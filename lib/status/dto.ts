@@ -1,4 +1,5 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
+import { reachOf } from '#lib/consensus/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
@@ -112,6 +113,7 @@ const firingOf = (
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
   const { status } = cluster;
   const { at, places, strips } = shown;
+  const { cutOff } = reachOf(status, (node) => stateOf(node, shown));
   return {
     id: status.id,
     name: status.name,
@@ -148,7 +150,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     summary: {
       voters: status.members
         .filter((member) => member.membership === 'voter')
-        .map((member) => ({ node: member.node, state: stateOf(member.node, shown) })),
+        .map(({ node }) => ({ node, state: stateOf(node, shown), isCutOff: cutOff.includes(node) })),
       nodes: countStates(membersOf(cluster, shown)),
       mostSuspect:
         cluster.mostSuspect === null
@@ -233,6 +235,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         truncation: seen?.truncation ?? null,
         lag: seen?.lag ?? null,
         lagMs: seen?.lagMs ?? null,
+        isLagging: seen?.isLagging ?? null,
         performance: seen?.performance ?? null,
         observedAt: isoOrNull(seen?.observedAt ?? null),
         lastKnownIndex: seen?.lastKnownIndex ?? null,

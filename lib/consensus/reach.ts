@@ -1,0 +1,51 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+
+type Cluster = Pick<ClusterStatus, 'members' | 'brokenLinks' | 'leader' | 'quorum'>;
+type StateOf = (node: NodeId) => NodeState;
+
+/** The voters that `quorum.alive` counts, and whether it is the leader that they reach. */
+const connectedOf = (
+  { members, brokenLinks, leader, quorum }: Cluster,
+  running: readonly NodeId[],
+): { readonly nodes: readonly NodeId[]; readonly isLed: boolean } => {
+  if (quorum === null || running.length <= quorum.alive.optimistic) return { nodes: running, isLed: false };
+  if (isByView(quorum.rule) && quorum.alive.optimistic === 0) return { nodes: [], isLed: false };
+  if (isByView(quorum.rule) || quorum.rule === 'standby' || quorum.rule === 'lease') {
+    const outside = new Set(members.filter(({ agrees }) => agrees === false).map(({ node }) => node));
+    return { nodes: running.filter((node) => !outside.has(node)), isLed: false };
+  }
+  const cut = new Set(brokenLinks.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+  const [best] = running
+    .map((hub) => ({
+      nodes: running.filter((node) => !cut.has(`${hub} ${node}`)),
+      isLed: leader?.state === 'one' && leader.node === hub,
+    }))
+    .sort((a, b) => b.nodes.length - a.nodes.length || Number(b.isLed) - Number(a.isLed));
+  return best ?? { nodes: [], isLed: false };
+};
+
+/** The voters that are up, but don't count toward the quorum, and whether the others reach a leader. */
+export const reachOf = (
+  cluster: Cluster,
+  stateOf: StateOf,
+): { readonly cutOff: readonly NodeId[]; readonly isLed: boolean } => {
+  if (cluster.quorum === null) return { cutOff: [], isLed: false };
+  const running = cluster.members
+    .filter(({ node, membership }) => membership === 'voter' && stateOf(node) !== 'down')
+    .map(({ node }) => node);
+  const { nodes, isLed } = connectedOf(cluster, running);
+  const isUp = (node: NodeId): boolean => ['up', 'recovering'].includes(stateOf(node));
+  return { cutOff: running.filter((node) => isUp(node) && !nodes.includes(node)), isLed };
+};
+
+/** Makes a sentence that counts voters say what it counts, if more of them are up than are connected. */
+export const withReach = (status: ClusterStatus, stateOf: StateOf): ClusterStatus => {
+  const { sentence } = status;
+  if (!('reach' in sentence.params)) return status;
+  const { cutOff, isLed } = reachOf(status, stateOf);
+  if (cutOff.length === 0) return status;
+  const params = { ...sentence.params, reach: isLed ? 'leader' : 'peers' };
+  return { ...status, sentence: { ...sentence, params } };
+};

@@ -107,6 +107,18 @@ test('finds three members with roles, indexes and peers from one seed', async ()
   expect(await nodesOf('orders'), 'the seed is its member, no node of its own').toEqual(['n1', 'n2', 'n3']);
 });
 
+test('draws the leader above its followers, which the keyboard selects', async ({ page }) => {
+  await healthy();
+  await openPage(page, `${product.url}/topology?cluster=orders`);
+  const map = page.getByTestId('map');
+  await expect(map.locator('[data-link="follows"]')).toHaveCount(2);
+  await expect(map.getByRole('button', { name: 'in sync' })).toHaveCount(2);
+  await map.getByRole('button', { name: `${(await truth(etcd)).leader}, leader` }).press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(map.getByRole('button', { pressed: true })).toContainText('follower');
+  await expect(page.getByTestId('side-panel')).toBeVisible();
+});
+
 test('follows a killed and a frozen leader', async ({ page }) => {
   await healthy();
   const { leader: old = '' } = await truth(etcd);

@@ -50,7 +50,7 @@ export const TopologyPanel = ({ data }: { data: EmbedOf<'topology'> }) => {
         {isFleet(nodes.size) ? (
           <LargeMap name={cluster.name} members={nodes} />
         ) : (
-          <TopologyMap view={{ cluster, nodes, edges: 'abnormal', groupBy: 'zone', selected: null }} />
+          <TopologyMap cluster={cluster} nodes={nodes} compact />
         )}
       </div>
       <ul className="sr-only">

@@ -1,12 +1,20 @@
-import { PageFailure } from '#components/shell/failure.tsx';
+import { useRouter } from 'next/navigation';
+
+import { LoadingChart } from '#components/shell/failure.tsx';
+import { nodeHref } from '#components/shell/hrefs.ts';
+import { useHref } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { address } from '#lib/view/api.ts';
 
 import { TopologyMap } from './topology-map.tsx';
 
+const MAX_COMPACT_MEMBERS = 9;
+
 /** Loads a cluster and draws it as wide as its container. Not for fleets (`isFleet`), which are honeycombs. */
-export const ClusterPicture = ({ clusterId }: { clusterId: string; compact?: boolean }) => {
+export const ClusterPicture = ({ clusterId, compact = false }: { clusterId: string; compact?: boolean }) => {
+  const router = useRouter();
+  const toHref = useHref();
   const { clusters, nodes } = useSnapshot();
   const row = clusters.find(({ id }) => id === clusterId);
   const { data: cluster, error } = useRead(
@@ -14,7 +22,13 @@ export const ClusterPicture = ({ clusterId }: { clusterId: string; compact?: boo
     1000,
     row,
   );
-  if (cluster === undefined)
-    return error === undefined ? <div className="skeleton h-56" /> : <PageFailure error={error} />;
-  return <TopologyMap view={{ cluster, nodes, edges: 'abnormal', groupBy: 'zone', selected: null }} />;
+  // While another cluster loads, the data is still that of the previous one.
+  if (cluster?.id !== clusterId) return <LoadingChart error={error} className="h-64" />;
+  return (
+    <TopologyMap
+      {...{ cluster, nodes, compact }}
+      maxMembers={compact ? MAX_COMPACT_MEMBERS : Infinity}
+      onSelect={(node) => router.push(toHref(nodeHref(node)))}
+    />
+  );
 };

@@ -23,6 +23,8 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
+import { placeKindsOf } from '#lib/view/topology/groups.ts';
+import { sidesOf } from '#lib/view/topology/sides.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { ClusterHead } from './cluster-head.tsx';
@@ -116,7 +118,6 @@ export const Topology = () => {
   const standard = services > 0 && !hasQuorum && params.get('cluster') === null ? 'services' : 'map';
   const view = views.find((each) => each === params.get('view')) ?? standard;
   const edges = params.get('edges') === 'all' ? 'all' : 'abnormal';
-  const groupBy = params.get('by') === 'host' ? 'host' : 'zone';
   const selected = params.get('node');
   const members = useMembers(snapshot.nodes, id ?? '');
   const fleet = useFleet(members);
@@ -143,12 +144,15 @@ export const Topology = () => {
     );
   const chosen = selected === null ? undefined : snapshot.nodes.get(selected);
   const isLarge = isFleet(cluster.members.length);
+  // A partition is grouped by its sides.
+  const places = isLarge || sidesOf(cluster).length > 0 ? [] : placeKindsOf(cluster.members, snapshot.nodes);
+  const groupBy = places.find((each) => each === params.get('by')) ?? places[0];
   const choose = (node: string | null): void => setOptions({ node });
   return (
     <div className="gap-6 xl:flex">
       <div className="min-w-0 flex-1">
         <ClusterHead cluster={cluster} />
-        <ViewBar {...{ cluster, views, view, edges, groupBy }} />
+        <ViewBar {...{ cluster, views, view, edges, places, groupBy }} />
         <div className="mt-5 mb-6">
           {view === 'map' && isLarge && (
             <LargeMap
@@ -163,7 +167,9 @@ export const Topology = () => {
           )}
           {view === 'map' && !isLarge && (
             <TopologyMap
-              view={{ cluster, nodes: snapshot.nodes, edges, groupBy, selected }}
+              {...{ cluster, edges, groupBy }}
+              nodes={snapshot.nodes}
+              selected={new Set(selected === null ? [] : [selected])}
               onSelect={choose}
             />
           )}

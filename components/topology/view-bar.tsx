@@ -5,6 +5,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
+import type { PlaceKind } from '#lib/view/topology/groups.ts';
 
 export const VIEWS = ['map', 'matrix', 'table', 'services'] as const;
 export type View = (typeof VIEWS)[number];
@@ -41,13 +42,15 @@ export const ViewBar = ({
   views,
   view,
   edges,
+  places,
   groupBy,
 }: {
   cluster: ClusterDto;
   views: readonly View[];
   view: View;
   edges: 'abnormal' | 'all';
-  groupBy: 'zone' | 'host';
+  places: readonly PlaceKind[];
+  groupBy: PlaceKind | undefined;
 }) => {
   const t = useTranslations();
   const { setOptions } = useOptions();
@@ -56,24 +59,23 @@ export const ViewBar = ({
       <ViewTabs views={views} view={view} />
       <div className="ml-auto flex flex-wrap items-center gap-3 pb-2">
         <EmbedButton panel="topology" cluster={cluster.id} />
-        {view === 'map' && !isFleet(cluster.members.length) && (
-          <>
-            {' '}
-            <Segments
-              label={t('ui.edges')}
-              values={['abnormal', 'all']}
-              chosen={edges}
-              choose={(chosen) => setOptions({ edges: chosen })}
-              textOf={(each) => t(`ui.edges.${each}`)}
-            />
-            <Segments
-              label={t('ui.place')}
-              values={['zone', 'host']}
-              chosen={groupBy}
-              choose={(by) => setOptions({ by })}
-              textOf={(each) => t(`ui.${each}`)}
-            />
-          </>
+        {view === 'map' && !isFleet(cluster.members.length) && cluster.peers.length > 0 && (
+          <Segments
+            label={t('ui.edges')}
+            values={['abnormal', 'all']}
+            chosen={edges}
+            choose={(chosen) => setOptions({ edges: chosen })}
+            textOf={(each) => t(`ui.edges.${each}`)}
+          />
+        )}
+        {view === 'map' && groupBy !== undefined && places.length > 1 && (
+          <Segments
+            label={t('ui.place')}
+            values={places}
+            chosen={groupBy}
+            choose={(by) => setOptions({ by })}
+            textOf={(each) => t(each === 'rack' ? 'fleet.rack' : `ui.${each}`)}
+          />
         )}
       </div>
     </div>

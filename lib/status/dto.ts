@@ -1,5 +1,6 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import { consequenceOf, detailOf } from '#lib/consensus/consequence.ts';
+import { reachOf } from '#lib/consensus/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
@@ -113,6 +114,7 @@ const firingOf = (
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
   const { status } = cluster;
   const { at, places, strips } = shown;
+  const { cutOff } = reachOf(status, (node) => stateOf(node, shown));
   return {
     id: status.id,
     name: status.name,
@@ -151,7 +153,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     summary: {
       voters: status.members
         .filter((member) => member.membership === 'voter')
-        .map((member) => ({ node: member.node, state: stateOf(member.node, shown) })),
+        .map(({ node }) => ({ node, state: stateOf(node, shown), isCutOff: cutOff.includes(node) })),
       nodes: countStates(membersOf(cluster, shown)),
       mostSuspect:
         cluster.mostSuspect === null
@@ -236,6 +238,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         truncation: seen?.truncation ?? null,
         lag: seen?.lag ?? null,
         lagMs: seen?.lagMs ?? null,
+        isLagging: seen?.isLagging ?? null,
         performance: seen?.performance ?? null,
         observedAt: isoOrNull(seen?.observedAt ?? null),
         lastKnownIndex: seen?.lastKnownIndex ?? null,

@@ -59,7 +59,7 @@ const Leader = ({ cluster, names }: Pick<RowProps, 'cluster' | 'names'>) => {
         </span>
       )}
       {leader.since !== null && (
-        <span className="ml-auto pl-2 text-12 text-ink-2 max-xl:hidden">{since(leader.since)}</span>
+        <span className="ml-auto pr-3 text-12 text-ink-2 max-xl:hidden">{since(leader.since)}</span>
       )}
     </span>
   );
@@ -102,7 +102,8 @@ const Why = ({ cluster, isFirst }: Pick<RowProps, 'cluster' | 'isFirst'>) => {
 const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
-  const hasWhy = hasNews(cluster);
+  const isSaid = isFirst && summary.nodes.suspect === 0 && (verdict.detail !== null || quorum === null);
+  const hasWhy = hasNews(cluster) && !isSaid;
   const firing = (['critical', 'warning'] as const).filter((word) => summary.firing[word] > 0);
   return (
     <>

@@ -21,6 +21,7 @@ export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] 
 interface Headline {
   readonly level: Level;
   readonly sentence: string;
+  readonly cause: string;
   readonly lede: string;
 }
 
@@ -44,10 +45,11 @@ export const useHeadline = (clusters: readonly ClusterRowDto[]): Headline | null
   const [worst] = worstFirst(clusters);
   if (worst === undefined) return null;
   const { level } = worst.verdict;
-  const { sentence, lede: reason } = textOf(worst.verdict);
+  const { sentence, cause, lede: reason } = textOf(worst.verdict);
   if (clusters.length === 1 && isLargeGroup(worst))
-    return { level, sentence, lede: `${reason} ${t('fleet.no-quorum')}`.trim() };
-  if (level !== 'healthy' || worst.verdict.diagnosis !== null) return { level, sentence, lede: reason };
+    return { level, sentence, cause, lede: `${reason} ${t('fleet.no-quorum')}`.trim() };
+  if (level !== 'healthy' || worst.verdict.diagnosis !== null)
+    return { level, sentence, cause, lede: reason };
   const all =
     clusters.length === 1
       ? t('ui.heading.one-well', { name: worst.name })
@@ -58,6 +60,7 @@ export const useHeadline = (clusters: readonly ClusterRowDto[]): Headline | null
   return {
     level,
     sentence: all,
+    cause: '',
     lede:
       weakest === undefined
         ? ''

@@ -194,7 +194,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         <ReceiverNotice className="wide relative -mt-4 h-4 truncate text-12 text-ink-3" />
       )}
       <Notices status={status} />
-      <div className="mb-5 flex items-start gap-x-6">
+      <div className="mt-1.5 mb-5 flex items-start gap-x-6">
         <Verdict clusters={clusters} services={services} />
         {!isFleetAlone && clusters.length > 0 && <Totals />}
         <span className="wide">

@@ -4,7 +4,9 @@ import type { ClusterRowDto } from '#lib/status/schema.ts';
 interface VerdictText {
   /** The consequence, in one short sentence. */
   readonly sentence: string;
-  /** The cause, as far as it is known, and what to do. */
+  /** The cause, as far as it is known. */
+  readonly cause: string;
+  /** The cause, and what to do. */
   readonly lede: string;
 }
 
@@ -16,15 +18,19 @@ export const useVerdictTexts = (): {
   const text = useText();
   const between = useBetween();
   return {
-    verdictText: ({ level, headline, detail, why, diagnosis }) => ({
-      sentence:
-        level === 'healthy' && diagnosis !== null
-          ? t('headline.attention', { name: String(headline.params.name) })
-          : text(headline),
+    verdictText: ({ level, headline, detail, why, diagnosis }) => {
       // A diagnosis that leaves clusters healthy doesn't say why this one isn't.
-      lede: [detail, diagnosis?.isQuiet === false ? null : why, ...(diagnosis?.news ?? []), diagnosis?.next]
-        .flatMap((each) => (each == null ? [] : text(each)))
-        .join(between),
-    }),
+      const causes = [detail, diagnosis?.isQuiet === false ? null : why, ...(diagnosis?.news ?? [])];
+      const joined = (texts: typeof causes): string =>
+        texts.flatMap((each) => (each === null ? [] : text(each))).join(between);
+      return {
+        sentence:
+          level === 'healthy' && diagnosis !== null
+            ? t('headline.attention', { name: String(headline.params.name) })
+            : text(headline),
+        cause: joined(causes),
+        lede: joined([...causes, diagnosis?.next ?? null]),
+      };
+    },
   };
 };

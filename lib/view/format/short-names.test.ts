@@ -18,6 +18,7 @@ test('a name keeps the words that tell it apart, wherever they are', () => {
     '…orders…',
     '…stock…',
   ]);
+  assert.equal(short(['prod-etcd-1.example.org', 'prod-etcd-2.example.org'], 9)[0], '…etcd-1…');
   assert.deepEqual(short(['192.168.100.1:9511', '192.168.100.1:9512'], 8), ['…1:9511', '…1:9512']);
 });
 

@@ -47,15 +47,18 @@ const shorten = ({ name, chars, forks }: Spelling, maxChars: number): string => 
     return fits;
   };
   const words = wordsOf(chars);
-  const telling = forks.length === 0 ? [0] : forks.toReversed();
+  const [last = /\d$/.test(name) ? chars.length - 1 : 0, ...earlier] = forks.toReversed();
+  const telling = [last, ...earlier];
   for (const at of telling) keep([at]);
   for (const at of telling) {
     const word = words.find((each) => each.includes(at)) ?? [];
     if (keep(word)) continue;
     for (const i of word.toSorted((a, b) => Math.abs(a - at) - Math.abs(b - at))) if (!keep([i])) break;
   }
-  // The rest of the room goes to the end of a numbered name, and otherwise to the beginning.
-  for (const word of /\d$/.test(name) ? words.toReversed() : words) if (!keep(word)) break;
+  // The rest of the room goes to the neighbors, since a number means little without the word before it.
+  const before = words.filter(([start = 0]) => start <= last).toReversed();
+  for (const side of [before, words.filter(([start = 0]) => start > last)])
+    for (const word of side) if (!keep(word)) break;
   return elide(chars, kept).join('');
 };
 

@@ -79,14 +79,14 @@ export const ClusterFrame = ({
 }) => {
   const t = useTranslations();
   const { cluster } = data;
-  const { sentence, lede } = useVerdictTexts().verdictText(cluster.verdict);
+  const { sentence, cause } = useVerdictTexts().verdictText(cluster.verdict);
   return (
     <PanelFrame
       title={cluster.name}
       note={cluster.system}
       href={topologyPage(cluster.id, pastOf(data))}
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      sentence={cluster.verdict.diagnosis === null ? `${sentence} ${lede}`.trim() : sentence}
+      sentence={`${sentence} ${cause}`.trim()}
     >
       <Values>
         {cluster.quorum !== null && (

@@ -63,7 +63,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'overview'> }) => {
       title={t('ui.overview')}
       href={overviewPage(pastOf(data))}
       glyph={LEVEL_GLYPH[headline?.level ?? 'unknown']}
-      sentence={headline?.sentence ?? t('ui.no-data')}
+      sentence={headline === null ? t('ui.no-data') : `${headline.sentence} ${headline.cause}`.trim()}
     >
       <Values>
         <Value label={t('ui.clusters')}>

@@ -95,6 +95,14 @@ test('the status at any past time is that of all events until then, wherever the
   const [first] = lanes[0]?.segments ?? [];
   assert.equal(first?.from, 9000, 'a lane begins with the state that it had before the range');
   assert.equal(first?.value, reduceAll(LOG.filter(({ at }) => at <= 9000)).nodes.get('n4')?.state);
+
+  const whole = { from: 0, to: last, kinds: ['state'], cluster: null, node: 'n0' } as const;
+  const before = (await history.timeline(whole)).lanes[0]?.segments ?? assert.fail();
+  assert.equal(before[0]?.from, 1000);
+  await writer.retain(9000);
+  const after = (await history.timeline(whole)).lanes[0]?.segments ?? [];
+  assert.equal(after[0]?.from, await reader.deletedUntil(), 'a longer range shows what is retained');
+  assert.deepEqual(after.at(-1), before.at(-1));
 });
 
 test('a range with very many changes of alerts says so, and still has its other lanes', async (t) => {

@@ -47,7 +47,10 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
       return reader.readEvents({ ...filter, clusterNodes }, ...page);
     },
     projectionAt: async (at) => projectionToJson(await projectionAt(at)),
-    timeline: async (asked) => {
+    timeline: async (wanted) => {
+      // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
+      const cutoff = Math.min(wanted.to, (await reader.deletedUntil()) ?? -Infinity);
+      const asked = { ...wanted, from: Math.max(wanted.from, cutoff) };
       const from = await start(asked.from);
       const ofAlerts = { from: asked.from, to: asked.to, kinds: ALERT_KINDS, cluster: null, node: null };
       const hasTooManyAlerts =

@@ -229,6 +229,22 @@ export const readStateAt = (placeOf: () => string): StateReader & { close(): Pro
       const projection = JSON.parse(zstdDecompressSync(row.projection).toString()) as Records['projection']; // written by putCheckpoint
       return { eventId: String(row.event_id), at: row.at, projection };
     },
+    deletedUntil: async () => {
+      const edge = await db
+        .selectFrom('checkpoint')
+        .select(['event_id', 'at'])
+        .orderBy('event_id')
+        .limit(1)
+        .executeTakeFirst();
+      if (edge === undefined) return null;
+      const kept = await db
+        .selectFrom('event')
+        .select('id')
+        .where('id', '<=', edge.event_id)
+        .limit(1)
+        .executeTakeFirst();
+      return kept === undefined ? edge.at : null;
+    },
     pools: async () => {
       const rows = await db.selectFrom('pool').selectAll().execute();
       return Object.fromEntries(rows.map((row) => [row.name, row.state]));

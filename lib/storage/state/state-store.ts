@@ -167,6 +167,8 @@ export interface StateReader {
   lastEventId(): Promise<string>;
   /** The latest checkpoint at or before `at`. */
   checkpointBefore(at: Ms): Promise<Checkpoint | null>;
+  /** The time of the checkpoint up to which retention has deleted the events; null: it has deleted none. */
+  deletedUntil(): Promise<Ms | null>;
   pools(): Promise<Readonly<Record<string, string>>>;
   /**
    * The latest version of each object of a kind, including deleted ones.

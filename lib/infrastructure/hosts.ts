@@ -20,7 +20,10 @@ export interface Host {
 
 const NAMES = parsePromql('node_uname_info');
 const LAST_NAMES = parsePromql('last_over_time(node_uname_info[1h])');
-const CPU = parsePromql('1 - avg by (job, instance) (rate(node_cpu_seconds_total{mode="idle"}[5m]))');
+/** As a share of all modes, it is also right in the first five minutes. */
+const CPU = parsePromql(
+  '1 - sum by (job, instance) (rate(node_cpu_seconds_total{mode="idle"}[5m])) / sum by (job, instance) (rate(node_cpu_seconds_total[5m]))',
+);
 const MEMORY = parsePromql('1 - node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes');
 const DISK = parsePromql(`1 - ${FREE_SHARE}`);
 

@@ -270,6 +270,7 @@ node_filesystem_size_bytes{mountpoint="${mountpoint}",fstype="${fstype}"} 100
     'node/a:9100': (s) =>
       `node_uname_info{nodename="db-1"} 1
 node_cpu_seconds_total{cpu="0",mode="idle"} ${s / 4}
+node_cpu_seconds_total{cpu="0",mode="user"} ${s * 0.75}
 ${disk('/', 'ext4', 60)}${disk('/data', 'xfs', 5)}${disk('/run', 'tmpfs', 0)}`,
     'node/b:9100': () => 'node_uname_info{nodename="db-2"} 1\n',
   });

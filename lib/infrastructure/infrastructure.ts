@@ -109,8 +109,9 @@ export interface InfrastructurePart extends Omit<Infrastructure, 'withDurations'
   };
 }
 
-const partOfNode = (
-  { hosts, pods }: Infrastructure,
+/** The machines that a node runs on, and the pods there. */
+export const partOfNode = (
+  { hosts, pods }: Pick<Infrastructure, 'hosts' | 'pods'>,
   { address, labels }: MonitoredAddress,
 ): Pick<Infrastructure, 'hosts' | 'pods'> => {
   const parsed = parseHostPort(address);

@@ -85,6 +85,7 @@ export const createWatch = (
   clock: Clock,
   random: () => number,
   proberOf: typeof createProber = createProber,
+  outbox = createOutbox(options.boot),
 ) => {
   let config = options.config;
   let discovered = new Map(options.found);
@@ -93,7 +94,6 @@ export const createWatch = (
   const monitor = createMonitor({ name: options.monitor, boot: options.boot });
   const diagnoser = createDiagnoser(monitor.state);
   const connector = createConnector(config.unblockedAddresses);
-  const outbox = createOutbox(options.boot);
   const metrics = createWatchMetrics();
   const delivery = createDeliveryWay(outbox, {
     restore: (past) => startup.begin(past),

@@ -4,6 +4,8 @@ import { loadConfig } from '#lib/settings/load.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
+import { createOutbox } from '#lib/events/service/outbox.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
@@ -12,6 +14,8 @@ export interface Moment {
   readonly tMs: Ms;
   readonly cluster: LiveCluster;
   readonly nodes: ReadonlyMap<string, LiveNode>;
+  /** What the whole replay wrote. */
+  readonly series: readonly SeriesBatch[];
 }
 
 export interface Reply extends Pick<ProbeAnswer, 'outcome' | 'status'> {
@@ -103,12 +107,14 @@ export const replayWatch = ({ config, endMs, respond, killed = [] }: Replay): re
   mock.timers.enable({ apis: ['setInterval', 'setTimeout'] });
   const stopping = new AbortController();
   const moments: Moment[] = [];
+  const series: SeriesBatch[] = [];
   try {
     const watch = createWatch(
       { monitor: 'm', boot: 'b', config: loaded.config, found: [], loopCounters },
       clock,
       () => 0.37,
       proberOf,
+      { ...createOutbox('b'), add: (_events, batches) => void series.push(...batches) },
     );
     void watch.run(stopping.signal);
     while (tMs() < endMs) {
@@ -125,7 +131,7 @@ export const replayWatch = ({ config, endMs, respond, killed = [] }: Replay): re
       const { clusters, nodes } = watch.services.detection.changesSince(0);
       const [cluster] = clusters;
       if (cluster !== undefined)
-        moments.push({ tMs: tMs(), cluster, nodes: new Map(nodes.map((node) => [node.status.id, node])) });
+        moments.push({ tMs: tMs(), cluster, series, nodes: new Map(nodes.map((node) => [node.status.id, node])) });
     }
   } finally {
     stopping.abort();

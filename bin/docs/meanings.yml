@@ -246,6 +246,9 @@ series:
   quorate_elasticsearch_health_status: The cluster’s health; 0 is green, 1 yellow, 2 red.
   quorate_etcd_db_size_bytes: The size of the database.
   quorate_etcd_db_quota_bytes: Its limit.
+  quorate_etcd_proposals_committed: Proposals that the member has committed.
+  quorate_etcd_proposals_pending: Proposals that wait to be committed.
+  quorate_etcd_proposals_failed_total: Failed proposals since its start.
   quorate_etcd_wal_fsync_duration_seconds: A histogram of syncs of the log, as `_bucket`, `_sum` and `_count`.
   quorate_kafka_brokers: Brokers that kafka_exporter sees.
   quorate_mongodb_last_write_timestamp_seconds: The last write of a member that isn’t hidden.
@@ -260,6 +263,8 @@ series:
   quorate_rabbitmq_max_file_descriptors: Their limit.
   quorate_rabbitmq_queues_hidden: 1 if there are queues, but Quorate sees none.
   quorate_raft_leader_last_contact_seconds: How long ago a follower of Consul or Nomad heard its leader.
+  quorate_redis_memory_used_bytes: Memory that the server uses.
+  quorate_redis_memory_max_bytes: Its limit, `maxmemory`; 0 if there is none.
   quorate_redis_master_link_up: 1 if a replica is connected to its master.
   quorate_redis_master_objectively_down: 1 if enough sentinels agree that the master is down.
   quorate_vault_sealed: 1 if the server is sealed.

@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { fieldsIn, readRecording, replayRecording } from '../testdata/recording.ts';
 
 import { alertmanager } from './alertmanager.ts';
@@ -19,6 +20,7 @@ const linksOf = ({ cluster }: Moment): readonly string[] =>
 void describe('Alertmanager', () => {
   void test('a killed member is down until it starts again under another name', () => {
     const moments = play('kill');
+    assertCharts(moments);
     const during = moments.filter(({ tMs }) => tMs > 1000 && tMs < 20_000);
     assert.ok(during.every(({ nodes }) => nodes.get('n2')?.status.state === 'down'));
     assert.ok(

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -26,6 +27,7 @@ const status: Rules = {
 export const alertmanager: System = {
   id: 'alertmanager',
   name: 'Alertmanager',
+  charts: [UNHEARD],
   rules,
   protocol: 'gossip',
   endpoints: {

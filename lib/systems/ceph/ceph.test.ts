@@ -14,6 +14,7 @@ import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { ceph } from './ceph.ts';
 import { readPong } from './ping.ts';
 import { statusOf } from './status.ts';
@@ -196,6 +197,7 @@ void describe('Ceph', () => {
 
   void test('healthy: one monitor leads, and one failure is tolerated', () => {
     const moments = play('healthy');
+    assertCharts(moments, ['chart.health']);
     assert.deepEqual(leadersIn(moments, FIRST_EVALUATION_MS), ['mon1']);
     const { status } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.level, status.protocol, status.leader?.term?.text], ['healthy', 'paxos', '4']);

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -44,6 +45,7 @@ const ping: Rules = {
 export const ceph: System = {
   id: 'ceph',
   name: 'Ceph',
+  charts: [gauge('chart.health', 'quorate_ceph_health_status'), MARGIN],
   rules,
   protocol: 'paxos',
   endpoints: {

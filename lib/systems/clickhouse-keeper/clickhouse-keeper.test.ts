@@ -5,6 +5,7 @@ import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { between, leadersIn, levelsIn, simulate } from '../testdata/simulate.ts';
 
 import { clickhouseKeeper } from './clickhouse-keeper.ts';
@@ -64,6 +65,7 @@ const BEHIND_MS = 1200;
 void describe('ClickHouse Keeper', () => {
   void test('healthy: all members follow the leader in its term, and none lags', () => {
     const moments = play((member) => [member === 'n1' ? 'leader' : 'follower', 3]);
+    assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, members } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.leader?.term?.text, status.quorum?.margin.pessimistic], ['3', 1]);

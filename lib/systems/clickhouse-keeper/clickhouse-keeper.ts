@@ -1,5 +1,6 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -39,6 +40,7 @@ const state: Rules = {
 export const clickhouseKeeper: System = {
   id: 'clickhouse-keeper',
   name: 'ClickHouse Keeper',
+  charts: [gauge('chart.outstanding', 'quorate_clickhouse_keeper_outstanding_requests'), COMMITS, LAG],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { between, levelsIn, simulate } from '../testdata/simulate.ts';
 
 import { cockroachdb } from './cockroachdb.ts';
@@ -64,6 +65,7 @@ const play = (
 void describe('CockroachDB', () => {
   void test('healthy: no leader and no quorum of the cluster, but ranges, each counted by one node', () => {
     const moments = play(() => ({ live: 3, ranges: 20 }));
+    assertCharts(moments, ['chart.free-storage']);
     assert.deepEqual(levelsIn(moments), ['healthy']);
     const { status, groups } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.leader, status.quorum, status.sentence.code], [null, null, 'verdict.nodes-up']);

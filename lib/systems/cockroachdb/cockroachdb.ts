@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -39,6 +40,11 @@ const vars: Rules = {
 export const cockroachdb: System = {
   id: 'cockroachdb',
   name: 'CockroachDB',
+  charts: [
+    gauge('chart.free-storage', 'quorate_cockroachdb_available_bytes', { unit: 'bytes' }),
+    UNDER_REPLICATED,
+    LEADERLESS,
+  ],
   rules,
   protocol: 'multi-raft',
   endpoints: {

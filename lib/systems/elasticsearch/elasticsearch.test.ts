@@ -4,4 +4,4 @@ import { testRecordings } from '../testdata/recorded-tests.ts';
 
 import { elasticsearch } from './elasticsearch.ts';
 
-testRecordings(elasticsearch, path.join(import.meta.dirname, 'testdata'));
+testRecordings(elasticsearch, path.join(import.meta.dirname, 'testdata'), ['chart.health']);

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -42,6 +43,7 @@ const ONLY = 'cluster_uuid,master_node,blocks.global,metadata.cluster_coordinati
 export const elasticsearch: System = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
+  charts: [gauge('chart.health', 'quorate_elasticsearch_health_status'), MARGIN],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -61,10 +62,13 @@ export const metrics: Rules = {
   },
 };
 
-/** What the alerting rules need besides. */
+/** What the alerting rules and the charts need besides. */
 const measures: Rules = {
   quorate_etcd_db_size_bytes: { metric: 'etcd_mvcc_db_total_size_in_bytes' },
   quorate_etcd_db_quota_bytes: { metric: 'etcd_server_quota_backend_bytes' },
+  quorate_etcd_proposals_committed: { metric: 'etcd_server_proposals_committed_total' },
+  quorate_etcd_proposals_pending: { metric: 'etcd_server_proposals_pending' },
+  quorate_etcd_proposals_failed_total: { metric: 'etcd_server_proposals_failed_total' },
   quorate_etcd_wal_fsync_duration_seconds: { hist: 'etcd_disk_wal_fsync_duration_seconds' },
 };
 
@@ -80,6 +84,25 @@ const leaderStats: Rules = {
 export const etcd: System = {
   id: 'etcd',
   name: 'etcd',
+  charts: [
+    gauge('chart.db-size', 'quorate_etcd_db_size_bytes', {
+      unit: 'bytes',
+      limit: 'quorate_etcd_db_quota_bytes',
+    }),
+    {
+      title: 'chart.fsync',
+      unit: 'seconds',
+      query: ({ members, window }) =>
+        `histogram_quantile(0.99, rate(quorate_etcd_wal_fsync_duration_seconds_bucket${members}${window}))`,
+    },
+    {
+      title: 'chart.proposals',
+      // It is the commit index, which doesn't start from zero after a restart.
+      query: ({ members, window }) => `deriv(quorate_etcd_proposals_committed${members}${window}) >= 0`,
+    },
+    gauge('chart.proposals-pending', 'quorate_etcd_proposals_pending'),
+    rate('chart.proposals-failed', 'quorate_etcd_proposals_failed_total'),
+  ],
   rules,
   protocol: 'raft',
   endpoints: {

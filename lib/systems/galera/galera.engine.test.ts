@@ -12,6 +12,7 @@ import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { galera } from './galera.ts';
 import { createStatusReader } from './status.ts';
 
@@ -196,6 +197,7 @@ void describe('Galera', () => {
 
   void test('healthy: all servers are in the primary component, and one failure is tolerated', () => {
     const moments = play('healthy');
+    assertCharts(moments);
     assert.deepEqual(levelsIn(moments, START_MS), ['healthy']);
     const { quorum, protocol } = moments.at(-1)?.cluster.status ?? assert.fail();
     assert.deepEqual(

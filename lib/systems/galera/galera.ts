@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -28,6 +29,7 @@ const status: Rules = {
 export const galera: System = {
   id: 'galera',
   name: 'MariaDB Galera',
+  charts: [COMMITS, UNHEARD],
   rules,
   protocol: 'virtual-synchrony',
   endpoints: {

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 /** Role names in common implementations. */
@@ -78,6 +79,7 @@ const generic = (
 ): System => ({
   id,
   name,
+  charts: [COMMITS, LAG],
   protocol: id,
   endpoints: {
     heartbeat: { path: '/heartbeat', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },

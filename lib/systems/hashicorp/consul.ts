@@ -1,3 +1,4 @@
+import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { agentRules, configurationRules } from './agent.ts';
@@ -10,6 +11,11 @@ const ELECTION_TIMEOUT_MS = 5000;
 export const consul: System = {
   id: 'consul',
   name: 'Consul',
+  charts: [
+    COMMITS,
+    LAG,
+    gauge('chart.last-contact', 'quorate_raft_leader_last_contact_seconds', { unit: 'seconds' }),
+  ],
   rules: consulRules,
   protocol: 'raft',
   endpoints: {

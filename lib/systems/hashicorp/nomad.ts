@@ -1,3 +1,4 @@
+import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { agentRules, configurationRules, peersRules } from './agent.ts';
@@ -10,6 +11,11 @@ const ELECTION_TIMEOUT_MS = 1000;
 export const nomad: System = {
   id: 'nomad',
   name: 'Nomad',
+  charts: [
+    COMMITS,
+    LAG,
+    gauge('chart.last-contact', 'quorate_raft_leader_last_contact_seconds', { unit: 'seconds' }),
+  ],
   rules: nomadRules,
   protocol: 'raft',
   endpoints: {

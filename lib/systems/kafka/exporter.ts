@@ -1,5 +1,6 @@
 import type { JsonValue, MetricSample, Rules } from '#lib/consensus/rules.ts';
 
+import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { consumers, partitions } from './kafka.ts';
@@ -55,6 +56,7 @@ const start: Rules = { role: { text: '<h1>(Kafka Exporter)</h1>', map: { '~.*': 
 export const kafkaExporter: System = {
   id: 'kafka-exporter',
   name: 'Kafka by kafka_exporter',
+  charts: [UNDER_REPLICATED, LEADERLESS, CONSUMER_LAG],
   rules,
   protocol: 'none',
   endpoints: {

@@ -7,6 +7,7 @@ import { bodyOf } from '#lib/consensus/body.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { kafkaExporter } from './exporter.ts';
 
 /**
@@ -34,6 +35,7 @@ test('the JMX exporters of all nodes tell the active controller and the partitio
       return pathname === '/metrics' ? ok(`${lines.join('\n')}\n`) : ok('Exporter is healthy.', 1);
     },
   });
+  assertCharts(moments);
   const shown = (ms: number) => {
     const { cluster } = moments.findLast(({ tMs }) => tMs <= ms) ?? assert.fail();
     const { leader, members: list, level } = cluster.status;
@@ -76,6 +78,7 @@ test('kafka_exporter tells partitions without a leader and the lag of consumer g
       return ok(pathname === '/healthz' ? 'ok' : '<html><body><h1>Kafka Exporter</h1></body></html>', 1);
     },
   });
+  assertCharts(moments);
   const { cluster } = moments.at(-1) ?? assert.fail();
   assert.notEqual(cluster.status.level, 'healthy');
   assert.deepEqual(

@@ -1,5 +1,6 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 
+import { LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -68,6 +69,7 @@ const metrics: Rules = {
 export const kafkaJmx: System = {
   id: 'kafka-jmx',
   name: 'Kafka by JMX exporter',
+  charts: [UNDER_REPLICATED, LEADERLESS],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -8,6 +8,8 @@ import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
+
 /** A node's response to `member`, without what never changes. */
 interface Said {
   readonly role: 'broker' | 'controller' | 'leader';
@@ -162,6 +164,7 @@ const play = (scenario: string, allowed = (said: Said): Said => said): readonly 
 void describe('Kafka', () => {
   void test('healthy: the controllers agree on their leader, and brokers follow without a vote', () => {
     const moments = play('healthy');
+    assertCharts(moments, ['chart.consumer-lag']);
     const leader = `kafka-${recording('healthy').leader}`;
     const { status, members, groups } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual(

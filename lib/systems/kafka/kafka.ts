@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -76,6 +77,7 @@ const elections: Rules = {
 export const kafka: System = {
   id: 'kafka',
   name: 'Kafka',
+  charts: [UNDER_REPLICATED, LEADERLESS, CONSUMER_LAG],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { fieldsIn, ledIn, readRecording, replayRecording } from '../testdata/recording.ts';
 
 import { kubernetesControllers } from './controllers.ts';
@@ -24,6 +25,7 @@ const activeIn = (moments: readonly Moment[]): Set<string | null | undefined> =>
 void describe('Kubernetes controllers', () => {
   void test('the holder of the lease is active, and the others stand by', () => {
     const { moments, before } = play('healthy');
+    assertCharts(moments);
     assert.deepEqual(activeIn(moments), new Set([before]));
     const [{ cluster }] = moments as [Moment];
     assert.deepEqual(cluster.status.sentence, {

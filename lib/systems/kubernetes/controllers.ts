@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 const STATUS = 'leader_election_master_status';
@@ -22,6 +23,7 @@ const metrics: Rules = {
 export const kubernetesControllers: System = {
   id: 'kubernetes-controllers',
   name: 'Kubernetes controllers',
+  charts: [MARGIN],
   protocol: 'lease',
   endpoints: {
     metrics: { path: '/metrics', parse: 'metrics', intervalMs: 2000, timeoutMs: 1000, okStatus: [200] },

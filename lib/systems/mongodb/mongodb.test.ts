@@ -4,4 +4,4 @@ import { testRecordings } from '../testdata/recorded-tests.ts';
 
 import { mongodb } from './mongodb.ts';
 
-testRecordings(mongodb, path.join(import.meta.dirname, 'testdata'));
+testRecordings(mongodb, path.join(import.meta.dirname, 'testdata'), ['chart.lag']);

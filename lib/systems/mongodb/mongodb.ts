@@ -1,8 +1,11 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+
+const LAST_WRITE = 'quorate_mongodb_last_write_timestamp_seconds';
 
 /**
  * Response to `hello`, the only command that needs no login. A primary has its term in the id of its election; other members
@@ -90,6 +93,15 @@ const SELDOM = { parse: 'json', intervalMs: 5000, timeoutMs: 2000 } as const;
 export const mongodb: System = {
   id: 'mongodb',
   name: 'MongoDB',
+  charts: [
+    {
+      title: 'chart.lag',
+      unit: 'seconds',
+      query: ({ members }) =>
+        `max by (cluster) (${LAST_WRITE}) - on (cluster) group_right () ${LAST_WRITE}${members}`,
+    },
+    MARGIN,
+  ],
   rules,
   protocol: 'raft',
   endpoints: {

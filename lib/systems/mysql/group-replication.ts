@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -37,6 +38,7 @@ const status: Rules = {
 export const mysqlGroupReplication: System = {
   id: 'mysql-group-replication',
   name: 'MySQL Group Replication',
+  charts: [COMMITS, LAG],
   rules,
   protocol: 'paxos',
   endpoints: {

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, rate, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -116,6 +117,14 @@ const STATUS = { parse: 'json', intervalMs: 500, timeoutMs: 1000, okStatus: [200
 export const nats: System = {
   id: 'nats',
   name: 'NATS JetStream',
+  charts: [
+    gauge('chart.storage', 'quorate_nats_jetstream_storage_bytes', {
+      unit: 'bytes',
+      limit: 'quorate_nats_jetstream_storage_limit_bytes',
+    }),
+    rate('chart.slow-consumers', 'quorate_nats_slow_consumers_total'),
+    UNDER_REPLICATED,
+  ],
   rules,
   protocol: 'raft',
   endpoints: {

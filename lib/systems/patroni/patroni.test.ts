@@ -11,6 +11,8 @@ import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
+import { simulate } from '../testdata/simulate.ts';
 import { patroni } from './patroni.ts';
 
 /**
@@ -197,4 +199,16 @@ void describe('Patroni', () => {
       ),
     );
   });
+});
+
+void test('the charts of Patroni have values for a recorded primary', () => {
+  const { body } = BODIES.leader.find(({ status }) => status === 200) ?? assert.fail();
+  assertCharts(
+    simulate(patroni, {
+      port: 8008,
+      members: 1,
+      endMs: 5000,
+      respond: () => ({ body: JSON.stringify(body) }),
+    }),
+  );
 });

@@ -1,6 +1,7 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 import { isStrings } from '#lib/consensus/statement.ts';
 
+import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -98,6 +99,7 @@ const config: Rules = {
 export const patroni: System = {
   id: 'patroni',
   name: 'Patroni',
+  charts: [LOG_BYTES, LAG_BYTES],
   rules,
   protocol: 'lease',
   endpoints: {

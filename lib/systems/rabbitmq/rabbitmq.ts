@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { nodesAmong } from './members.ts';
@@ -101,6 +102,13 @@ const queues: Rules = {
 export const rabbitmq: System = {
   id: 'rabbitmq',
   name: 'RabbitMQ',
+  charts: [
+    gauge('chart.files', 'quorate_rabbitmq_open_file_descriptors', {
+      limit: 'quorate_rabbitmq_max_file_descriptors',
+    }),
+    UNDER_REPLICATED,
+    LEADERLESS,
+  ],
   rules,
   protocol: 'none',
   endpoints: {

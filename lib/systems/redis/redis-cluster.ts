@@ -3,6 +3,7 @@ import type { Rule, Rules } from '#lib/consensus/rules.ts';
 import { isStrings } from '#lib/consensus/statement.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
+import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
@@ -63,6 +64,14 @@ const status: Rules = {
 export const redisCluster: System = {
   id: 'redis-cluster',
   name: 'Redis Cluster',
+  charts: [
+    gauge('chart.memory', 'quorate_redis_memory_used_bytes', {
+      unit: 'bytes',
+      limit: 'quorate_redis_memory_max_bytes',
+    }),
+    UNDER_REPLICATED,
+    LEADERLESS,
+  ],
   rules,
   protocol: 'none',
   endpoints: {

@@ -20,6 +20,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { detectSystem } from '#lib/targets/detect-system.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
+import { simulate } from '../testdata/simulate.ts';
 import { redis } from './redis.ts';
 
 /**
@@ -357,4 +359,10 @@ void describe('Redis', () => {
       ),
     );
   });
+});
+
+void test('the charts of Redis have values for a recorded master', () => {
+  const info = BODIES.info.find((each) => each.body.includes('role:master')) ?? assert.fail();
+  const body = `${info.body}\r\nused_memory:1000\r\nmaxmemory:0\r\n`;
+  assertCharts(simulate(redis, { port: 6379, members: 1, endMs: 5000, respond: () => ({ body }) }));
 });

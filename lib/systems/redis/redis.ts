@@ -1,5 +1,6 @@
 import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/rules.ts';
 
+import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -113,6 +114,14 @@ export const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {
 export const redis: System = {
   id: 'redis',
   name: 'Redis',
+  charts: [
+    gauge('chart.memory', 'quorate_redis_memory_used_bytes', {
+      unit: 'bytes',
+      limit: 'quorate_redis_memory_max_bytes',
+    }),
+    LOG_BYTES,
+    LAG_BYTES,
+  ],
   rules,
   protocol: 'primary-backup',
   endpoints: {

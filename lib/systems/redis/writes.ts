@@ -51,6 +51,8 @@ export const writes = {
   usedMemory: numberOf('used_memory:'),
   freeableMemory: numberOf('mem_not_counted_for_evict:'),
   maxMemory: numberOf('maxmemory:'),
+  quorate_redis_memory_used_bytes: { field: 'usedMemory' },
+  quorate_redis_memory_max_bytes: { field: 'maxMemory' },
   evictionPolicy: { text: '^maxmemory_policy:(.+)$' },
   loading: numberOf('loading:'),
   changes: numberOf('rdb_changes_since_last_save:'),

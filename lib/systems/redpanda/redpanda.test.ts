@@ -5,6 +5,7 @@ import { renderText } from '#lib/messages/render.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { between, leadersIn, levelsIn, simulate } from '../testdata/simulate.ts';
 
 import { redpanda } from './redpanda.ts';
@@ -99,6 +100,7 @@ const BEHIND_MS = 1200;
 void describe('Redpanda', () => {
   void test('healthy: all brokers name the controller, and partitions are counted', () => {
     const moments = play({ controllerOf: () => 1 });
+    assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, groups } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.quorum?.voters, status.quorum?.margin.pessimistic], [3, 1]);

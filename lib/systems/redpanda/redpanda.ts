@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -53,6 +54,7 @@ const SELDOM = {
 export const redpanda: System = {
   id: 'redpanda',
   name: 'Redpanda',
+  charts: [UNDER_REPLICATED, LEADERLESS],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 import { renderText } from '#lib/messages/render.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { between, leadersIn, levelsIn, simulate } from '../testdata/simulate.ts';
 
 import { scylladb } from './scylladb.ts';
@@ -74,6 +75,7 @@ const succeeding = (id: number, tMs: Ms): Said => {
 void describe('ScyllaDB', () => {
   void test('healthy: a leader, but no margin, since nobody tells which nodes vote', () => {
     const moments = play((id) => follow(1, id));
+    assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, headings } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.quorum, headings, status.sentence.code], [null, null, 'verdict.nodes-up']);

@@ -1,5 +1,6 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -38,6 +39,7 @@ const gossip: Rules = {
 export const scylladb: System = {
   id: 'scylladb',
   name: 'ScyllaDB',
+  charts: [COMMITS, LAG],
   rules,
   protocol: 'raft',
   endpoints: {

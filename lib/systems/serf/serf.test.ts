@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { readRecording, replayRecording } from '../testdata/recording.ts';
 
 import { serf } from './serf.ts';
@@ -25,6 +26,7 @@ const statesOf = (moments: readonly Moment[], node: string): (string | undefined
 void describe('Serf', () => {
   void test('a member that leaves doesn’t count as missing, and is no longer monitored', () => {
     const moments = play('graceful-leave');
+    assertCharts(moments);
     assert.deepEqual(levelsOf(moments), ['healthy']);
     assert.deepEqual(statesOf(moments, 'serf2'), ['up', undefined]);
     assert.equal(moments.at(-1)?.cluster.status.members.length, 4);

@@ -1,5 +1,6 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 
+import { UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 const left: Rule = {
@@ -34,6 +35,7 @@ const members: Rules = {
 export const serf: System = {
   id: 'serf',
   name: 'Serf',
+  charts: [UNHEARD],
   protocol: 'gossip',
   endpoints: {
     self: { protocol: 'serf', request: 'self', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },

@@ -8,6 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';
 
+import { assertCharts } from './charts.ts';
 import { ledIn, readRecording, replayRecording } from './recording.ts';
 import type { Recording } from './recording.ts';
 
@@ -35,7 +36,7 @@ const wrongAt = ({ tMs, cluster, nodes }: Moment, recording: Recording): string 
 const eventAt = ({ events }: Recording, i: number): Ms => events[i]?.tMs ?? assert.fail();
 
 /** Replays what members of a real cluster responded under faults, and compares what Quorate shows with what was true. */
-export const testRecordings = (system: System, folder: string): void => {
+export const testRecordings = (system: System, folder: string, unrecordedCharts: readonly string[] = []): void => {
   void describe(`${system.name} under faults`, () => {
     const play = (scenario: string) => {
       const recording = readRecording(path.join(folder, `${scenario}.json`));
@@ -57,6 +58,7 @@ export const testRecordings = (system: System, folder: string): void => {
 
     void test('a healthy cluster is healthy all the time', () => {
       const { shown, before } = play('healthy');
+      assertCharts(shown, unrecordedCharts);
       assert.deepEqual(new Set(shown.map(({ cluster }) => cluster.status.level)), new Set(['healthy']));
       assert.deepEqual(new Set(shown.map(({ cluster }) => cluster.status.leader?.node)), new Set([before]));
     });

@@ -6,6 +6,7 @@ import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { fieldsIn } from '../testdata/recording.ts';
 
 import { tikv } from './tikv.ts';
@@ -113,6 +114,7 @@ void describe('TiKV', () => {
 
   void test('healthy: the leader is known from the first moment on', () => {
     const moments = play({ endMs: 5000 });
+    assertCharts(moments);
     assert.deepEqual(
       new Set(moments.map(({ cluster }) => `${cluster.status.level} ${cluster.status.leader?.node}`)),
       new Set(['healthy pd-1']),

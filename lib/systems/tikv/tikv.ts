@@ -1,6 +1,7 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
 import { metrics as etcdMetrics } from '../etcd/etcd.ts';
+import { MARGIN, UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -64,6 +65,7 @@ const SELDOM = { intervalMs: 10_000, timeoutMs: 2000, okStatus: [200] } as const
 export const tikv: System = {
   id: 'tikv',
   name: 'TiKV',
+  charts: [MARGIN, UNHEARD],
   rules,
   protocol: 'raft',
   endpoints: {

@@ -4,4 +4,4 @@ import { testRecordings } from '../testdata/recorded-tests.ts';
 
 import { vault } from './vault.ts';
 
-testRecordings(vault, path.join(import.meta.dirname, 'testdata'));
+testRecordings(vault, path.join(import.meta.dirname, 'testdata'), ['chart.sealed']);

@@ -1,5 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
+import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -64,6 +65,7 @@ const configuration: Rules = {
 export const vault: System = {
   id: 'vault',
   name: 'Vault',
+  charts: [gauge('chart.sealed', 'quorate_vault_sealed'), COMMITS, LAG],
   rules,
   protocol: 'raft',
   endpoints: {

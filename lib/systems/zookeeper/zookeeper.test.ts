@@ -11,6 +11,7 @@ import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { assertCharts } from '../testdata/charts.ts';
 import { zookeeper } from './zookeeper.ts';
 
 /** Recorded numbers of the leader, by command and metrics provider, and one member's list of the voters. */
@@ -184,6 +185,7 @@ void describe('ZooKeeper', () => {
 
   void test('healthy: one leader, which all members follow', () => {
     const moments = play('healthy');
+    assertCharts(moments, ['chart.files']);
     assert.deepEqual(leadersIn(moments, FIRST_EVALUATION_MS), ['zookeeper2']);
     const { status } = moments.at(-1)?.cluster ?? assert.fail();
     assert.deepEqual([status.level, status.protocol, status.leader?.term?.text], ['healthy', 'zab', '1']);

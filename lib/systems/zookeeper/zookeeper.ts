@@ -1,6 +1,7 @@
 import type { Rule, Rules } from '#lib/consensus/rules.ts';
 import { isStrings } from '#lib/consensus/statement.ts';
 
+import { gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -140,6 +141,13 @@ const ADMIN = { ...SELDOM, port: 8080, okStatus: [200] } as const;
 export const zookeeper: System = {
   id: 'zookeeper',
   name: 'ZooKeeper',
+  charts: [
+    gauge('chart.outstanding', 'quorate_zookeeper_outstanding_requests'),
+    LAG,
+    gauge('chart.files', 'quorate_zookeeper_open_file_descriptors', {
+      limit: 'quorate_zookeeper_max_file_descriptors',
+    }),
+  ],
   rules,
   protocol: 'zab',
   endpoints: {

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { parsePromql } from '#lib/query/promql/promql.ts';
+
+import { SYSTEMS } from './registry.ts';
+
+test('every system has charts, and reads the metrics of its own that they draw', () => {
+  for (const { id, charts = [], fields } of SYSTEMS) {
+    assert.ok(charts.length > 0, id);
+    const read = new Set(Object.values(fields).flatMap(Object.keys));
+    for (const { query, limit = '' } of charts) {
+      const expr = query({ members: '{cluster="a"}', window: '[2m]' });
+      parsePromql(expr);
+      for (const [metric] of `${expr} ${limit}`.matchAll(/quorate_(?!member|cluster|consumer)\w+/g))
+        assert.ok(read.has(metric.replace(/_bucket$/, '')), `${id}: ${metric}`);
+    }
+  }
+});

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+
+import type { Moment } from '#lib/detection/service/testdata/replay.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import { arraySamples } from '#lib/query/promql/contract.ts';
+import { evalInstant, parsePromql } from '#lib/query/promql/promql.ts';
+import { clusterProfile } from '#lib/status/profile.ts';
+
+/** What the charts on the page of a replayed cluster show at the end, by title. */
+export const chartValues = (moments: readonly Moment[]): Record<string, number[]> => {
+  const { cluster, series } = moments.at(-1) ?? assert.fail();
+  const points = series.flatMap(({ at, values }) => values.map((each) => ({ labels: each.labels, value: each.value, at, stale: false })));
+  const stored = arraySamples(
+    [...Map.groupBy(points, ({ labels }) => labelsKey(labels)).values()].map((samples) => ({
+      labels: samples[0]?.labels ?? {},
+      samples,
+    })),
+  );
+  const valuesOf = ({ expr }: { expr: string }): number[] => {
+    const { value } = evalInstant(parsePromql(expr), stored, points.at(-1)?.at ?? 0);
+    assert.ok(value.type === 'vector');
+    return value.samples.map((sample) => sample.value);
+  };
+  const { charts } = clusterProfile(cluster.status, [], { lang: 'en', stepMs: 0, hosts: [] });
+  return Object.fromEntries(charts.map(({ title, queries }) => [title.code, queries.flatMap(valuesOf)]));
+};
+
+/** Asserts that every chart of the system has values, except those whose source the responses lack. */
+export const assertCharts = (moments: readonly Moment[], lacking: readonly string[] = []): void => {
+  const charts = Object.entries(chartValues(moments));
+  const empty = charts.flatMap(([title, values]) => (values.some(Number.isFinite) ? [] : title));
+  assert.ok(charts.length > 1, 'it has charts of its own');
+  assert.deepEqual(empty, lacking, `empty charts of ${moments[0]?.cluster.status.system}: ${empty.join()}`);
+};

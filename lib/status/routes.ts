@@ -7,6 +7,7 @@ import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.
 import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
+import { profileRoutes } from './profile-routes.ts';
 import {
   GROUPS_QUERY,
   readCluster,
@@ -90,6 +91,7 @@ export const stateRoutes = [
     answer: NodeSchema,
     handle: ({ params, query, lang }) => readNode(params.node, { lang, at: query.at }),
   }),
+  ...profileRoutes,
   route('get /api/timeline', {
     summary: 'Lanes of level, state, role and alert over a range',
     query: {

@@ -108,7 +108,7 @@ test('a page of a past time has no live data, and one key returns to now', async
   await page.getByRole('link', { name: down, exact: true }).click();
   await expect(page).toHaveURL(new RegExp(`/nodes/${down}\\?at=`));
   await expect(page.getByTestId('verdict')).toHaveText(new RegExp(`${down} is down`));
-  await expect(page.locator('.recharts-line path').first()).toBeVisible();
+  await expect(page.getByTestId('phi-chart')).toBeVisible();
 
   await page.keyboard.press('.');
   await expect(page).toHaveURL(`${sample.url}/nodes/${down}`);
@@ -131,7 +131,7 @@ test('past pages offer no actions and show the state of that time', async ({ pag
     ['/topology?cluster=kv&view=table', 'has lost quorum'],
     ['/clusters/kv', 'Reported by each member'],
     ['/nodes', 'nodes are up'],
-    ['/nodes/kv-1', 'Suspicion by monitor'],
+    ['/nodes/kv-1', 'Uptime, 24 h'],
     ['/alerts', 'firing.'],
     [`/incidents/${incident.id}`, 'have been down since'],
     ['/rules', 'evaluated'],
@@ -184,8 +184,9 @@ test('past views also show who heard whom and how long a node had been silent', 
   await expect(page.locator('[data-pair="kv-1 kv-2"]')).toHaveText('reachable');
   await expect(page.getByText('round-trip times per pair aren’t stored')).toBeVisible();
   await openPage(page, sample.url + at('/nodes/kv-1', calmAt));
+  await page.getByText('Failure detection').click();
   await expect(page.getByTestId('heard-by').getByText('reachable', { exact: true })).toHaveCount(4);
-  await expect(page.getByTestId('countdown')).toContainText('until marked down');
+  await expect(page.getByTestId('countdown')).toHaveCount(0);
 });
 
 test('by keyboard alone, a time can be chosen with the scrubber, the previous and next event, and the time field', async ({

@@ -18,7 +18,8 @@ test('a stopped member is down within max_silence; one that only the monitor can
   const incarnation = (await node(stopped)).incarnation.id;
   const other = await page.context().newPage();
   await openPage(page, `${sample.url}/nodes/${stopped}`);
-  await expect(page.getByTestId('countdown')).toHaveAttribute('data-by', /phi|max-silence/);
+  await expect(page.getByTestId('verdict')).toContainText('is up');
+  await expect(page.getByTestId('countdown')).toHaveCount(0);
   await openPage(other, `${sample.url}/nodes/${unreachable}`);
 
   const from = new Date();

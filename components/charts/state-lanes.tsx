@@ -4,6 +4,7 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
+import { shortNames } from '#lib/view/format/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LaneBar } from './lane-bar.tsx';
@@ -13,7 +14,8 @@ import { useLatest } from './use-latest.ts';
 import { useWidth } from './use-width.ts';
 import { useZoom } from './use-zoom.tsx';
 
-const LABEL = 110;
+const NAME_CHARS = 16;
+const LABEL = 124;
 const ROW = 30;
 const REFRESH_MS = 5000;
 
@@ -51,6 +53,10 @@ export const StateLanes = ({
   const { lanes, to } = data;
   if (lanes.every(({ segments }) => segments.length === 0))
     return <p className="text-ink-3">{t('ui.no-data')}</p>;
+  const names = shortNames(
+    lanes.map(({ subject }) => subject),
+    NAME_CHARS,
+  );
   const height = lanes.length * ROW;
   return (
     <div ref={box} className="w-full min-w-0">
@@ -66,8 +72,8 @@ export const StateLanes = ({
           <TimeAxis scale={scale} top={0} bottom={height} />
           {lanes.map((lane, row) => (
             <g key={lane.subject} transform={`translate(0 ${row * ROW})`}>
-              <text x="0" y="22" fontSize="12" fill="var(--ink-2)">
-                {lane.subject === '' ? t('ui.nodes') : lane.subject.slice(0, 16)}
+              <text x="0" y="22" fontSize="12" fill="var(--ink-2)" data-name={lane.subject}>
+                {lane.subject === '' ? t('ui.nodes') : names.get(lane.subject)}
               </text>
               <path d={`M${LABEL} ${ROW - 3.5}H${width}`} stroke="var(--line)" />
               {lane.segments.map((segment, i) => {

@@ -8,6 +8,9 @@ import { StateLanes } from '#components/charts/state-lanes.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Availability } from '#components/node/availability.tsx';
+import { KeyCharts } from '#components/node/key-charts.tsx';
+import { OwnAlerts } from '#components/node/own-alerts.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
@@ -87,11 +90,14 @@ const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) =
         <Verdict cluster={cluster} history={history} />
         <KeyFacts cluster={cluster} />
       </div>
+      <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
+      <OwnAlerts of={{ cluster: cluster.id }} />
       <Roles {...{ cluster, history, error }} />
-      <div className="mt-3.5 grid gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
+      <div className="my-3.5 grid gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
         <LogRulers cluster={cluster} successions={history?.successions ?? []} />
         <Statements cluster={cluster} />
       </div>
+      <KeyCharts of={{ cluster: cluster.id }} />
       {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
       {cluster.consumers !== null && cluster.consumers.total > 0 && (
         <ConsumerGroups consumers={cluster.consumers} />
@@ -133,10 +139,12 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
         </p>
       </Lead>
+      <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
+      <OwnAlerts of={{ cluster: cluster.id }} />
       <section className="border-t border-line-2 pt-3">
         <SectionHead title={t('consensus.states')} />
         <StateLanes of={{ cluster: cluster.id, ...(isLarge ? { merge: 'worst' } : {}) }} spanMs={spanMs} />
-        <div className="mt-5">
+        <div className="my-5">
           {isLarge ? (
             <FleetSection cluster={cluster} isAlone />
           ) : (
@@ -144,6 +152,9 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           )}
         </div>
       </section>
+      <CursorProvider>
+        <KeyCharts of={{ cluster: cluster.id }} />
+      </CursorProvider>
       {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
     </>
   );

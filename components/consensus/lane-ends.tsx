@@ -8,6 +8,8 @@ import { clockTime, wholeSeconds } from '#lib/view/format/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 
+import { useMemberNames } from './member-names.ts';
+
 export const agreementAt = (agreed: readonly Agreement[], at: Ms): Agreement | null =>
   agreed.find((each) => each.from <= at && at < each.to) ?? null;
 
@@ -44,6 +46,7 @@ export const LaneEnd = ({
   const t = useTranslations();
   const lang = useLang();
   const segments = segmentAt(member, at);
+  const names = useMemberNames(cluster, 19, segments?.leader ?? member.node);
   const row = cluster.members.find((each) => each.node === member.node);
   const chosen = agreementAt(agreed, at);
   const kind = cluster.leader?.term?.kind ?? row?.term?.kind ?? 'term';
@@ -74,7 +77,7 @@ export const LaneEnd = ({
         : t('consensus.term-for', { term: `${kind} ${segments.term}`, forMs: at - segments.from })
       : segments.leader === null
         ? t('consensus.names-none')
-        : t('consensus.of', { node: segments.leader });
+        : t('consensus.of', { node: names.get(segments.leader) ?? segments.leader });
   return (
     <g>
       <GlyphAt name={glyph} x={x + 20} y={y - 6} size={11} />

@@ -5,6 +5,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { LaneEnd } from './lane-ends.tsx';
 import { Lane } from './lane.tsx';
 import type { LaneFrame } from './lane.tsx';
+import { useMemberNames } from './member-names.ts';
 
 export const NAME_SIZE = 13;
 
@@ -29,11 +30,19 @@ export const LaneRow = ({
   frame: Omit<LaneFrame, 'y'>;
 }) => {
   const isNarrow = !frame.labels;
+  const names = useMemberNames(cluster, isNarrow ? 40 : 19, member.node);
   const y = top + (isNarrow ? 32 : height / 2);
   return (
     <g>
-      <text x="0" y={isNarrow ? top + 15 : y + 4} fontSize={NAME_SIZE} fontWeight="600" fill="var(--ink)">
-        {member.node.length > 22 ? `${member.node.slice(0, 21)}…` : member.node}
+      <text
+        x="0"
+        y={isNarrow ? top + 15 : y + 4}
+        fontSize={NAME_SIZE}
+        fontWeight="600"
+        fill="var(--ink)"
+        data-name={member.node}
+      >
+        {names.get(member.node)}
         {cluster.leader?.node === member.node && <tspan dx="6">★</tspan>}
       </text>
       <Lane

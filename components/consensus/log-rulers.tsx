@@ -10,6 +10,8 @@ import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
+import { useMemberNames } from './member-names.ts';
+
 type Member = ClusterDto['members'][number];
 
 const ROW = 34;
@@ -221,7 +223,8 @@ const Rulers = ({ cluster, successions, commit, width }: LogProps & { commit: st
   const t = useTranslations();
   const lang = useLang();
   const members = cluster.members.toSorted((a, b) => compareNaturally(a.node, b.node));
-  const longest = Math.max(...members.map((member) => textWidth(member.node, 12)));
+  const names = useMemberNames(cluster, 16);
+  const longest = Math.max(...[...names.values()].map((name) => textWidth(name, 12)));
   const height = TOP + ROW * members.length;
   const scale = scaleOf(members, commit, Math.min(120, longest + 14), Math.max(180, width - BEHIND_WIDTH));
   const said = members
@@ -256,8 +259,8 @@ const Rulers = ({ cluster, successions, commit, width }: LogProps & { commit: st
         const isLow = behind !== null && behind < -scale.windowEntries;
         return (
           <g key={member.node}>
-            <text x="0" y={y + 4} fontSize="12" fill="var(--ink)">
-              {member.node}
+            <text x="0" y={y + 4} fontSize="12" fill="var(--ink)" data-name={member.node}>
+              {names.get(member.node)}
             </text>
             <LogRow {...{ member, commit, scale, y }} />
             <text

@@ -1,4 +1,5 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { ShortName } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -10,6 +11,8 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
+
+import { useMemberNames } from './member-names.ts';
 
 type Member = ClusterDto['members'][number];
 
@@ -42,7 +45,7 @@ const Verdict = ({ member }: { member: Member }) => {
   );
 };
 
-const Named = ({ member }: { member: Member }) => {
+const Named = ({ member, names }: { member: Member; names: ReadonlyMap<string, string> }) => {
   const t = useTranslations();
   if (!isRead(member)) return <span className="text-ink-3">?</span>;
   if (isNeutral(member)) return <span className="text-ink-3">–</span>;
@@ -51,7 +54,7 @@ const Named = ({ member }: { member: Member }) => {
   return (
     <span className="inline-flex items-center gap-1.5">
       <Glyph name={member.agrees === true ? 'leader' : 'claim'} size={11} />
-      {member.leader}
+      <ShortName name={member.leader} among={names} />{' '}
     </span>
   );
 };
@@ -81,6 +84,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
   const t = useTranslations();
   const { clock } = useTimes();
   const lang = useLang();
+  const names = useMemberNames(cluster, 16);
   const why = useWhy(cluster);
   const { isPast } = useInstant(); // read times aren't stored
   const rows = cluster.members.toSorted((a, b) => rank(a) - rank(b) || compareNaturally(a.node, b.node));
@@ -106,7 +110,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
             <tr key={member.node} className={reason === null ? '' : 'has-why'} data-member={member.node}>
               <td>
                 <Link href={nodeHref(member.node)} className="font-strong">
-                  {member.node}
+                  <ShortName name={member.node} among={names} />{' '}
                 </Link>
                 {member.membership !== 'voter' && (
                   <span className="ml-2 tag">{t(`ui.membership.${member.membership}`)}</span>
@@ -116,7 +120,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
                 {member.nativeRole ?? (isRead(member) ? t(`ui.role.${member.role}`) : '?')}
               </td>
               <td>
-                <Named member={member} />
+                <Named member={member} names={names} />
               </td>
               <td className="num">{member.term?.text ?? (isNeutral(member) ? '–' : '?')}</td>
               <td className="num max-sm:hidden">{grouped(member.commitIndex)}</td>

@@ -1,66 +1,54 @@
-import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
-
+import { LineKey } from '#components/charts/line-key.tsx';
 import { usePhiLimits } from '#components/charts/phi-limits.ts';
-import { useInstant } from '#components/shell/instant.tsx';
+import { chartLines } from '#components/explore/chart-lines.ts';
+import { useRanges } from '#components/explore/use-answers.ts';
+import { ValueChart } from '#components/explore/value-chart.tsx';
+import { LoadingChart } from '#components/shell/failure.tsx';
+import { useRange } from '#components/shell/time-range.ts';
+import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { timeGrid } from '#lib/model/time-grid.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
-import { phiText, valueText } from '#lib/view/format/number.ts';
+import { NO_UNITS } from '#lib/view/format/measure.ts';
 
-const SPAN_S = 300;
-const AXIS = { fontSize: 11, fill: 'var(--ink-3)' } as const;
-
-/** φ over the last five minutes, with both limits. Gaps are missing data. */
-const PhiChart = ({ node }: { node: NodeDto }) => {
+/** The highest φ of each step, with both limits. It is cut off above them, as it grows without bound. */
+export const PhiChart = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
-  const { isPast } = useInstant();
-  const { downLimit } = node.suspicion;
-  const end = Date.parse(node.at);
-  const points = node.phiHistory.map((point) => ({
-    x: (Date.parse(point.at) - end) / 1000,
-    phi: point.phi === null ? null : Math.min(point.phi, downLimit * 1.5),
+  const steps = timeGrid(useNow(), useRange().spanMs);
+  const phi = `quorate_node_suspicion_phi{node=${JSON.stringify(node.id)}}`;
+  const {
+    data = [],
+    grid,
+    error,
+    isLoading,
+  } = useRanges([`max(max_over_time(${phi}[${steps.stepMs}ms]) or ${phi})`], steps);
+  const limits = usePhiLimits(node.suspicion);
+  const failure = error ?? data.find((answered) => 'error' in answered)?.error;
+  if (grid === null || isLoading || failure !== undefined)
+    return <LoadingChart error={failure} className="h-56" />;
+  const [line] = chartLines(data, grid, NO_UNITS);
+  if (line === undefined) return <p className="text-ink-3">{t('dashboards.no-data')}</p>;
+  const values = line.values.map((value) =>
+    value === null ? null : Math.min(value, node.suspicion.downLimit * 1.5),
+  );
+  const marks = limits.map(({ value, text, stroke }) => ({
+    ...line,
+    key: text,
+    name: text,
+    colour: stroke,
+    isDashed: true,
+    values: values.map(() => value),
   }));
   return (
-    <div className="h-56" role="img" aria-label={`${t('ui.phi-chart')}: ${phiText(node.phi)}`}>
-      <ResponsiveContainer>
-        <LineChart data={points} margin={{ top: 8, right: 12, bottom: 0, left: -20 }}>
-          <CartesianGrid stroke="var(--grid)" vertical={false} />
-          <XAxis
-            dataKey="x"
-            type="number"
-            domain={[-SPAN_S, 0]}
-            ticks={[-300, -240, -180, -120, -60, 0]}
-            tickFormatter={(x: number) =>
-              x === 0 ? t(isPast ? 'ui.time.this-instant' : 'ui.now') : `${x}\u00a0s`.replace('-', '−')
-            }
-            tick={AXIS}
-            stroke="var(--line-2)"
-          />
-          <YAxis
-            domain={[0, Math.ceil(downLimit * 1.2)]}
-            tickFormatter={valueText}
-            tick={AXIS}
-            stroke="none"
-          />
-          {usePhiLimits(node.suspicion).map(({ value, text, stroke, ink }) => (
-            <ReferenceLine
-              key={text}
-              y={value}
-              stroke={stroke}
-              strokeDasharray="4 3"
-              label={{ value: text, position: 'insideBottomLeft', fontSize: 11, fill: ink }}
-            />
-          ))}
-          <Line
-            dataKey="phi"
-            stroke="var(--ink)"
-            strokeWidth={1.5}
-            dot={false}
-            isAnimationActive={false}
-            connectNulls={false}
-          />
-        </LineChart>
-      </ResponsiveContainer>
+    <div data-testid="phi-chart">
+      <ValueChart
+        lines={[{ ...line, name: 'φ', colour: 'var(--ink)', values }, ...marks]}
+        grid={grid}
+        events={[]}
+        isStacked={false}
+        height={200}
+      />
+      <LineKey lines={marks.map((mark) => ({ ...mark, dashed: true, last: '' }))} />
     </div>
   );
 };
-export default PhiChart;

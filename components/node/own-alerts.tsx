@@ -1,0 +1,64 @@
+import { AlertMark } from '#components/alerts/marks.tsx';
+import { useLatest } from '#components/charts/use-latest.ts';
+import { SectionHead } from '#components/marks/section-head.tsx';
+import { Failure } from '#components/shell/failure.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { Link } from '#components/shell/link.tsx';
+import { useTimes } from '#components/shell/use-times.ts';
+import { useLang, useTranslations } from '#components/translations.tsx';
+import { address } from '#lib/view/api.ts';
+import { getJson } from '#lib/view/client/http.ts';
+
+import { useProfile } from './use-profile.ts';
+import type { Subject } from './use-profile.ts';
+
+const REFRESH_MS = 5000;
+const LISTED = 4;
+
+/** The most urgent alerts of a node or a cluster. Nothing if there are none. */
+export const OwnAlerts = ({ of }: { of: Subject }) => {
+  const t = useTranslations();
+  const lang = useLang();
+  const { since } = useTimes();
+  const { text: at } = useInstant();
+  const filters = useProfile(of).data?.alertFilters ?? [];
+  const {
+    data = [],
+    error,
+    isLoading,
+  } = useLatest(
+    ['own-alerts', filters, lang],
+    null,
+    () => Promise.all(filters.map((q) => getJson(address('/api/alerts', { q, at, lang, limit: LISTED })))),
+    REFRESH_MS,
+  );
+  const alerts = new Map(data.flatMap((each) => each.alerts).map((alert) => [alert.id, alert]));
+  const more = filters.find((_, i) => (data[i]?.total ?? 0) > LISTED);
+  if (error === undefined && (isLoading || alerts.size === 0)) return null;
+  return (
+    <section className="border-t border-line-2 py-2.5" data-testid="own-alerts">
+      <SectionHead title={t('profile.alerts')}>
+        {more !== undefined && (
+          <Link href={`/alerts?q=${encodeURIComponent(more)}`} className="ml-auto text-12 text-ink-2">
+            {t('profile.all-alerts')} →
+          </Link>
+        )}
+      </SectionHead>
+      <Failure message={error?.message} />
+      <ul>
+        {[...alerts.values()].map((alert) => (
+          <li key={alert.id} className="flex flex-wrap items-center gap-x-3 py-1 [overflow-wrap:anywhere]">
+            <AlertMark alert={alert} />
+            <Link href={`/alerts?alert=${encodeURIComponent(alert.id)}`} className="font-strong">
+              {alert.rule}
+            </Link>
+            <span className="text-ink-2">
+              {alert.annotations.summary ?? alert.node ?? alert.labels.instance}
+            </span>
+            <span className="text-ink-3">{since(alert.since)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+};

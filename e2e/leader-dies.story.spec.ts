@@ -117,7 +117,8 @@ test.describe('when the leader is killed', () => {
   });
 
   test('on the page of the cluster, its bar ends, the next leader’s begins, the ruler gains a term, and it is listed first', async () => {
-    const verdict = consensus.getByTestId('verdict');
+    await expect(consensus.getByTestId('verdict')).toHaveText('kv is degraded but working.');
+    const verdict = consensus.getByTestId('lede');
     await expect(verdict).toContainText(/kv-\d is the leader \(term \d+\), recognized by 4 of 5/);
     await expect(verdict).toContainText(`${old} isn’t responding`);
     const { leader } = await sample.kv();

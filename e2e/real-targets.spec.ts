@@ -125,10 +125,13 @@ const checkPage = async (page: Page, name: string, lang: Lang): Promise<void> =>
   await page.setViewportSize({ width: 1440, height: 900 });
 };
 
-/** Every sentence that can head a page about a cluster, a service or an incident. */
+/** Every sentence that can head a page about a cluster, a node, a service or an incident. */
 const allHeadlines = (lang: Lang): string[] => {
   const known = {
     name: ORDERS,
+    node: member(1),
+    silentMs: 754_000,
+    leftMs: 12_000,
     place: `rack ${HOSTS}`,
     count: 1000,
     nodes: 1000,
@@ -138,12 +141,10 @@ const allHeadlines = (lang: Lang): string[] => {
   };
   const translate = createTranslator(lang, { en, zh }[lang]);
   const texts = Object.keys(en)
-    .filter((code) => /^(verdict|headline)\./.test(code))
+    .filter((code) => /^(verdict|headline|ui\.node)\./.test(code))
     .flatMap((code) =>
       [...QUORUM_RULES, 'servers', 'all'].map((choice) =>
-        translate(
-          consequenceOf({ code, params: { ...known, rule: choice, lack: choice, writes: choice } }),
-        ),
+        translate(consequenceOf({ code, params: { ...known, rule: choice, lack: choice, writes: choice } })),
       ),
     );
   return [...new Set(texts)];

@@ -128,11 +128,12 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
       <Lead
         glyph={LEVEL_GLYPH[cluster.verdict.level]}
         headline={
-          isPlain ? t('consensus.no-consensus', { name: cluster.name }) : text(cluster.verdict.sentence)
+          isPlain ? t('consensus.no-consensus', { name: cluster.name }) : text(cluster.verdict.headline)
         }
         className="mb-5"
       >
         <p className="lede col-start-2 mt-1">
+          {!isPlain && cluster.verdict.detail !== null && `${text(cluster.verdict.detail)} `}
           {isPlain
             ? t('consensus.no-consensus-lede', { verdict: text(cluster.verdict.sentence) })
             : cluster.quorum !== null && t('consensus.equal-lede')}

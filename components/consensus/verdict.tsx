@@ -106,15 +106,19 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
   const sentence = useSentence();
   const lede = useLede();
   const t = useTranslations();
+  const { verdict } = cluster;
+  const said = sentence(cluster);
+  const isOfLeader = verdict.level === 'healthy' && said !== verdict.sentence.text;
+  const headline = isOfLeader ? said : verdict.headline.text;
   const refusal = refusalIn(cluster.verdict.sentence);
   return (
     <Lead
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      headline={sentence(cluster)}
-      className="min-w-[min(100%,420px)] flex-1"
+      headline={headline}
+      className="min-w-[min(100%,640px)] flex-1"
     >
       <p className="lede col-start-2 mt-1" data-testid="lede">
-        {lede(cluster, history)}
+        {said !== headline && said} {lede(cluster, history)}
       </p>
       {refusal !== null && (
         <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>

@@ -102,12 +102,19 @@ const Page = ({ node }: { node: NodeDto }) => {
   const sentence = useNodeSentence(node, node);
   const range = useRange();
   const of = { node: node.id };
+  // The error of a check can be of any length.
+  const isLong = node.failure !== undefined && !node.flags.includes('withheld') && sentence.length > 80;
   const isWell = node.state === 'up' && !node.flags.includes('withheld');
   return (
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
-        <Lead glyph={node.state} headline={sentence} className="flex-1 basis-72">
+        <Lead
+          glyph={node.state}
+          headline={isLong ? t('headline.failing', { name: node.name, state: node.state }) : sentence}
+          className="flex-1 basis-72"
+        >
           <p className="lede col-start-2 mt-1">
+            {isLong && sentence}
             {(node.failure === undefined || node.flags.includes('withheld')) && node.suspicion.explain.text}
             {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
               <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">

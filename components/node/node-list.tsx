@@ -21,7 +21,7 @@ import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 const RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;
-const PAGE = 200;
+const PAGE = 50;
 
 /** Every node, worst first. */
 export const NodeList = () => {

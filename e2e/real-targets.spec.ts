@@ -230,6 +230,28 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
   await checkPage(page, 'incident', 'en');
 });
 
+test('keys typed while the palette loads reach it, and a dialog that can’t be loaded leaves the page', async ({
+  page,
+}) => {
+  await open(page, '/incidents', 'en');
+  await page.route('**/chunks/*.js', (route) => route.abort());
+  await page.keyboard.press('t');
+  await expect(page.locator('[data-sonner-toast]')).toBeVisible();
+  await expect(page.getByTestId('verdict')).toBeVisible();
+  await page.unrouteAll();
+
+  await open(page, '/incidents', 'en');
+  const typed = Promise.withResolvers<void>();
+  await page.route('**/chunks/*.js', (route) => typed.promise.then(() => route.continue()));
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('etcd');
+  typed.resolve();
+  const field = page.getByRole('dialog').getByRole('combobox');
+  await expect(field).toBeFocused();
+  await page.keyboard.type('-2');
+  await expect(field).toHaveValue('etcd-2');
+});
+
 test('a page that waits for its first live data says so, and warns only if none arrives', async ({
   page,
 }) => {

@@ -100,6 +100,14 @@ const leaderlessSeconds = async (
   return impacts[0] && impacts[0].leaderlessMs / 1000;
 };
 
+test('the title of an incident that is over says its worst consequence, in the past tense', async () => {
+  const titleOf = async (changes: Partial<IncidentStatus>) =>
+    (await pageOf([], { endedAt: second(9), ...changes })).title.text;
+  assert.equal(await titleOf({}), 'x had an outage.');
+  assert.equal(await titleOf({ severity: 'warning' }), 'x was degraded.');
+  assert.equal(await titleOf({ clusters: ['x', 'y'] }), '2 clusters were affected.');
+});
+
 test('the time without a leader is the sum of all gaps during the incident', async () => {
   const gaps = [
     [1, 'leader.lost'],

@@ -144,23 +144,27 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
   const commands = useCommands(setOpen);
   /** When `g` was pressed, on the clock of event timestamps, which starts at zero. */
   const wentAt = useRef(-Infinity);
-  /** Takes the keys that are meant for a dialog that is still loading. @returns whether it took this one */
-  const typeAhead = useEffectEvent((event: KeyboardEvent): boolean => {
-    if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return false;
+  /** Takes the keys that are meant for a dialog that is still loading, before the page reads them as shortcuts. */
+  const typeAhead = useEffectEvent((event: KeyboardEvent): void => {
+    if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return;
     if (event.key === 'Escape') setOpen(null);
-    if (open !== 'palette' || event.key.length > 1) return false;
+    if (open !== 'palette' || event.key.length > 1 || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
+    event.stopPropagation();
     setSearched((text) => text + event.key);
-    return true;
   });
+  useEffect(() => {
+    const listener = (event: KeyboardEvent): void => typeAhead(event);
+    addEventListener('keydown', listener, true);
+    return () => removeEventListener('keydown', listener, true);
+  }, []);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
         event.preventDefault(); // some browsers would focus their address bar
         setOpen('palette');
       }
-      if (event.ctrlKey || event.metaKey || event.altKey || typeAhead(event) || isTyping(event.target))
-        return;
+      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
       const isSecond = event.timeStamp - wentAt.current < 1000;
       wentAt.current = -Infinity;
       if (isSecond && event.key in GO && mayLeave()) router.push(href(GO[event.key as keyof typeof GO]));

@@ -113,7 +113,7 @@ test('draws the leader above its followers, which the keyboard selects', async (
   const map = page.getByTestId('map');
   await expect(map.locator('[data-link="follows"]')).toHaveCount(2);
   await expect(map.getByRole('button', { name: 'in sync' })).toHaveCount(2);
-  await map.getByRole('button', { name: `${(await truth(etcd)).leader}, leader` }).press('ArrowDown');
+  await map.getByRole('button', { name: `${(await truth(etcd)).leader} leader` }).press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(map.getByRole('button', { pressed: true })).toContainText('follower');
   await expect(page.getByTestId('side-panel')).toBeVisible();

@@ -130,9 +130,8 @@ export const MapMember = ({
   return (
     <Tag
       {...(onSelect === undefined
-        ? { role: 'img' }
+        ? { role: 'img', 'aria-label': summary }
         : { type: 'button', 'aria-pressed': isSelected, onKeyDown, onClick: () => onSelect(member.node) })}
-      aria-label={summary}
       title={summary}
       data-member={member.node}
       className={`absolute !rounded-full outline-offset-2 ${isSelected === true ? 'outline-2 outline-ink' : 'outline-line-2 enabled:hover:outline-2'}`}

@@ -144,6 +144,7 @@ const MEASURED = new Set([
     'commit',
     'strip',
     'performance',
+    'isLagging',
   ],
   ...['commitIndex', 'appliedIndex', 'lastIndex', 'lastKnownIndex', 'truncation', 'lag', 'aliases'],
 ]);

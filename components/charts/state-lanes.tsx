@@ -15,7 +15,7 @@ import { useWidth } from './use-width.ts';
 import { useZoom } from './use-zoom.tsx';
 
 const NAME_CHARS = 16;
-const LABEL = 124;
+const LABEL = 132;
 const ROW = 30;
 const REFRESH_MS = 5000;
 

@@ -46,7 +46,7 @@ export const LaneEnd = ({
   const t = useTranslations();
   const lang = useLang();
   const segments = segmentAt(member, at);
-  const names = useMemberNames(cluster, 19, segments?.leader ?? member.node);
+  const names = useMemberNames(cluster, 12, segments?.leader ?? member.node);
   const row = cluster.members.find((each) => each.node === member.node);
   const chosen = agreementAt(agreed, at);
   const kind = cluster.leader?.term?.kind ?? row?.term?.kind ?? 'term';

@@ -223,7 +223,7 @@ const Rulers = ({ cluster, successions, commit, width }: LogProps & { commit: st
   const t = useTranslations();
   const lang = useLang();
   const members = cluster.members.toSorted((a, b) => compareNaturally(a.node, b.node));
-  const names = useMemberNames(cluster, 16);
+  const names = useMemberNames(cluster, 13);
   const longest = Math.max(...[...names.values()].map((name) => textWidth(name, 12)));
   const height = TOP + ROW * members.length;
   const scale = scaleOf(members, commit, Math.min(120, longest + 14), Math.max(180, width - BEHIND_WIDTH));

@@ -16,6 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { AgreeLane } from './agree-lane.tsx';
 import { useStatementText } from './lane-ends.tsx';
 import { LaneRow, NAME_SIZE } from './lane-row.tsx';
+import { useMemberNames } from './member-names.ts';
 import { SuccessionNotes } from './succession-notes.tsx';
 import { TermRuler } from './term-ruler.tsx';
 import type { RoleHistory } from './use-role-history.ts';
@@ -42,6 +43,7 @@ export const RoleLanes = ({
   const [box, width] = useWidth<HTMLDivElement>();
   const cursor = useCursor();
   const { members } = history;
+  const shortened = useMemberNames(cluster, 8);
   const voters = useMemo(() => new Set(cluster.summary.voters.map((voter) => voter.node)), [cluster]);
   const votersKey = [...voters].join(' ');
   const derived = useMemo(
@@ -139,7 +141,9 @@ export const RoleLanes = ({
             />
           ))}
           <AgreeLane
-            agreed={derived.agreed.filter(isRead)}
+            agreed={derived.agreed
+              .filter(isRead)
+              .map((each) => ({ ...each, leader: shortened.get(each.leader ?? '') ?? each.leader }))}
             voters={voters.size}
             quorumSize={cluster.quorum?.quorumSize ?? 1}
             at={at}

@@ -18,7 +18,7 @@ import { shortNames } from '#lib/view/format/short-names.ts';
 import { useProfile } from './use-profile.ts';
 import type { Subject } from './use-profile.ts';
 
-const HEIGHT = 150;
+const HEIGHT = 176;
 const MAX_LINES = 7;
 const NAME_CHARS = 21;
 /** A limit that is further above all values is only named: drawn, it would flatten them. */
@@ -63,10 +63,12 @@ const Lines = ({ chart: { queries, unit } }: { chart: KeyChartDto }) => {
     lines.map(({ name }) => name),
     NAME_CHARS,
   );
+  // An area starts at zero, so a disk that hardly changes looks so.
+  const isArea = unit === 'ratio' && all.length === 1;
   const near = limits.filter((limit) => lines.some((line) => peakOf(line) * NEAR_LIMIT > peakOf(limit)));
   return (
     <div className="-mt-4">
-      <ValueChart lines={[...lines, ...near]} grid={grid} events={[]} isStacked={false} height={HEIGHT} />
+      <ValueChart lines={[...lines, ...near]} grid={grid} events={[]} isStacked={isArea} height={HEIGHT} />
       <LineKey
         lines={[...lines, ...limits].map((line) => ({
           ...line,

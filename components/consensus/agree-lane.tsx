@@ -10,6 +10,7 @@ const HEIGHT = 26;
 /** How many voters name the same leader, compared with the majority. At the right end: the leader at the cursor. */
 export const AgreeLane = ({
   agreed,
+  names,
   voters,
   quorumSize,
   at,
@@ -17,6 +18,7 @@ export const AgreeLane = ({
   top,
 }: {
   agreed: readonly Agreement[];
+  names: ReadonlyMap<string, string>;
   voters: number;
   quorumSize: number;
   at: Ms;
@@ -63,7 +65,11 @@ export const AgreeLane = ({
         <text x={scale.right + 12} y={top + 17} fontSize="12" fill="var(--ink-2)">
           {chosen === null || chosen.leader === null
             ? t(chosen === null ? 'consensus.not-read' : 'consensus.agree-nobody')
-            : t('consensus.agree-on', { count: chosen.count, voters, node: chosen.leader })}
+            : t('consensus.agree-on', {
+                count: chosen.count,
+                voters,
+                node: names.get(chosen.leader) ?? chosen.leader,
+              })}
         </text>
       )}
     </>

@@ -141,9 +141,8 @@ export const RoleLanes = ({
             />
           ))}
           <AgreeLane
-            agreed={derived.agreed
-              .filter(isRead)
-              .map((each) => ({ ...each, leader: shortened.get(each.leader ?? '') ?? each.leader }))}
+            agreed={derived.agreed.filter(isRead)}
+            names={shortened}
             voters={voters.size}
             quorumSize={cluster.quorum?.quorumSize ?? 1}
             at={at}

@@ -5,16 +5,19 @@ import { Segments } from '#components/marks/segments.tsx';
 import { Loading, LoadingChart } from '#components/shell/failure.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/state-lanes.tsx';
-import { RangePicker, useRange } from '#components/charts/range.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Availability } from '#components/node/availability.tsx';
+import { KeyCharts } from '#components/node/key-charts.tsx';
+import { OwnAlerts } from '#components/node/own-alerts.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
+import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
@@ -33,8 +36,6 @@ import { useRoleHistory } from './use-role-history.ts';
 import type { RoleHistory } from './use-role-history.ts';
 import { Verdict } from './verdict.tsx';
 
-const RANGES = ['15m', '1h', '6h'] as const;
-
 const VIEWS = ['lanes', 'table'] as const;
 
 const Roles = ({
@@ -48,7 +49,7 @@ const Roles = ({
 }) => {
   const t = useTranslations();
   const { options, setOptions } = useOptions();
-  const { name, spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const view = options.get('view') === 'table' ? 'table' : 'lanes';
   return (
     <section className="border-t border-line-2 pt-3">
@@ -62,7 +63,6 @@ const Roles = ({
             choose={(next) => setOptions({ view: next })}
             textOf={(each) => t(each === 'table' ? 'ui.table' : 'consensus.lanes')}
           />
-          <RangePicker names={RANGES} chosen={name} />
           <EmbedButton panel="leader" cluster={cluster.id} />
         </span>
       </SectionHead>
@@ -82,7 +82,7 @@ const Roles = ({
 
 const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) => {
   const t = useTranslations();
-  const { spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const { history, error } = useRoleHistory(cluster.id, spanMs, changed);
   return (
     <CursorProvider>
@@ -90,11 +90,14 @@ const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) =
         <Verdict cluster={cluster} history={history} />
         <KeyFacts cluster={cluster} />
       </div>
+      <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
+      <OwnAlerts of={{ cluster: cluster.id }} />
       <Roles {...{ cluster, history, error }} />
-      <div className="mt-3.5 grid gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
+      <div className="my-3.5 grid gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
         <LogRulers cluster={cluster} successions={history?.successions ?? []} />
         <Statements cluster={cluster} />
       </div>
+      <KeyCharts of={{ cluster: cluster.id }} />
       {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
       {cluster.consumers !== null && cluster.consumers.total > 0 && (
         <ConsumerGroups consumers={cluster.consumers} />
@@ -116,7 +119,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const t = useTranslations();
   const text = useText();
   const { nodes } = useSnapshot();
-  const { name, spanMs } = useRange(RANGES);
+  const { spanMs } = useRange();
   const isLarge = cluster.protocol === 'none' && isFleet(cluster.members.length);
   // An outage matters more than what kind of group this is.
   const isPlain = cluster.quorum === null && cluster.system !== 'auto' && cluster.verdict.level !== 'lost';
@@ -136,14 +139,12 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
         </p>
       </Lead>
+      <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
+      <OwnAlerts of={{ cluster: cluster.id }} />
       <section className="border-t border-line-2 pt-3">
-        <SectionHead title={t('consensus.states')}>
-          <span className="ml-auto">
-            <RangePicker names={RANGES} chosen={name} />
-          </span>
-        </SectionHead>
+        <SectionHead title={t('consensus.states')} />
         <StateLanes of={{ cluster: cluster.id, ...(isLarge ? { merge: 'worst' } : {}) }} spanMs={spanMs} />
-        <div className="mt-5">
+        <div className="my-5">
           {isLarge ? (
             <FleetSection cluster={cluster} isAlone />
           ) : (
@@ -151,6 +152,9 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           )}
         </div>
       </section>
+      <CursorProvider>
+        <KeyCharts of={{ cluster: cluster.id }} />
+      </CursorProvider>
       {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
     </>
   );

@@ -5,7 +5,8 @@ import type { SeriesTest } from '#lib/metrics/tsdb/matcher.ts';
 import { mergeRuns } from '#lib/metrics/tsdb/merge.ts';
 import { RefSet } from '#lib/metrics/tsdb/ref-set.ts';
 import type { SeriesInfo } from '#lib/metrics/tsdb/series-index.ts';
-import { compileTombs, remaining } from '#lib/metrics/tsdb/tomb.ts';
+import { compileTombs, gapsIn, remaining } from '#lib/metrics/tsdb/tomb.ts';
+import type { Span } from '#lib/metrics/tsdb/tomb.ts';
 import type { FoundSeries } from '#lib/model/series/found-series.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
@@ -143,6 +144,30 @@ function* olderOf(
   return refs.length === 0 ? null : yield* reader.samples(refs, span, damaged, MAX_SAMPLES);
 }
 
+/** A series with deleted samples. */
+interface Buried {
+  readonly info: SeriesInfo;
+  readonly deleted: readonly Span[];
+}
+/** Further ones are listed without a look at their samples, which would take too long. */
+const MAX_BURIED = 10_000;
+/** A step needs a finite time. */
+const LATEST: Ms = Date.UTC(9999);
+
+/** Those that have a sample left in a range. Only the last one of each part of it is asked for. */
+function* survivors(
+  buried: readonly Buried[],
+  range: Span,
+  read: (infos: SeriesInfo[], span: SampleSpan) => Found,
+): Found {
+  for (const alike of Map.groupBy(buried, ({ deleted }) => JSON.stringify(deleted)).values())
+    for (const gap of gapsIn(range, alike[0]?.deleted ?? []))
+      yield* read(
+        alike.map(({ info }) => info),
+        { ...gap, steps: { from: gap.to, stepMs: LATEST } },
+      );
+}
+
 const nameTest = (name: string, acceptsLabels: (labels: Labels) => boolean): SeriesTest => ({
   name,
   acceptsName: (other) => other === name,
@@ -273,16 +298,26 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
         if (reader !== null) yield* reader.mark(from, to, held);
       }
       const found = new Map<number, Labels>();
+      const add = (info: SeriesInfo): void =>
+        void found.set(
+          placeIn(found, info, (labels) => labels),
+          info.labels,
+        );
+      const deletedOf = compileTombs(readerOf()?.tombs() ?? []);
+      const buried: Buried[] = [];
       let visited = 0;
       for (const matchers of selectors.length === 0 ? [[]] : selectors)
         for (const info of infosOf(compileMatchers(matchers), from)) {
           if (info === null || (visited += 1) % SERIES_BETWEEN_YIELDS === 0) yield;
-          if (info !== null && (held === null || held.has(info.ref)))
-            found.set(
-              placeIn(found, info, (labels) => labels),
-              info.labels,
-            );
+          if (info === null || held?.has(info.ref) === false) continue;
+          const deleted = buried.length < MAX_BURIED ? deletedOf(info.labels) : null;
+          if (deleted === null) add(info);
+          else buried.push({ info, deleted });
         }
+      for (const series of survivors(buried, { from, to: Math.min(to, LATEST) }, of)) {
+        series?.infos.forEach(add);
+        yield;
+      }
       return [...found.values()];
     },
   };

@@ -15,7 +15,7 @@ export interface Tomb {
   readonly to: Ms;
 }
 
-type Span = Pick<Tomb, 'from' | 'to'>;
+export type Span = Pick<Tomb, 'from' | 'to'>;
 
 /** @returns the deleted times of a series; null: none */
 export const compileTombs = (tombs: readonly Tomb[]): ((labels: Labels) => readonly Span[] | null) => {
@@ -30,6 +30,17 @@ export const compileTombs = (tombs: readonly Tomb[]): ((labels: Labels) => reado
     );
     return spans.length === 0 ? null : spans;
   };
+};
+
+/** The parts of a range that weren't deleted. */
+export const gapsIn = (range: Span, deleted: readonly Span[]): Span[] => {
+  const gaps: Span[] = [];
+  let { from } = range;
+  for (const span of deleted.toSorted((a, b) => a.from - b.from)) {
+    gaps.push({ from, to: Math.min(range.to, span.from - 1) });
+    from = Math.max(from, span.to + 1);
+  }
+  return [...gaps, { from, to: range.to }].filter((gap) => gap.from <= gap.to);
 };
 
 /** The samples that weren't deleted. */

@@ -51,6 +51,8 @@ test('deleted samples are in no answer, before and after they are removed from t
   assert.equal((await send(`POST ${ADMIN}/delete_series`, { body })).status, 204);
   assert.equal((await send(`PUT ${ADMIN}/delete_series?match[]=old{name="b"}`)).status, 204);
   assert.deepEqual(await counts(), { a: '90', c: '100' });
+  const names = await answer('GET /api/v1/label/name/values?match[]=old');
+  assert.deepEqual(names.body, { status: 'success', data: ['a', 'c'] });
   const shown = await answer(`GET /api/v1/query?query=old{name="a"}&time=${(begin + 12 * MINUTE) / 1000}`);
   assert.match(JSON.stringify(shown.body), /"9"/, 'the sample before the deleted ones');
   assert.equal((await send(`POST ${ADMIN}/clean_tombstones`)).status, 204);

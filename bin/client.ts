@@ -115,6 +115,16 @@ const showStatus = async (url: string): Promise<number> => {
   return shown.clusters.some((cluster) => cluster.verdict.level === 'lost') ? 3 : 0;
 };
 
+const removeDemo = async (url: string): Promise<number> => {
+  const { kept } = z
+    .object({ kept: z.array(z.string()) })
+    .parse(await call(url, '/api/demo/data', { method: 'DELETE' }));
+  console.log('The sample and its data are removed.');
+  if (kept.length > 0)
+    console.log(`The history of ${kept.join(', ')} stays: these names weren’t the sample’s alone.`);
+  return 0;
+};
+
 const runDemo = async (url: string, args: readonly string[]): Promise<number> => {
   const [verb, kind, node, ...more] = args;
   if (verb === 'list' || verb === undefined) {
@@ -136,8 +146,10 @@ const runDemo = async (url: string, args: readonly string[]): Promise<number> =>
   }
   if (verb === 'stop') {
     await call(url, '/api/demo', { method: 'DELETE' });
+    console.log('The sample has stopped. To remove its data, too: quorate demo remove');
     return 0;
   }
+  if (verb === 'remove') return removeDemo(url);
   if (verb !== 'fault' || kind === undefined || node === undefined)
     throw new Error('write it as: quorate demo fault kill kv-1');
   const direction = more.find((word) => word === 'both' || word === 'to' || word === 'from');

@@ -1,11 +1,15 @@
+import { rm } from 'node:fs/promises';
 import path from 'node:path';
 
 import type { DemoDescription, FaultCommand } from '#demo/description.ts';
+import { openRuns } from './runs.ts';
 import { startSampleCluster } from './supervisor.ts';
 import type { SampleCluster, SampleConfig } from './supervisor.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { SampleRun } from '#lib/model/sample-cluster.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
 import type { Config } from '#lib/settings/config.ts';
@@ -17,6 +21,11 @@ export interface DemoControl {
   start(): Promise<void>;
   /** Stops monitoring the cluster, then ends its processes. Resolves when all of them have exited. */
   stop(): Promise<void>;
+  /**
+   * Stops the cluster if it runs, and removes the data of all its runs.
+   * @returns the names whose history stays, because the user's nodes or clusters had them at the same time
+   */
+  remove(): Promise<string[]>;
   inject(command: FaultCommand): Promise<string>;
   heal(id: string): Promise<void>;
   healAll(): Promise<void>;
@@ -96,6 +105,8 @@ export interface SampleHost extends DemoControl {
 /** Runs the sample cluster and records its faults in the event log. */
 export const createSampleHost = (options: {
   readonly folder: string;
+  readonly objects: Objects;
+  readonly erase: (runs: readonly SampleRun[]) => Promise<string[]>;
   /** Receives the processes' spans and log lines. */
   readonly ownUrl: () => Promise<string>;
   /** Its API token for them. */
@@ -104,6 +115,9 @@ export const createSampleHost = (options: {
   readonly onChange: () => Promise<void>;
   readonly record: (event: MainEvent) => void;
 }): SampleHost => {
+  const dir = path.join(options.folder, 'sample');
+  const runs = openRuns(options.objects);
+  let removing: Promise<string[]> | null = null;
   let cluster: SampleCluster | null = null;
   let starting: Promise<void> | null = null;
   let stopped: Promise<void> = Promise.resolve();
@@ -133,14 +147,34 @@ export const createSampleHost = (options: {
   };
   const start = async (): Promise<void> => {
     await stopped;
+    await removing?.catch(() => undefined); // its own caller gets the error
     cluster = await startSampleCluster({
-      dir: path.join(options.folder, 'sample'),
+      dir,
       log: (line) => console.log(line),
       signal: options.signal,
       telemetryUrl: await options.ownUrl(),
       telemetryToken: options.ownToken,
     });
+    runs.begin(cluster.config());
     await options.onChange();
+  };
+  const stop = async (): Promise<void> => {
+    await starting?.catch(() => undefined); // a failed start stops its own processes
+    const last = cluster;
+    cluster = null;
+    runs.end();
+    if (last !== null) {
+      await options.onChange(); // first, to avoid false alerts
+      stopped = last.stop();
+    }
+    await stopped;
+  };
+  const erase = async (): Promise<string[]> => {
+    if (runs.ended().length === 0) throw refusal('not-found', 'no run of the sample cluster is on record');
+    const kept = await options.erase(runs.ended());
+    await rm(dir, { recursive: true, force: true });
+    await runs.forget();
+    return kept;
   };
   return {
     config: () => cluster?.config() ?? null,
@@ -172,15 +206,13 @@ export const createSampleHost = (options: {
       await running().healAll();
       for (const fault of faults) emit('fault.healed', fault);
     },
-    stop: async () => {
-      await starting?.catch(() => undefined); // a failed start stops its own processes
-      const last = cluster;
-      cluster = null;
-      if (last !== null) {
-        await options.onChange(); // first, to avoid false alerts
-        stopped = last.stop();
-      }
-      await stopped;
+    stop,
+    remove: async () => {
+      await stop();
+      removing ??= erase().finally(() => {
+        removing = null;
+      });
+      return removing;
     },
     shutDown: async () => {
       await starting?.catch(() => undefined);

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { Agent, request } from 'node:http';
 
+import { SAMPLE_NAMESPACE } from '#lib/model/sample-cluster.ts';
 import { extractSingle, injectSingle } from '#lib/traces/propagation/b3.ts';
 
 /** What continues a trace in another process. */
@@ -54,6 +55,7 @@ export const createTelemetry = (node: string, clockAheadMs: () => number) => {
   const resource = {
     attributes: attributesOf({
       'service.name': process.env.OTEL_SERVICE_NAME ?? 'unknown_service',
+      'service.namespace': SAMPLE_NAMESPACE,
       'service.instance.id': node,
     }),
   };

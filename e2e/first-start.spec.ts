@@ -218,6 +218,7 @@ test('the start page offers three ways to begin, and one click starts the sample
 
   const first = pidsOf(await product.get<DemoDto>('/api/demo'));
   await page.getByRole('button', { name: 'Inject faults' }).click();
+  await page.getByLabel('Also remove its data').uncheck();
   await page.getByRole('button', { name: 'Stop the sample cluster' }).click();
   await expect(page.locator('h1')).toContainText('Start monitoring');
   await allGone(first);

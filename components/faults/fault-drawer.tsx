@@ -1,4 +1,3 @@
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
@@ -6,7 +5,7 @@ import { Choice } from '#components/marks/choice.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
-import { showFailure } from '#components/shell/failure.tsx';
+import { LoadingChart, showFailure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useClock } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -14,6 +13,8 @@ import { address } from '#lib/view/api.ts';
 import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
+
+import { StopSample } from './stop-sample.tsx';
 
 type Member = DemoDto['services'][number];
 
@@ -154,28 +155,19 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
   const lang = useLang();
   const t = useTranslations();
   const now = useClock();
-  const router = useRouter();
   const [stopping, setStopping] = useState(false);
-  const { data: demo, mutate } = useJson(open ? address('/api/demo') : null, {
-    refreshInterval: 1000,
+  const {
+    data: demo,
+    error,
+    mutate,
+  } = useJson(open ? address('/api/demo') : null, {
+    refreshInterval: stopping ? 0 : 1000,
     shouldRetryOnError: false,
   });
   const run = (work: Promise<unknown>): void => {
     work.then(() => mutate(), showFailure);
   };
   const act = (fault: FaultRequest): void => run(request('post /api/demo/faults', { body: fault }));
-  const stop = async (): Promise<void> => {
-    setStopping(true);
-    try {
-      await request('delete /api/demo');
-      onClose();
-      router.refresh();
-    } catch (cause) {
-      showFailure(cause);
-    } finally {
-      setStopping(false);
-    }
-  };
   const members =
     demo === undefined ? [] : [...demo.groups.flatMap((group) => group.members), ...demo.services];
   const faults = demo?.faults ?? [];
@@ -197,7 +189,9 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
           {t('ui.faults.heal-all')}
         </Button>
       </div>
-      {faults.length === 0 ? (
+      {demo === undefined ? (
+        <LoadingChart error={error} className="mb-4 h-5" />
+      ) : faults.length === 0 ? (
         <p className="mb-4 text-ink-2">{t('ui.faults.none')}</p>
       ) : (
         <ul className="mb-4">
@@ -240,11 +234,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
           <h3 className="mt-4 mb-2 font-head">{t('ui.faults.partition')}</h3>
           <CutForm nodes={members.map((member) => member.node)} act={act} />
           <Expectation kind="partition" />
-          <h3 className="mt-6 mb-2 font-head">{t('ui.sample.end')}</h3>
-          <p className="note mb-2">{t('ui.sample.end-text')}</p>
-          <Button className="danger" disabled={stopping} onClick={() => void stop()}>
-            {t(stopping ? 'ui.sample.ending' : 'ui.sample.end-do')}
-          </Button>
+          <StopSample onStopping={setStopping} onStopped={onClose} />
         </>
       )}
     </Overlay>

@@ -2,6 +2,7 @@ import type { MessagePort } from 'node:worker_threads';
 
 import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { SampleRun } from '#lib/model/sample-cluster.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { repeat } from '#lib/runtime/clock.ts';
 import { link } from '#lib/runtime/rpc.ts';
@@ -20,6 +21,17 @@ export interface StoreOptions {
   /** Whether the thread was restarted because a database is damaged. */
   readonly isSuspect?: boolean;
 }
+
+/** Removes what the sample cluster has left. The signals stand in for deadlines. */
+export interface SampleEraser {
+  /** Thread `data` must not run. @returns the names whose history stays */
+  eraseHistory(runs: readonly SampleRun[], signal: AbortSignal): Promise<string[]>;
+  /** Thread `telemetry` must not run. */
+  eraseTelemetry(runs: readonly SampleRun[], signal: AbortSignal): Promise<void>;
+}
+
+/** Loaded on demand, since it brings the decoders of spans and log lines. */
+const eraser = () => import('./sample/erase.ts');
 
 const MAINTAIN_MS: Ms = 2000;
 
@@ -83,6 +95,12 @@ export const createStore = (
       }),
   };
 
+  const sample: SampleEraser = {
+    eraseHistory: (runs) =>
+      write(async (databases) => (await eraser()).eraseHistory(databases, runs, Date.now())),
+    eraseTelemetry: async (runs) => (await eraser()).eraseTelemetry(folder, runs),
+  };
+
   const readers = new Map<string, Remote<StoreReaderPeer>>();
   let places: Places | null = null;
   const announce = (next: Places | null): void => {
@@ -92,7 +110,7 @@ export const createStore = (
   };
   let served: MessagePort | null = null;
   return {
-    services: {},
+    services: { sample },
     attach: (name, port: MessagePort) => {
       if (name === 'data') {
         // Pending writes of a dead thread must not be stored after its successor has read the files.

@@ -1,6 +1,7 @@
 import { MessageChannel, Worker } from 'node:worker_threads';
 
 import { messageOf } from '#lib/model/message-of.ts';
+import { refusal } from '#lib/model/refusal.ts';
 
 import { link } from './rpc.ts';
 import type { Link, Remote } from './rpc.ts';
@@ -31,6 +32,11 @@ export interface HostedThread {
   readonly restarts: () => number;
   /** Ends the thread at once, which doesn't count as a death. It starts again when `resumed` resolves. */
   suspend(resumed: Promise<void>): Promise<void>;
+  /**
+   * Stops the thread in good order, does some work, and has it started again.
+   * @throws with code `unavailable` if it isn't running
+   */
+  whileStopped<T>(deadlineMs: number, work: () => Promise<T>): Promise<T>;
   /** Stops the content, then the thread; resolves when it has ended. */
   stop(deadlineMs: number): Promise<void>;
 }
@@ -123,7 +129,7 @@ export const createHost = (host: HostOptions) => {
           reject(reason);
           if (stopping) return;
           if (suspension !== null) {
-            suspension.then(launch).catch(() => undefined); // its exit handler schedules the next attempt
+            suspension.then(() => (stopping ? undefined : launch())).catch(() => undefined); // its exit handler schedules the next attempt
             suspension = null;
             return;
           }
@@ -156,6 +162,15 @@ export const createHost = (host: HostOptions) => {
         }, reject);
       });
 
+    const end = async (deadlineMs: number): Promise<void> => {
+      const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));
+      if (!alive) return;
+      const deadline = setTimeout(() => void worker.terminate(), deadlineMs);
+      joined.remote.stop().catch(() => worker.terminate());
+      await ended;
+      clearTimeout(deadline);
+    };
+
     await launch().catch((cause: unknown) => {
       if (spec.isOptional !== true) throw cause;
       console.error(`quorate: thread ${spec.name} can’t start: ${messageOf(cause)}`);
@@ -169,14 +184,16 @@ export const createHost = (host: HostOptions) => {
         suspension = resumed;
         await worker.terminate();
       },
+      whileStopped: async (deadlineMs, work) => {
+        if (!alive) throw refusal('unavailable', `thread ${spec.name} isn’t running; try again in a moment`);
+        const done = Promise.withResolvers<void>();
+        suspension = done.promise;
+        await end(deadlineMs);
+        return work().finally(done.resolve);
+      },
       stop: async (deadlineMs) => {
         stopping = true;
-        const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));
-        if (!alive) return;
-        const deadline = setTimeout(() => void worker.terminate(), deadlineMs);
-        joined.remote.stop().catch(() => worker.terminate());
-        await ended;
-        clearTimeout(deadline);
+        await end(deadlineMs);
       },
     };
   };

@@ -69,6 +69,13 @@ export const demoRoutes = [
     access: 'loopback',
     handle: () => running().stop(),
   }),
+  route('delete /api/demo/data', {
+    summary:
+      'Stop the sample cluster if it runs, and remove its data; only from this machine. `kept` lists names that your own targets shared with it, whose history stays',
+    access: 'loopback',
+    answer: z.object({ kept: z.array(z.string()) }),
+    handle: async () => ({ kept: await live().demo.remove() }),
+  }),
   route('post /api/demo/faults', {
     summary: 'Break something in the sample cluster; only from this machine',
     access: 'loopback',

@@ -21,11 +21,27 @@ export interface JournalFile {
 
 const sizeOf = (parts: readonly Uint8Array[]): number => parts.reduce((sum, part) => sum + part.length, 0);
 
+const replace = async (path: string, parts: readonly Uint8Array[]): Promise<void> => {
+  await writeFile(`${path}.tmp`, parts, { mode: 0o600, flush: true });
+  await rename(`${path}.tmp`, path);
+};
+
+/** Removes records from a journal that isn't open. */
+export const eraseRecords = async (
+  path: string,
+  isErased: (record: Uint8Array) => boolean | Promise<boolean>,
+): Promise<void> => {
+  const { records, damaged } = readRecords(await readFile(path));
+  const kept: Uint8Array[] = [];
+  for (const record of records) if (!(await isErased(record))) kept.push(record);
+  if (kept.length < records.length)
+    await (damaged > 0 ? replaceDamaged : replace)(path, kept.flatMap(framed));
+};
+
 /** Sets a damaged journal aside, and replaces it with its intact records. */
 const replaceDamaged = async (path: string, intact: readonly Uint8Array[]): Promise<void> => {
   keepAside(path);
-  await writeFile(`${path}.tmp`, intact, { mode: 0o600, flush: true });
-  await rename(`${path}.tmp`, path);
+  await replace(path, intact);
 };
 
 /** Passes on the intact records of a journal. @returns those that `replay` accepted, as they are written */

@@ -1,5 +1,6 @@
 import { attributeOf } from '#lib/model/attributes.ts';
 import type { Attributes } from '#lib/model/attributes.ts';
+import { SAMPLE_NAMESPACE } from '#lib/model/sample-cluster.ts';
 
 export const SPAN_KINDS = ['unspecified', 'internal', 'server', 'client', 'producer', 'consumer'] as const;
 export type SpanKind = (typeof SPAN_KINDS)[number];
@@ -89,3 +90,6 @@ export const isFailed = (span: Span): boolean =>
 
 /** The part of a trace's id that all its spans share. */
 export const shortTraceId = (traceId: string): string => traceId.slice(-16);
+
+export const isOfSampleCluster = ({ source }: Span): boolean =>
+  attributeOf(source.resource, 'service.namespace') === SAMPLE_NAMESPACE;

@@ -10,6 +10,7 @@ import { beforeMigration } from '../sqlite/migration.ts';
 import { copyDatabaseTo } from '../sqlite/repair.ts';
 import { applyWithin, changeReads, forgetDeleted, insertEvents } from './changes.ts';
 import { connect } from './connection.ts';
+import { eraseWithin } from './erase.ts';
 import { rowToEvent, severityOf } from './event-rows.ts';
 import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate, STATE_SCHEMA, stateSchemaOf } from './schema.ts';
 import type { Schema } from './schema.ts';
@@ -109,6 +110,7 @@ export const openStateWriter = async (
         await transaction.deleteFrom('event').where('id', '<=', edge.event_id).execute();
         await transaction.deleteFrom('checkpoint').where('event_id', '<', edge.event_id).execute();
       }),
+    erase: (erasure) => db.transaction().execute((transaction) => eraseWithin(transaction, erasure)),
     copyTo: (copy) => copyDatabaseTo(file, copy),
     close: async () => {
       try {

@@ -113,6 +113,15 @@ export interface StateChange extends NewVersions {
  */
 export const REFUSALS: ReadonlySet<unknown> = new Set(['version-mismatch', 'change-refused']);
 
+/** Takes a part of the past out of the event log. */
+export interface Erasure {
+  readonly eventIds: readonly string[];
+  /** Checkpoints from this time on get the projection that `rewrite` returns. */
+  readonly from: Ms;
+  readonly rewrite: (projection: Records['projection'], at: Ms) => Records['projection'];
+  readonly change: StateChange;
+}
+
 /** Write access, for the `store` thread only. Everything acknowledged is on disk. */
 export interface StateWriter {
   /**
@@ -136,6 +145,8 @@ export interface StateWriter {
    * latest checkpoint before that time. The checkpoint is kept.
    */
   retain(before: Ms): Promise<void>;
+  /** In one transaction. Nobody may have a projection in memory meanwhile. */
+  erase(erasure: Erasure): Promise<void>;
   close(): Promise<void>;
 }
 

@@ -10,6 +10,7 @@ import { Shop } from '#bench/traces/shop.ts';
 import { toExactJson, fromExactJson } from '../exact-json.ts';
 import type { Span } from '../span.ts';
 import { makeSpan } from '../testdata/spans.ts';
+import { eraseSpans } from './erase.ts';
 import { createSpanStore } from './span-store.ts';
 import type { SpanStore } from './span-store.ts';
 import { createTracesService } from './traces-service.ts';
@@ -256,4 +257,22 @@ test('spans whose requests are still being written count towards the limit', asy
 
 test('a store stops even if it is stopped before it has read its folder', { timeout: 20_000 }, async () => {
   await start(await newFolder()).stop();
+});
+
+test('erased spans leave their segment, and the others stay as they were', async () => {
+  const folder = await newFolder();
+  const first = start(folder);
+  const kept = traces(3, 1000);
+  const source = { ...large.source, service: 'erased' };
+  await send(first.store, [
+    ...kept.flat(),
+    ...Array.from({ length: 10_000 }, () => ({ ...makeSpan({ id: 'b2' }), source })),
+  ]);
+  await first.stop();
+  await eraseSpans(folder, { overlaps: () => true, includes: (span) => span.source.service === 'erased' });
+  const second = start(folder);
+  assert.equal((await second.traces.storage()).spans, kept.flat().length);
+  assert.ok(!(await second.traces.services()).includes('erased'));
+  for (const trace of kept) assert.deepEqual(byId(await second.traces.trace(idOf(trace))), byId(trace));
+  assert.deepEqual(second.store.damages, []);
 });

@@ -49,7 +49,9 @@ export const spanBytes = ({ attributes }: Span): number => SPAN_BYTES + attribut
 const toRecord = ({ format, body }: SpanRequest, receivedAt: Ms): Uint8Array =>
   Buffer.concat([Buffer.from(`${receivedAt} ${format}\n`), body]);
 
-const fromRecord = (record: Uint8Array): { readonly request: SpanRequest; readonly receivedAt: Ms } => {
+export const fromRecord = (
+  record: Uint8Array,
+): { readonly request: SpanRequest; readonly receivedAt: Ms } => {
   const end = record.indexOf(10);
   const [receivedAt = '', format = ''] = Buffer.from(record.subarray(0, end)).toString().split(' ');
   return { request: { format, body: record.subarray(end + 1) }, receivedAt: Number(receivedAt) };

@@ -40,6 +40,7 @@ import { checkConfig } from '#lib/targets/config-check.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 
+import { eraseSample } from './erase-sample.ts';
 import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
 
@@ -207,6 +208,8 @@ export const startEngine = async (
   const announce = (externalUrl: string | null): void => atAnyLevel(() => logLink(externalUrl));
   const sample = createSampleHost({
     folder,
+    objects,
+    erase: (runs) => eraseSample(threads, runs, stopping.signal),
     ownUrl: sampleUrl,
     ownToken: accounts.ownToken,
     signal: stopping.signal,
@@ -240,6 +243,7 @@ export const startEngine = async (
       );
   const storage = threads.startStorage();
   if (process.env.QUORATE_DEMO === '1') await storage.then(startDemo);
+  if (sample.config() === null) await sample.stop(); // ends the run of the last start
   await Promise.all([storage, threads.startWatch()]);
   configure();
   configManager.follow();

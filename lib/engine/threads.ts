@@ -4,16 +4,18 @@ import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createHost } from '#lib/runtime/host.ts';
 import type { HostedThread, HostOptions, ThreadSpec, ThreadStatus } from '#lib/runtime/host.ts';
 import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
+import { serviceOf } from '#lib/runtime/services.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
 import type { FolderOwner } from '#lib/data-folder/database-keeper.ts';
 import type { DataFolder } from '#lib/data-folder/data-folder.ts';
-import type { StoreOptions } from '#lib/data-folder/store.ts';
+import type { SampleEraser, StoreOptions } from '#lib/data-folder/store.ts';
 import { openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
 import { openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
 import type { Objects } from '#lib/storage/objects.ts';
@@ -47,6 +49,9 @@ export interface Threads {
   startStorage(): Promise<void>;
   startWatch(): Promise<void>;
   startTelemetry(): Promise<void>;
+  readonly eraser: SampleEraser;
+  /** Stops a thread for some work on its files. It starts again afterwards. */
+  whileStopped<T>(thread: 'data' | 'telemetry', work: () => Promise<T>): Promise<T>;
   status(): ThreadStatus[];
   vitals(): ReadonlyMap<string, ThreadVitals>;
   /** Blocks a thread's event loop for some time. For tests only, behind an environment flag. */
@@ -56,6 +61,8 @@ export interface Threads {
 
 /** The longest that each thread may take to stop. */
 const STOP_MS = { watch: 900, data: 800, history: 800, telemetry: 800, store: 500 } as const;
+/** The same while the process goes on, so that there is time to write everything. */
+const PAUSE_MS = 10_000;
 
 export const createThreads = (options: ThreadsOptions): Threads => {
   const { folder, objects, monitor, ownUrl, config, discovered, signal } = options;
@@ -153,6 +160,10 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       );
       threads.set('telemetry', await telemetry);
     },
+    eraser: serviceOf('sample', linkTo('store')),
+    whileStopped: (name, work) =>
+      threads.get(name)?.whileStopped(PAUSE_MS, work) ??
+      Promise.reject(refusal('not-ready', `${name} is still starting`)),
     status: () => [
       { name: 'main', alive: true, restarts: 0, loopDelayP99Ms: ownVitals().loopDelayP99Ms },
       ...THREADS.flatMap((name) => {

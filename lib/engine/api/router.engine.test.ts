@@ -127,6 +127,8 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/dashboards': { body: { name: 'x' } },
   'put /api/dashboards/{dashboard}': { body: { name: 'x' } },
   'post /api/dashboards/grafana': { body: { panels: [{ type: 'text' }] } },
+  'post /api/routing/preview': { body: { alerts: [] } },
+  'post /api/embed-sites': { body: { origin: 'wiki.example' } },
   'post /api/embeds': { body: { panel: 'overview' } },
   '/api/embeds/preview': { query: 'panel=overview' },
   '/embed/{panel}/data': { query: 'token=token' },

@@ -340,6 +340,7 @@ export const engine: Engine = {
     describe: () => ({ groups: [], services: [], faults: [] }),
     start: async () => undefined,
     stop: async () => undefined,
+    remove: async () => [],
     inject: async () => 'x',
     heal: async () => undefined,
     healAll: async () => undefined,
@@ -468,6 +469,7 @@ export const engine: Engine = {
     remove: async () => undefined,
   },
   embeds: {
+    sites: { list: () => [], allow: async (origin) => ({ id: 'x', origin }), remove: async () => undefined },
     list: () => [embed],
     create: async () => ({ embed, token: 'token' }),
     verify: (token) => token === 'token',
@@ -509,6 +511,7 @@ export const engine: Engine = {
     selected: async () => [],
     acknowledge: async () => undefined,
     linked: async () => ['x'],
+    audience: async () => ({ receivers: [], unrouted: 0, choices: [] }),
     explain: async () => [{ receiver: 'x', isSent: false, texts: [text] }],
   },
   receivers: {

@@ -90,7 +90,6 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   const expression = page.getByRole('textbox', { name: 'Expression' });
   await expect(expression).toHaveText('node_load1');
   await act('add the limit', expression.fill('node_load1 > 1000'));
-  await act('review', page.getByRole('button', { name: 'Review and save' }).click());
   await act('save', page.getByRole('button', { name: 'Save', exact: true }).click());
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Rule', exact: true })).toHaveValue('NodeLoad1');

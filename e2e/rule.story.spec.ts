@@ -77,9 +77,6 @@ test('by keyboard alone, a rule is written with completion, fixed, previewed and
   await page.getByRole('combobox', { name: 'Severity' }).selectOption('critical');
   await page.getByLabel('Summary').fill('{{ $labels.node }} is gone');
   await page.keyboard.press('ControlOrMeta+s');
-  await expect(page.getByTestId('diff')).toContainText('KvMemberGone');
-  await page.getByRole('button', { name: 'Save', exact: true }).focus();
-  await page.keyboard.press('Enter');
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
   const { groups } = await sample.get<RulesDto>('/api/rules');
   expect(groups.flatMap((group) => group.rules).some((rule) => rule.name === 'KvMemberGone')).toBe(true);

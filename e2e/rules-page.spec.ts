@@ -58,8 +58,6 @@ test('by keyboard, a recording rule is created in a group with its own interval,
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('group-settings')).toContainText('every 2\u00a0s · max 40 per rule');
   await page.keyboard.press('ControlOrMeta+s');
-  await expect(page.getByTestId('diff')).toContainText('interval: 2s');
-  await page.getByRole('button', { name: 'Save', exact: true }).press('Enter');
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
 
   const { groups } = await product.get<RulesDto>('/api/rules');

@@ -1,8 +1,10 @@
 import { Lead } from '#components/shell/headline.tsx';
 import { Link } from '#components/shell/link.tsx';
+import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import { address } from '#lib/view/api.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { AlertCount } from './marks.tsx';
@@ -28,6 +30,8 @@ const useLede = () => {
   const t = useTranslations();
   const between = useBetween();
   const { now, clock } = useTimes();
+  // Without a receiver, `ReceiverNotice` says that none will ever be sent.
+  const hasReceivers = (useRead(address('/api/receivers'), 30_000).data?.receivers.length ?? 0) > 0;
   return ({ alerts, next }: AlertsDto): string => {
     const firing = alerts.filter((alert) => alert.state === 'firing');
     const worst = SEVERITIES.find((severity) => firing.some((alert) => alert.severity === severity));
@@ -51,7 +55,7 @@ const useLede = () => {
     const waiting = notifications.filter(({ state }) => state === 'waiting').length;
     return [
       since,
-      ...(notifications.length === 0 ? [t('alerts.nobody-notified')] : []),
+      ...(notifications.length === 0 && hasReceivers ? [t('alerts.nobody-notified')] : []),
       ...(sent === undefined ? [] : [t('alerts.last-sent', { time: clock(sent) })]),
       ...(failed === 0 ? [] : [t('alerts.failed-count', { count: failed })]),
       ...(waiting > 0

@@ -1,27 +1,11 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { useRangeText } from '#components/shell/time-range.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 
 import { BacktestBands } from './backtest-bands.tsx';
 
 const BANDS_DRAWN = 20;
-
-const SPANS = [
-  ['1 h', 3_600_000],
-  ['6 h', 21_600_000],
-  ['24 h', 86_400_000],
-  ['7 d', 604_800_000],
-] as const;
-
-const SpanPicker = ({ spanMs, choose }: { spanMs: number; choose: (spanMs: number) => void }) => (
-  <span className="seg ml-auto">
-    {SPANS.map(([name, ms]) => (
-      <button key={name} type="button" aria-pressed={ms === spanMs} onClick={() => choose(ms)}>
-        {name}
-      </button>
-    ))}
-  </span>
-);
 
 interface BacktestProps {
   readonly kind: RuleDraftDto['kind'];
@@ -39,7 +23,7 @@ interface BacktestProps {
 /** When the draft would have fired, above the same for the saved rule. */
 const Firings = ({ severity, draft, saved, version, spanMs, now }: BacktestProps) => {
   const t = useTranslations();
-  if (draft === undefined) return null;
+  if (draft === undefined) return <p className="text-ink-3">{t('ui.rules.backtest-hint')}</p>;
   const hidden = draft.bandCount - Math.min(BANDS_DRAWN, draft.bands.length);
   return (
     <>
@@ -62,16 +46,15 @@ const Firings = ({ severity, draft, saved, version, spanMs, now }: BacktestProps
   );
 };
 
-/** Selects the time range of all results. For alerts, it also shows when the rule would have fired in that range. */
-export const Backtest = ({ choose, ...props }: BacktestProps & { choose: (spanMs: number) => void }) => {
+/** When an alerting rule would have fired in the page's range. */
+export const Backtest = (props: BacktestProps) => {
   const t = useTranslations();
-  const isAlert = props.kind === 'alert';
+  const textOf = useRangeText();
+  if (props.kind !== 'alert') return null;
   return (
-    <section className="pt-4">
-      <SectionHead title={t(isAlert ? 'ui.rules.backtest' : 'ui.rules.span')}>
-        <SpanPicker spanMs={props.spanMs} choose={choose} />
-      </SectionHead>
-      {isAlert ? <Firings {...props} /> : <p className="text-ink-2">{t('ui.rules.span-note')}</p>}
+    <section className="pt-3">
+      <SectionHead title={t('ui.rules.backtest')} note={textOf(props.spanMs)} />
+      <Firings {...props} />
     </section>
   );
 };

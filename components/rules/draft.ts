@@ -1,5 +1,6 @@
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
+import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import {
   isRunbookUrl,
   MISSING_DATA,
@@ -21,6 +22,8 @@ export interface RuleForm {
   readonly forText: string;
   readonly keepText: string;
   readonly severity: string;
+  /** Empty: the routes decide. */
+  readonly receiver: string;
   readonly summary: string;
   readonly owner: string;
   readonly runbook: string;
@@ -43,6 +46,7 @@ export const EMPTY_FORM: RuleForm = {
   forText: '0s',
   keepText: '0s',
   severity: 'warning',
+  receiver: '',
   summary: '',
   owner: '',
   runbook: '',
@@ -64,12 +68,13 @@ export const formOf = (rule: RuleDto | RuleDraftDto): RuleForm => ({
   keepText: formatDuration(rule.keepFiringForMs),
   // A recording rule has no severity field, so the label is listed with the others.
   severity: rule.kind === 'record' ? '' : (rule.labels.severity ?? ''),
+  receiver: rule.kind === 'record' ? '' : (rule.labels[RECEIVER_LABEL] ?? ''),
   summary: rule.annotations.summary ?? '',
   owner: rule.kind === 'record' ? '' : (rule.labels.owner ?? ''),
   runbook: rule.annotations.runbook_url ?? '',
   resolveWhen: rule.annotations[RESOLVE_WHEN] ?? '',
   missingData: missingDataOf(rule.annotations) ?? 'resolve',
-  labels: toLines(rule.labels, rule.kind === 'record' ? [] : ['severity', 'owner']),
+  labels: toLines(rule.labels, rule.kind === 'record' ? [] : ['severity', 'owner', RECEIVER_LABEL]),
   annotations: toLines(rule.annotations, ['summary', 'runbook_url', RESOLVE_WHEN, MISSING_DATA]),
   enabled: rule.enabled,
   tests: rule.tests,
@@ -119,7 +124,9 @@ export const draftOf = (form: RuleForm): RuleDraftDto => {
     forMs: isAlert ? (parseDuration(form.forText.trim()) ?? 0) : 0,
     keepFiringForMs: isAlert ? (parseDuration(form.keepText.trim()) ?? 0) : 0,
     labels: {
-      ...(isAlert ? filled({ severity: form.severity, owner: form.owner.trim() }) : {}),
+      ...(isAlert
+        ? filled({ severity: form.severity, owner: form.owner.trim(), [RECEIVER_LABEL]: form.receiver })
+        : {}),
       ...fromLines(form.labels),
     },
     annotations: isAlert

@@ -1,3 +1,4 @@
+import { LoadingChart } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
@@ -18,7 +19,7 @@ export const GroupHistory = ({
   const t = useTranslations();
   const { name, version: current } = group;
   const folder = group.folder === '' ? null : group.folder;
-  const { data } = useRead(
+  const { data, error } = useRead(
     address('/api/rules/groups/{group}/versions', { group: name, folder }),
     0,
     current,
@@ -33,7 +34,7 @@ export const GroupHistory = ({
       }),
     onRestored,
   );
-  if (data === undefined) return <div className="skeleton h-24" />;
+  if (data === undefined) return <LoadingChart error={error} className="h-24" />;
   if (data.versions.length === 0) return <p className="note">{t('ui.rules.group-never')}</p>;
   return (
     <VersionList versions={data.versions} textsOf={({ yaml }) => ({ yaml, tests: '' })} onRestore={restore} />

@@ -138,7 +138,7 @@ export const GroupLine = ({ name, group, onSaved }: { name: string; group: Group
   return (
     <p className="mt-3 flex flex-wrap items-center gap-2">
       <span className="note" data-testid="group-settings">
-        {t('ui.rules.group-of', { name })}: {groupText(group.settings)}
+        {t('ui.rules.group-of', { name })}: {group.isLoaded ? groupText(group.settings) : '…'}
       </span>
       {group.own !== null && isEditor && (
         <Button className="ghost" onClick={() => setOpen(true)}>

@@ -40,7 +40,6 @@ const ResultChart = ({ preview, from, to }: { preview: PreviewDto; from: number;
           (low) => Math.min(0, low, limit?.value ?? 0),
           (high) => Math.max(high, (limit?.value ?? 0) * 1.2, 1),
         ]}
-        isTall
         label={t('ui.rules.result')}
       />
       <LineKey lines={lines} />

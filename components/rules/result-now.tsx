@@ -1,3 +1,5 @@
+import { useState } from 'react';
+
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
@@ -5,7 +7,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { valueText } from '#lib/view/format/number.ts';
 
-import { labelText } from './label-text.ts';
+import { distinctTexts, labelText } from './label-text.ts';
 
 const GLYPHS = {
   critical: 'critical',
@@ -21,16 +23,20 @@ const INKS = {
   quiet: 'text-ok-ink',
   recorded: 'text-ok-ink',
 } as const;
-const SHOWN = 12;
+/** So few that the back-test stays on the screen. */
+const SHOWN = 3;
+const MORE = 50;
 /** If there are more quiet series than this, they share one row. */
 const QUIET_SHOWN = 2;
 
 const Row = ({
   row,
+  text,
   isAlert,
   isCritical,
 }: {
   row: PreviewDto['now'][number];
+  text: string;
   isAlert: boolean;
   isCritical: boolean;
 }) => {
@@ -41,7 +47,9 @@ const Row = ({
       <td>
         <Marked glyph={GLYPHS[appearance]} ink={INKS[appearance]} word={t(`ui.rules.state.${row.state}`)} />
       </td>
-      <td className="wrap font-mono text-12">{labelText(row.labels)}</td>
+      <td className="wrap font-mono text-12" title={labelText(row.labels)}>
+        {text}
+      </td>
       <td className="num">{valueText(row.value)}</td>
       {isAlert && (
         <td className="num text-ink-2">
@@ -94,9 +102,11 @@ export const ResultNow = ({
 }) => {
   const t = useTranslations();
   const isAlert = kind === 'alert';
+  const [shown, setShown] = useState(SHOWN);
   const quiet = preview.now.filter((row) => row.state === 'quiet');
   const matching = preview.now.length - quiet.length;
   const rows = quiet.length > QUIET_SHOWN ? preview.now.filter((row) => row.state !== 'quiet') : preview.now;
+  const texts = distinctTexts(rows.map(({ labels }) => labels));
   return (
     <>
       <SectionHead
@@ -124,10 +134,11 @@ export const ResultNow = ({
             ]}
           />
           <tbody>
-            {rows.slice(0, SHOWN).map((row) => (
+            {rows.slice(0, shown).map((row, i) => (
               <Row
                 key={labelText(row.labels)}
                 row={row}
+                text={texts[i] ?? ''}
                 isAlert={isAlert}
                 isCritical={severity === 'critical'}
               />
@@ -135,6 +146,11 @@ export const ResultNow = ({
             {quiet.length > QUIET_SHOWN && <QuietRow rows={quiet} />}
           </tbody>
         </table>
+      )}
+      {rows.length > shown && (
+        <button type="button" className="note min-h-6 underline" onClick={() => setShown(shown + MORE)}>
+          {t('embed.more', { count: rows.length - shown })}
+        </button>
       )}
       {preview.warnings.map((warning) => (
         <p key={warning} className="mt-2 text-12 text-suspect-ink">

@@ -19,14 +19,14 @@ export const RuleActions = ({
   isDirty,
   canSave,
   onDiscard,
-  onReview,
+  onSave,
   onChanged,
 }: {
   rule: RuleDto | null;
   isDirty: boolean;
   canSave: boolean;
   onDiscard: () => void;
-  onReview: () => void;
+  onSave: (event: React.MouseEvent) => void;
   onChanged: () => void;
 }) => {
   const t = useTranslations();
@@ -98,9 +98,11 @@ export const RuleActions = ({
       <Button disabled={!isDirty} onClick={onDiscard}>
         {t('ui.rules.discard')}
       </Button>
-      <Button className="primary" aria-keyshortcuts="Control+S" disabled={!canSave} onClick={onReview}>
-        {t('ui.rules.review')}{' '}
-        <span className="kbd border-transparent bg-transparent text-inherit">Ctrl S</span>
+      <Button className="primary" aria-keyshortcuts="Control+S" disabled={!canSave} onClick={onSave}>
+        {t(rule === null ? 'ui.rules.save' : 'ui.rules.review')}{' '}
+        <span aria-hidden="true" className="kbd border-transparent bg-transparent text-inherit">
+          Ctrl S
+        </span>
       </Button>
     </div>
   );

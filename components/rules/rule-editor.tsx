@@ -3,18 +3,23 @@ import { useEffect, useState } from 'react';
 import { toast } from 'sonner';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { ruleHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useHref } from '#components/shell/link.tsx';
+import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
+import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
+import { request } from '#lib/view/client/http.ts';
 
 import { Backtest } from './backtest.tsx';
 import { draftOf, errorsOf } from './draft.ts';
 import { Expression } from './expression.tsx';
 import { GroupLine } from './group-settings.tsx';
+import { NotifyField } from './notify-field.tsx';
 import { RuleActions } from './rule-actions.tsx';
 import { RuleFields } from './rule-fields.tsx';
 import { RuleHealth } from './rule-health.tsx';
@@ -31,17 +36,17 @@ import { usePreview } from './use-preview.ts';
 import { useRuleForm } from './use-rule-form.ts';
 import { useTests } from './use-tests.ts';
 
-/** Ctrl+S opens the review, wherever the focus is. */
-const useSaveKey = (review: () => void): void => {
+/** Ctrl+S works wherever the focus is. */
+const useSaveKey = (save: (event: KeyboardEvent) => void): void => {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (!(event.ctrlKey || event.metaKey) || event.key !== 's') return;
       event.preventDefault();
-      review();
+      save(event);
     };
     addEventListener('keydown', onKey);
     return () => removeEventListener('keydown', onKey);
-  }, [review]);
+  }, [save]);
 };
 
 /** The tabs of a rule. Only the user's own rules can get tests. New rules and rules from files have no history. */
@@ -60,6 +65,8 @@ export const RuleEditor = ({
   rule,
   template,
   expr,
+  receiverForms,
+  whileEmpty,
   onChanged,
   onEdited,
 }: {
@@ -69,6 +76,9 @@ export const RuleEditor = ({
   template: RuleDto | RuleDraftDto | null;
   /** The expression that a new rule begins with. */
   expr: string;
+  receiverForms: readonly ReceiverFormDto[];
+  /** Shown in place of the result while there is no expression. */
+  whileEmpty: React.ReactNode;
   onChanged: () => void;
   /** Called with whether there are unsaved changes. */
   onEdited: (isEdited: boolean) => void;
@@ -83,7 +93,7 @@ export const RuleEditor = ({
   const readOnly = isLocked || (rule !== null && rule.source !== 'ui');
   const { form, isDirty, change, discard, discards } = useRuleForm(rule, template, expr, readOnly, onEdited);
   const [tab, setTab] = useState<Tab>('rule');
-  const [spanMs, setSpan] = useState<number>(3_600_000);
+  const { spanMs } = useRange();
   const [reviewing, setReviewing] = useState(false);
   const draft = draftOf(form);
   const group = useGroup(draft.folder, draft.group, readOnly ? rule : null);
@@ -99,16 +109,19 @@ export const RuleEditor = ({
     form.expr.trim() !== '' &&
     previewed.fault === null &&
     tested.fault === null;
-  useSaveKey(() => canSave && setReviewing(true));
   const saved = (next: RuleDto): void => {
     toast(t('ui.rules.saved', { name: next.name }));
     setReviewing(false);
     if (rule === null) router.push(href(ruleHref(next.id)));
     else onChanged();
   };
+  const creation = useSubmit(async () => saved(await request('post /api/rules', { body: draft })));
+  // A new rule has no changes to review.
+  const save = rule === null ? creation.submit : () => setReviewing(true);
+  useSaveKey((event) => canSave && save(event));
   return (
     <>
-      <div className="mb-4 flex flex-wrap items-start gap-3">
+      <div className="mb-2 flex flex-wrap items-start gap-3">
         <RuleHead
           form={form}
           errors={errors}
@@ -131,14 +144,15 @@ export const RuleEditor = ({
           <RuleActions
             rule={rule}
             isDirty={isDirty}
-            canSave={canSave}
+            canSave={canSave && !creation.isBusy}
             onDiscard={discard}
-            onReview={() => setReviewing(true)}
+            onSave={save}
             onChanged={onChanged}
           />
         )}
       </div>
-      <div className="grid gap-8 border-b border-line-2 pb-6 xl:grid-cols-2">
+      <Failure message={creation.error} className="mb-3" />
+      <div className="grid gap-8 border-b border-line-2 pb-4 xl:grid-cols-2">
         <section className="min-w-0" aria-label={t('ui.rules.tab.rule')}>
           <RuleTabs
             tabs={tabsOf(rule, readOnly)}
@@ -156,14 +170,32 @@ export const RuleEditor = ({
                   readOnly={readOnly}
                   change={change}
                 />
-                <RuleFields form={form} errors={errors} readOnly={readOnly} change={change} />
-                <GroupLine
-                  name={draft.group}
-                  group={group}
-                  onSaved={() => {
-                    if (!isDirty) onChanged(); // it would replace what the user is typing
-                  }}
-                />
+                <RuleFields
+                  form={form}
+                  errors={errors}
+                  readOnly={readOnly}
+                  change={change}
+                  notify={
+                    !isPast && (
+                      <NotifyField
+                        chosen={form.receiver}
+                        labels={{ ...group.settings.labels, ...draft.labels, alertname: draft.name }}
+                        preview={previewed.preview}
+                        forms={receiverForms}
+                        readOnly={readOnly}
+                        choose={(receiver) => change({ receiver })}
+                      />
+                    )
+                  }
+                >
+                  <GroupLine
+                    name={draft.group}
+                    group={group}
+                    onSaved={() => {
+                      if (!isDirty) onChanged(); // it would replace what the user is typing
+                    }}
+                  />
+                </RuleFields>
               </>
             )}
             {tab === 'tests' && <RuleTests form={form} tested={tested} readOnly={readOnly} change={change} />}
@@ -174,6 +206,7 @@ export const RuleEditor = ({
           </div>
         </section>
         <section className="min-w-0" aria-label={t('ui.rules.result')}>
+          {form.expr.trim() === '' && whileEmpty}
           <RuleResult
             kind={form.kind}
             severity={draft.labels.severity ?? ''}
@@ -191,10 +224,9 @@ export const RuleEditor = ({
         saved={before.preview}
         version={rule?.version ?? 0}
         spanMs={spanMs}
-        choose={setSpan}
         now={now}
       />
-      {reviewing && (
+      {reviewing && rule !== null && (
         <SaveDialog
           draft={draft}
           saved={rule}

@@ -1,12 +1,27 @@
+import { useState } from 'react';
+
 import { Field } from '#components/marks/field.tsx';
 import { TextField } from '#components/marks/text-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { MISSING_DATA_POLICIES } from '#lib/model/alerts/rule-annotations.ts';
 
+import { EMPTY_FORM } from './draft.ts';
 import type { RuleForm } from './draft.ts';
 
 const SEVERITIES = ['critical', 'warning', 'info'] as const;
+/** The fields that are folded away. */
+const RARE = [
+  'folder',
+  'group',
+  'owner',
+  'runbook',
+  'keepText',
+  'missingData',
+  'resolveWhen',
+  'labels',
+  'annotations',
+] as const;
 
 /** All fields of a rule except its expression. */
 export const RuleFields = ({
@@ -14,11 +29,16 @@ export const RuleFields = ({
   errors,
   readOnly,
   change,
+  notify,
+  children,
 }: {
   form: RuleForm;
   errors: Partial<Record<keyof RuleForm, MessageCode>>;
   readOnly: boolean;
   change: (part: Partial<RuleForm>) => void;
+  notify: React.ReactNode;
+  /** Shown below the folded fields. */
+  children: React.ReactNode;
 }) => {
   const t = useTranslations();
   const isAlert = form.kind === 'alert';
@@ -33,15 +53,14 @@ export const RuleFields = ({
     };
   };
   const others = SEVERITIES.some((severity) => severity === form.severity) ? [] : [form.severity];
+  const setCount = RARE.filter((field) => form[field] !== EMPTY_FORM[field]).length;
+  const [isOpen, setOpen] = useState(false);
   return (
     <div className="mt-3 grid gap-3">
-      <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
-        <TextField {...textField('folder', 'ui.rules.folder')} isMono={false} />
-        <TextField {...textField('group', 'ui.rules.group')} isMono={false} />
-        {isAlert && (
-          <>
+      {isAlert && (
+        <>
+          <div className="grid grid-cols-2 gap-x-3 gap-y-2 sm:grid-cols-[96px_128px_minmax(0,1fr)]">
             <TextField {...textField('forText', 'ui.rules.for')} />
-            <TextField {...textField('keepText', 'ui.rules.keep')} />
             <Field label={t('ui.rules.severity')}>
               <select
                 className="field"
@@ -61,8 +80,26 @@ export const RuleFields = ({
                 ))}
               </select>
             </Field>
-            <TextField {...textField('owner', 'ui.rules.owner')} isMono={false} />
-            <div className="col-span-2">
+            {notify}
+          </div>
+          <TextField {...textField('summary', 'ui.rules.summary')} isMono={false} />
+        </>
+      )}
+      <details
+        open={isOpen || !isAlert || RARE.some((field) => field in errors)}
+        onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+      >
+        <summary className="cursor-pointer text-ink-2">
+          {t('ui.rules.more-options', { count: setCount })}
+        </summary>
+        <div className="mt-3 grid gap-3 sm:grid-cols-2">
+          <TextField {...textField('folder', 'ui.rules.folder')} isMono={false} />
+          <TextField {...textField('group', 'ui.rules.group')} isMono={false} />
+          {isAlert && (
+            <>
+              <TextField {...textField('owner', 'ui.rules.owner')} isMono={false} />
+              <TextField {...textField('runbook', 'ui.rules.runbook')} isMono={false} />
+              <TextField {...textField('keepText', 'ui.rules.keep')} />
               <Field label={t('ui.rules.missing')}>
                 <select
                   className="field"
@@ -79,21 +116,16 @@ export const RuleFields = ({
                   ))}
                 </select>
               </Field>
-            </div>
-          </>
-        )}
-      </div>
-      {isAlert && (
-        <>
-          <TextField {...textField('resolveWhen', 'ui.rules.resolve')} />
-          <TextField {...textField('summary', 'ui.rules.summary')} isMono={false} />
-          <TextField {...textField('runbook', 'ui.rules.runbook')} isMono={false} />
-        </>
-      )}
-      <div className={`grid gap-3 ${isAlert ? 'sm:grid-cols-2' : ''}`}>
-        <TextField {...textField('labels', 'ui.rules.labels')} rows={2} />
-        {isAlert && <TextField {...textField('annotations', 'ui.rules.annotations')} rows={2} />}
-      </div>
+              <div className="col-span-full">
+                <TextField {...textField('resolveWhen', 'ui.rules.resolve')} />
+              </div>
+            </>
+          )}
+          <TextField {...textField('labels', 'ui.rules.labels')} rows={2} />
+          {isAlert && <TextField {...textField('annotations', 'ui.rules.annotations')} rows={2} />}
+        </div>
+        {children}
+      </details>
     </div>
   );
 };

@@ -1,4 +1,5 @@
 import { useRights } from '#components/accounts/rights.tsx';
+import { LoadingChart } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { mayLeave } from '#components/shell/unsaved.ts';
@@ -15,7 +16,7 @@ export const RuleHistory = ({ rule, onRestored }: { rule: RuleDto; onRestored: (
   const { id, version: current } = rule;
   const { isPast } = useInstant();
   const { mayChange } = useRights();
-  const { data, refresh } = useRead(address('/api/rules/{rule}/versions', { rule: id }), 0, current);
+  const { data, error, refresh } = useRead(address('/api/rules/{rule}/versions', { rule: id }), 0, current);
   const restore = useRestore(
     (version) => request('post /api/rules/{rule}/restore', { rule: id, body: { version }, version: current }),
     () => {
@@ -23,7 +24,7 @@ export const RuleHistory = ({ rule, onRestored }: { rule: RuleDto; onRestored: (
       onRestored();
     },
   );
-  if (data === undefined) return <div className="skeleton h-24" />;
+  if (data === undefined) return <LoadingChart error={error} className="h-24" />;
   return (
     <VersionList
       versions={data.versions}

@@ -8,6 +8,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
+import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 
@@ -29,7 +30,13 @@ const Failed = ({ error }: { error: Error }) => {
 };
 
 /** One rule or a new one, at the page's time. Each version resets the editor, so that nobody edits an old one. */
-export const RulePage = ({ id }: { id: string }) => {
+export const RulePage = ({
+  id,
+  receiverForms,
+}: {
+  id: string;
+  receiverForms: readonly ReceiverFormDto[];
+}) => {
   const t = useTranslations();
   const { isPast, text } = useInstant();
   const options = useSearchParams();
@@ -52,16 +59,15 @@ export const RulePage = ({ id }: { id: string }) => {
   const rule = isNew ? null : (data ?? null);
   const expr = options.get('expr') ?? '';
   return (
-    <>
-      {isNew && from === null && expr === '' && <RuleTemplates isDisabled={isEdited} onChoose={setChosen} />}
-      <RuleEditor
-        key={rule === null ? `new ${JSON.stringify(chosen)}` : `${rule.id} ${rule.version} ${text ?? ''}`}
-        rule={rule}
-        template={isNew ? (data ?? chosen) : null}
-        expr={expr}
-        onChanged={refresh}
-        onEdited={setEdited}
-      />
-    </>
+    <RuleEditor
+      key={rule === null ? `new ${JSON.stringify(chosen)}` : `${rule.id} ${rule.version} ${text ?? ''}`}
+      rule={rule}
+      template={isNew ? (data ?? chosen) : null}
+      expr={expr}
+      onChanged={refresh}
+      onEdited={setEdited}
+      receiverForms={receiverForms}
+      whileEmpty={isNew && <RuleTemplates isDisabled={isEdited} onChoose={setChosen} />}
+    />
   );
 };

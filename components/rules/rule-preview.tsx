@@ -11,7 +11,7 @@ import type { Previewed } from './use-preview.ts';
 
 const ResultChart = dynamic(() => import('./result-chart.tsx'), {
   ssr: false,
-  loading: () => <div className="skeleton h-52" />,
+  loading: () => <div className="skeleton h-40" />,
 });
 
 /** The draft's result at the page's time, and its values over the range. */
@@ -43,7 +43,7 @@ export const RuleResult = ({
         action={<EmbedButton panel="chart" query={comparedPart(expr)} />}
       />
       {preview.series.length > 0 && (
-        <div className="mt-4">
+        <div className="mt-2">
           <ResultChart preview={preview} from={now - spanMs} to={now} />
         </div>
       )}

@@ -15,9 +15,9 @@ export const RuleTemplates = ({
 }) => {
   const t = useTranslations();
   return (
-    <section className="mb-5 border-b border-line-2 pb-5" data-testid="rule-templates">
+    <section data-testid="rule-templates">
       <h2 className="mb-2 font-head">{t('rule-template.title')}</h2>
-      <div className="grid gap-x-8 gap-y-3 sm:grid-cols-2 lg:grid-cols-3">
+      <div className="grid gap-x-8 gap-y-3 sm:grid-cols-2">
         {RULE_TEMPLATES.map((kind) => (
           <form
             key={kind}

@@ -18,8 +18,7 @@ export const SaveDialog = ({
   onSaved,
 }: {
   draft: RuleDraftDto;
-  /** Null for a new rule. */
-  saved: RuleDto | null;
+  saved: RuleDto;
   /** The results of the draft's tests; null if there are none. */
   tests: RuleTestsDto['tests'] | null;
   onClose: () => void;
@@ -28,13 +27,9 @@ export const SaveDialog = ({
   const t = useTranslations();
   const before = useYaml(saved);
   const after = useYaml(draft);
-  const ready = after !== undefined && (saved === null || before !== undefined);
+  const ready = after !== undefined && before !== undefined;
   const { error, isBusy, submit } = useSubmit(async () =>
-    onSaved(
-      saved === null
-        ? await request('post /api/rules', { body: draft })
-        : await request('put /api/rules/{rule}', { rule: saved.id, body: draft, version: saved.version }),
-    ),
+    onSaved(await request('put /api/rules/{rule}', { rule: saved.id, body: draft, version: saved.version })),
   );
   return (
     <Overlay open onClose={onClose} title={t('ui.rules.changes')} shape="drawer">
@@ -47,7 +42,7 @@ export const SaveDialog = ({
       >
         {ready ? (
           <VersionDiff
-            before={{ yaml: saved === null ? '' : (before ?? ''), tests: saved?.tests ?? '' }}
+            before={{ yaml: before, tests: saved.tests }}
             after={{ yaml: after, tests: draft.tests }}
           />
         ) : (

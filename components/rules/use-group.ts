@@ -17,6 +17,7 @@ export const useGroup = (folder: string, name: string, saved: RuleDto | null) =>
   );
   return {
     settings: saved?.settings ?? data ?? UNKNOWN,
+    isLoaded: saved !== null || data !== undefined,
     /** The group if it can be edited in the UI; otherwise null. */
     own: data ?? null,
     refresh: () => void mutate(),

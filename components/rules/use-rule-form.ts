@@ -40,7 +40,13 @@ export const useRuleForm = (
     form,
     /** Whether the form differs from the saved rule. */
     isDirty,
-    change: (part: Partial<RuleForm>): void => setForm({ ...form, ...part }),
+    change: (part: Partial<RuleForm>): void =>
+      setForm((before) => {
+        // A new alert is named after its metric until the user names it.
+        const isUnnamed =
+          rule === null && before.kind === 'alert' && before.name === alertNameFor(before.expr);
+        return { ...before, ...(isUnnamed ? { name: alertNameFor(part.expr ?? before.expr) } : {}), ...part };
+      }),
     discard: (): void => {
       setForm(start);
       setDiscards(discards + 1);

@@ -104,6 +104,13 @@ const draftOf = (fields: Fields, form: ReceiverFormDto | undefined): ReceiverDra
 const isValidSetting = (text: string, { input, isRequired }: ReceiverFormDto['fields'][number]): boolean =>
   text.trim() === '' ? !isRequired : input !== 'url' || /^https?:\/\/\S+$/.test(text.trim());
 
+/** The name, with a number if it is taken. */
+const freeName = (name: string, taken: readonly string[]): string => {
+  let free = name;
+  for (let number = 2; taken.includes(free); number += 1) free = `${name} ${number}`;
+  return free;
+};
+
 const isSpan = (text: string): boolean => parseDuration(text.trim()) !== null;
 
 const SPANS = [
@@ -115,7 +122,6 @@ const SPANS = [
 
 /** The names of the inputs that must be corrected, from the top. */
 const invalidIn = (fields: Fields, form: ReceiverFormDto | undefined): string[] => [
-  ...(fields.name === '' ? ['name'] : []),
   ...(form?.fields ?? [])
     .filter((setting) => !isValidSetting(fields.settings[setting.name] ?? '', setting))
     .map(({ name }) => `settings.${name}`),
@@ -163,12 +169,14 @@ const TestResult = ({ result }: { result: ReceiverTestDto }) => {
 export const ReceiverForm = ({
   forms,
   receiver,
+  takenNames,
   onSaved,
 }: {
   forms: readonly ReceiverFormDto[];
   /** Null for a new receiver. */
   receiver: ReceiverDto | null;
-  onSaved: () => void;
+  takenNames: readonly string[];
+  onSaved: (name: string) => void;
 }) => {
   const t = useTranslations();
   const [kind, setKind] = useState(receiver?.kind ?? forms[0]?.kind);
@@ -181,6 +189,7 @@ export const ReceiverForm = ({
   const [result, setResult] = useState<ReceiverTestDto | null>(null);
   const [preview, setPreview] = useState<ReceiverPreviewDto | null>(null);
   const [error, setError] = useState<string | null>(null);
+  const defaultName = receiver?.name ?? freeName(form?.name ?? '', takenNames);
   const mistakes = invalidIn(fields, form);
   const attempt =
     (work: (draft: ReceiverDraftDto) => Promise<void>) => async (event: React.SyntheticEvent) => {
@@ -194,7 +203,7 @@ export const ReceiverForm = ({
       setError(null);
       setResult(null);
       try {
-        await work(draftOf(fields, form));
+        await work(draftOf({ ...fields, name: fields.name.trim() || defaultName }, form));
       } catch (cause) {
         setError(messageOf(cause));
       }
@@ -206,7 +215,7 @@ export const ReceiverForm = ({
       const { id, version } = receiver;
       await request('put /api/receivers/{receiver}', { receiver: id, body: draft, version });
     }
-    onSaved();
+    onSaved(draft.name);
   });
   const tryOut = attempt(async (draft) =>
     setResult(
@@ -233,7 +242,7 @@ export const ReceiverForm = ({
         </Field>
       )}
       <Field label={t('ui.receiver.name')}>
-        <input className="field" aria-invalid={invalid('name')} {...text('name')} />
+        <input className="field" placeholder={defaultName} {...text('name')} />
       </Field>
       {kind === PUSH ? (
         <PushSubscription
@@ -261,7 +270,7 @@ export const ReceiverForm = ({
           {...text('matchers')}
         />
       </Field>
-      <div className="grid grid-cols-2 gap-3">
+      <div className="grid grid-cols-2 items-end gap-3">
         <Field label={t('ui.receiver.group-by')}>
           <input className="field font-mono" {...text('groupBy')} />
         </Field>

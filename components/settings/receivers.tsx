@@ -199,6 +199,7 @@ export const Receivers = ({ forms }: { forms: readonly ReceiverFormDto[] }) => {
             <ReceiverForm
               forms={forms}
               receiver={editing === 'new' ? null : editing}
+              takenNames={receivers.map(({ name }) => name)}
               onSaved={() => {
                 close();
                 refresh();

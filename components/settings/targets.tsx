@@ -255,7 +255,11 @@ export const Targets = () => {
   const t = useTranslations();
   const { isPast } = useInstant();
   const { data: scraped, error, refresh: rescrape } = useRead(address('/api/v1/targets'), REFRESH_MS);
-  const { data: probed, refresh: reprobe } = useRead(address('/api/heartbeat-targets'), REFRESH_MS);
+  const {
+    data: probed,
+    error: probeError,
+    refresh: reprobe,
+  } = useRead(address('/api/heartbeat-targets'), REFRESH_MS);
   const targets = (scraped?.data.activeTargets ?? []).toSorted(
     (a, b) =>
       Number(a.health === 'up') - Number(b.health === 'up') || addressOf(a).localeCompare(addressOf(b)),
@@ -275,7 +279,7 @@ export const Targets = () => {
             : t('ui.targets-verdict', { up, count })}
       </h1>
       <p className="lede mb-5 mt-1">{t('ui.targets-lede')}</p>
-      <Failure message={error?.message} className="mb-4" />
+      <Failure message={(error ?? probeError)?.message} className="mb-4" />
       <OwnTargets
         onChange={() => {
           rescrape();

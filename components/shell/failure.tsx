@@ -57,7 +57,7 @@ export const LoadingChart = ({ error, className }: { error: Error | undefined; c
 export const useSubmit = (work: () => Promise<void>) => {
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
-  const submit = (event: React.SyntheticEvent): void => {
+  const submit = (event: Pick<Event, 'preventDefault'>): void => {
     event.preventDefault(); // an action would reset the fields after an error
     if (isBusy) return;
     setBusy(true);

@@ -4,9 +4,9 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { formatDuration } from '#lib/model/time.ts';
 
-import { routingContext } from './routed-alert.ts';
+import { routesOf } from './addressing.ts';
 import type { RoutedAlert } from './routed-alert.ts';
-import { groupLabelsOf, routesFor } from './route.ts';
+import { groupLabelsOf } from './route.ts';
 import type { Receiver, Route } from './route.ts';
 import type { Routing } from './trees.ts';
 
@@ -74,9 +74,10 @@ export const alertmanagerView = ({ routes, receivers }: Routing): AlertmanagerVi
   return {
     receivers: all,
     config: stringify(content, { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0 }),
-    placesOf: ({ labels, incident, clusters }) => {
+    placesOf: (alert) => {
+      const { labels, incident } = alert;
       const places = routes
-        .flatMap((root) => routesFor(root, labels, routingContext({ clusters, incident })))
+        .flatMap((root) => routesOf(root, alert))
         .flatMap(({ route }) => {
           const receiver = names.get(route.receiver);
           return receiver === undefined ? [] : [{ receiver, labels: groupLabelsOf(route, labels, incident) }];

@@ -1,9 +1,9 @@
 import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
-import { routingContext } from './routed-alert.ts';
+import { routesOf } from './addressing.ts';
 import type { RoutedAlert } from './routed-alert.ts';
-import { groupKeyOf, groupLabelsOf, routesFor } from './route.ts';
+import { groupKeyOf, groupLabelsOf } from './route.ts';
 import type { Receiver, Route } from './route.ts';
 
 /** A group that an alert belongs to. Each integration of a receiver has its own. */
@@ -46,7 +46,7 @@ export const createGroupIds = (routes: readonly Route[], receivers: ReadonlyMap<
         return found;
       };
       return routes.flatMap((root) =>
-        routesFor(root, alert.labels, routingContext(alert)).flatMap(({ route, key }) =>
+        routesOf(root, alert).flatMap(({ route, key }) =>
           (receivers.get(route.receiver)?.integrations ?? []).map((_integration, webhook) => {
             const group = groupOf(route, key);
             return { id: idOf(route.receiver, webhook, group.key), route, webhook, ...group };

@@ -17,6 +17,8 @@ export interface RoutedAlert {
   readonly incident?: string | undefined;
   /** The clusters of its node when it began to fire. */
   readonly clusters?: readonly string[] | undefined;
+  /** The ids of the receivers that it names; absent: the routes decide. */
+  readonly addressees?: readonly string[];
 }
 
 /** What routes select an alert by besides its labels. Its resolution takes the same way, so it counts as firing. */

@@ -4,21 +4,25 @@ import type { Suppression } from '#lib/alerting/rules/service/transition-store.t
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
+import { routesOf } from '../addressing.ts';
 import { diversionOf, mismatchesOf } from '../decision.ts';
 import type { Decision } from '../decision.ts';
 import { matchersText } from '../matcher.ts';
 import type { Resolution } from '../resolutions.ts';
 import { shiftAt } from '../rotation.ts';
-import { routesFor } from '../route.ts';
 import type { Route } from '../route.ts';
 import { routingContext } from '../routed-alert.ts';
 import type { RoutedAlert } from '../routed-alert.ts';
 import { isWithin } from '../time-interval.ts';
 import type { TimeInterval } from '../time-interval.ts';
+import { audienceOf } from './audience.ts';
+import type { Audience } from './audience.ts';
 import type { LastDelivery } from './delivery-statuses.ts';
 import { routedAlertOf } from './notifications.ts';
 import type { Notifications } from './notifications.ts';
@@ -34,6 +38,8 @@ export interface NotificationExplanation {
 export interface ExplanationsService {
   /** Explains for each receiver why it was or wasn't notified of an alert that fires, or of its end; empty: unknown. */
   explain(alertId: string): NotificationExplanation[];
+  /** Who would be notified of alerts of our own rules with these labels. */
+  audience(alerts: readonly Labels[]): Audience;
 }
 
 export interface ExplanationsOptions {
@@ -136,6 +142,8 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
 
   /** Why none of the routes to a receiver takes the alert. */
   const unroutedText = (receiver: string, alert: RoutedAlert, now: Routing): Text => {
+    if (alert.addressees !== undefined)
+      return message('notified.addressed', { name: alert.labels[RECEIVER_LABEL] ?? '' });
     const [closest] = now.routes
       .flatMap((route) => {
         const found = mismatchesOf(route, receiver, alert.labels, routingContext(alert));
@@ -159,6 +167,7 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
   };
 
   return {
+    audience: (alerts) => audienceOf(alerts, routing(), projection()),
     explain: (id) => {
       const alert = alertOf(id);
       if (alert?.state === 'pending') return [];
@@ -170,9 +179,7 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       const sent = routedAlertOf(notifications.placed(alert), now);
       const taking = new Set(decisions.map(({ receiver }) => receiver));
       const routed = new Set(
-        now.routes
-          .flatMap((root) => routesFor(root, sent.labels, routingContext(sent)))
-          .map(({ route }) => route.receiver),
+        now.routes.flatMap((root) => routesOf(root, sent)).map(({ route }) => route.receiver),
       );
       return [
         ...[...receivers.values()]

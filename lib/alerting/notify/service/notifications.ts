@@ -9,11 +9,13 @@ import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { isExternal } from '#lib/alerting/service/external-alerts.ts';
+import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/state-store.ts';
 
+import { addressOf } from '../addressing.ts';
 import type { Decision } from '../decision.ts';
 import type { Flush } from '../dispatch.ts';
 import { reportedIn } from '../notification-log.ts';
@@ -94,16 +96,17 @@ const showsSameAlerts = (a: Routing, b: Routing): boolean =>
   a.externalUrl === b.externalUrl && isDeepStrictEqual(a.externalLabels, b.externalLabels);
 
 /** An alert as receivers see it. */
-export const routedAlertOf = (alert: Alert, { externalLabels, externalUrl }: Routing): RoutedAlert => ({
+export const routedAlertOf = (alert: Alert, routing: Routing): RoutedAlert => ({
   id: alert.id,
   // Other programs add their own external labels.
-  labels: isExternal(alert) ? alert.labels : sentLabels(alert, externalLabels),
+  labels: isExternal(alert) ? alert.labels : sentLabels(alert, routing.externalLabels),
   annotations: alert.annotations,
   startsAt: alert.firedAt ?? alert.activeAt,
   endsAt: alert.resolvedAt,
   changedAt: alert.learnedAt ?? alert.resolvedAt ?? alert.firedAt ?? alert.activeAt,
-  generatorUrl: alert.generatorUrl ?? `${externalUrl}/rules/${encodeURIComponent(alert.ruleId)}`,
+  generatorUrl: alert.generatorUrl ?? `${routing.externalUrl}/rules/${encodeURIComponent(alert.ruleId)}`,
   incident: alert.incident,
+  ...addressOf(alert.labels, routing),
   ...(alert.clusters === undefined ? {} : { clusters: alert.clusters }),
 });
 
@@ -201,7 +204,10 @@ export class Notifications {
 
   /** Replaces the routing. */
   configure(next: Routing): void {
-    const isSameAlerts = showsSameAlerts(this.#routing, next);
+    // An alert that names a receiver leaves or enters all other trees when that one comes or goes.
+    const isSameAlerts =
+      showsSameAlerts(this.#routing, next) &&
+      !this.#alerts.values().some(({ labels }) => RECEIVER_LABEL in labels);
     this.#routing = next;
     this.#isOnCall = createRoster(next.rotations);
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());

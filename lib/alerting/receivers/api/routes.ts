@@ -13,6 +13,8 @@ import {
 } from './receivers.ts';
 import { deleteRotation, readRotations, saveRotation } from './rotations.ts';
 import {
+  AudienceRequestSchema,
+  AudienceSchema,
   PushKeySchema,
   ReceiverDraftSchema,
   ReceiverPreviewSchema,
@@ -76,6 +78,16 @@ export const receiverRoutes = [
     body: ReceiverDraftSchema,
     answer: ReceiverPreviewSchema,
     handle: async ({ body }) => previewReceiver(body),
+  }),
+  route('post /api/routing/preview', {
+    summary: 'Who would be notified of alerts with these labels',
+    access: 'read',
+    body: AudienceRequestSchema,
+    answer: AudienceSchema,
+    handle: async ({ body }) => ({
+      ...(await live().alerts.audience(body.alerts)),
+      forwardsAlerts: (await live().receivers.coverage()).forwardsAlerts,
+    }),
   }),
   route('get /api/rotations', {
     summary: 'On-call rotations: receivers that take turns, and who is on call now',

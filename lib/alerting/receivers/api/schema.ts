@@ -112,3 +112,29 @@ export const ReceiverTestSchema = z.object({
   elapsedMs: z.number(),
 });
 export type ReceiverTestDto = z.infer<typeof ReceiverTestSchema>;
+
+/** The labels of alerts. */
+export const AudienceRequestSchema = z.object({
+  alerts: z.array(z.record(z.string(), z.string())).max(1000),
+});
+
+/** Who would be notified of some alerts. */
+export const AudienceSchema = z.object({
+  receivers: z.array(
+    z.object({
+      name: z.string(),
+      /** How many of the alerts it gets. */
+      alerts: z.number(),
+      escalateAfterMs: z.number(),
+      /** Whether a rotation or a time interval limits when it is notified. */
+      isScheduled: z.boolean(),
+    }),
+  ),
+  /** How many of the alerts reach no receiver. */
+  unrouted: z.number(),
+  /** The names that the label `quorate_receiver` can have. */
+  choices: z.array(z.string()),
+  /** Whether `alerting.alertmanagers` is configured. */
+  forwardsAlerts: z.boolean(),
+});
+export type AudienceDto = z.infer<typeof AudienceSchema>;

@@ -19,6 +19,11 @@ export default {
   images: { unoptimized: true }, // the optimizer would ask our own routes in anybody's name, past `proxy.ts`
   headers: () => [
     { source: '/_next/:rest(static|image):more(.*)', headers: UNFRAMED },
+    // A panel in a sandboxed frame has no origin, and browsers load fonts by CORS.
+    {
+      source: '/_next/static/:font(.*\\.woff2)',
+      headers: [{ key: 'access-control-allow-origin', value: '*' }],
+    },
     // The default scope ends with a slash, so it would leave out the first page of a sub-path.
     { source: '/push-worker.js', headers: [{ key: 'service-worker-allowed', value: basePath || '/' }] },
   ],

@@ -2,7 +2,7 @@ import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
 import { currentPageUrl } from '#lib/http/deprecated.ts';
-import { embedPageStatus } from '#lib/embeds/api/access.ts';
+import { embedPageStatus, framingOrigins } from '#lib/embeds/api/access.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
 import { loginUrl, mayOpenPage } from '#lib/accounts/api/login-page.ts';
@@ -31,7 +31,7 @@ export const proxy = (request: NextRequest): NextResponse => {
             status: engine === null ? 200 : embedPageStatus(engine, request.nextUrl, request.headers),
           })
         : NextResponse.redirect(elsewhere);
-  const framing = framingHeaders(pathname, engine?.config().allowedOrigins ?? null);
+  const framing = framingHeaders(pathname, engine && framingOrigins(engine, request.nextUrl.searchParams));
   for (const [name, value] of Object.entries(framing)) response.headers.set(name, value);
   response.headers.set('x-content-type-options', 'nosniff');
   response.headers.set('referrer-policy', 'same-origin');

@@ -1,3 +1,4 @@
+import '@fontsource-variable/inter/index.css';
 import '#app/globals.css';
 import type { Metadata, Viewport } from 'next';
 

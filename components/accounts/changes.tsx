@@ -24,6 +24,7 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   targets: 'audit.target',
   dashboards: 'audit.dashboard',
   embeds: 'audit.snippet',
+  'embed-sites': 'audit.site',
   incidents: 'audit.incident',
   users: 'audit.account',
   tokens: 'audit.token',

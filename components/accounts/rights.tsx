@@ -12,6 +12,7 @@ export const useRights = () => {
   return {
     /** Whether they may change all clusters, and what belongs to none. */
     isEditor,
+    isAdministrator: !accounts || user?.role === 'administrator',
     /** The clusters in which a viewer may make changes. */
     editorOf,
     isAnyEditor: isEditor || editorOf.length > 0,

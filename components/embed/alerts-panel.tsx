@@ -7,6 +7,7 @@ import { alertsPage, pastOf } from './addresses.ts';
 import { PanelFrame, usePanelNow, Value, Values } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
 import type { Band } from './range-strip.tsx';
+import { Rows } from './rows.tsx';
 
 type Alert = EmbedOf<'alerts'>['alerts'][number];
 type Lane = EmbedOf<'alerts'>['lanes'][number];
@@ -30,7 +31,17 @@ const subjectOf = (labels: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join(' ');
 
-const Row = ({ alert, lane, data }: { alert: Alert; lane: Lane | undefined; data: EmbedOf<'alerts'> }) => {
+const Row = ({
+  alert,
+  name,
+  lane,
+  data,
+}: {
+  alert: Alert;
+  name: React.ReactNode;
+  lane: Lane | undefined;
+  data: EmbedOf<'alerts'>;
+}) => {
   const lang = useLang();
   const now = usePanelNow();
   return (
@@ -38,11 +49,11 @@ const Row = ({ alert, lane, data }: { alert: Alert; lane: Lane | undefined; data
       <span className="w-24 flex-none">
         <AlertMark alert={alert} />
       </span>
-      <span className="min-w-0 flex-1 truncate">
-        <b>{alert.rule}</b> <span className="text-ink-2">{subjectOf(alert.labels)}</span>
+      <span className="min-w-0 flex-1 truncate font-strong">{name}</span>
+      <span className="panel-roomy flex-none text-ink-3">
+        {now === 0 ? '' : sinceSpan(alert.since, lang, now)}
       </span>
-      <span className="flex-none text-ink-3">{now === 0 ? '' : sinceSpan(alert.since, lang, now)}</span>
-      <span className="panel-roomy w-36 flex-none">
+      <span className="panel-wide w-36 flex-none">
         <RangeStrip
           bands={lane === undefined ? [] : bandsOf(lane)}
           at={data.at}
@@ -65,6 +76,7 @@ export const AlertsPanel = ({ data }: { data: EmbedOf<'alerts'> }) => {
   return (
     <PanelFrame
       title={t('embed.alerts')}
+      note={data.scope ?? t('ui.all-clusters')}
       href={alertsPage(pastOf(data))}
       glyph={counts.critical > 0 ? 'critical' : firing > 0 ? 'warning' : 'up'}
       sentence={
@@ -84,15 +96,17 @@ export const AlertsPanel = ({ data }: { data: EmbedOf<'alerts'> }) => {
       </Values>
       {alerts.length > 0 && (
         <>
-          <ul className="panel-rows">
-            {alerts.map((alert) => (
-              <Row key={alert.id} alert={alert} lane={byId.get(alert.id)} data={data} />
-            ))}
-          </ul>
-          {total > alerts.length && (
-            <p className="note">{t('embed.more', { count: total - alerts.length })}</p>
-          )}
-          <div className="panel-roomy ml-auto w-36">
+          <Rows
+            items={alerts}
+            total={total}
+            nameOf={({ rule, labels }) => `${rule} ${subjectOf(labels)}`}
+            nameShare={0.46}
+          >
+            {(alert, name) => (
+              <Row key={alert.id} alert={alert} name={name} lane={byId.get(alert.id)} data={data} />
+            )}
+          </Rows>
+          <div className="panel-wide ml-auto w-36">
             {data.hasTooManyAlerts ? (
               <p className="note">{t('alerts.too-many-drawn')}</p>
             ) : (

@@ -1,6 +1,7 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
+import { ShortName } from '#components/marks/short-name.tsx';
 import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
@@ -33,7 +34,14 @@ export const Margin = ({ cluster }: { cluster: ClusterRowDto }) => {
   );
 };
 
-export const Leader = ({ cluster, brief = false }: { cluster: ClusterRowDto; brief?: boolean }) => {
+/** @param among the short names of a column of leaders, which has no room for their terms */
+export const Leader = ({
+  cluster,
+  among,
+}: {
+  cluster: ClusterRowDto;
+  among?: ReadonlyMap<string, string>;
+}) => {
   const lang = useLang();
   const now = usePanelNow();
   const { leader } = cluster;
@@ -41,8 +49,8 @@ export const Leader = ({ cluster, brief = false }: { cluster: ClusterRowDto; bri
   return (
     <>
       <Glyph name="leader" />
-      <b>{leader.node}</b>
-      {!brief && leader.term !== null && (
+      <b>{among === undefined ? leader.node : <ShortName name={leader.node} among={among} />}</b>
+      {among === undefined && leader.term !== null && (
         <span className="text-ink-3">
           <TermText term={leader.term} />
           {leader.since !== null && now !== 0 && `, ${sinceSpan(leader.since, lang, now)}`}

@@ -86,7 +86,11 @@ export const PanelFrame = ({
               </a>
             )}
           </h1>
-          {note !== null && <span className="text-ink-3">{note}</span>}
+          {note !== null && (
+            <span className="text-ink-3 wrap-anywhere" data-testid="scope">
+              {note}
+            </span>
+          )}
           <span className="panel-age" data-testid="snapshot-age">
             <Age />
           </span>

@@ -4,6 +4,7 @@ import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';
+import { Rows } from './rows.tsx';
 
 /** For users of the clusters: when each had trouble, and for how long. Names no nodes and no causes. */
 export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'> }) => {
@@ -15,6 +16,7 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
   return (
     <PanelFrame
       title={t('embed.panel.incidents')}
+      note={data.scope ?? t('ui.all-clusters')}
       href={null}
       glyph={counts.ongoing === 0 ? 'up' : isCritical ? 'critical' : 'warning'}
       sentence={
@@ -26,24 +28,28 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
       {counts.total === 0 ? (
         <p className="note">{t('embed.incidents.none', { rangeMs })}</p>
       ) : (
-        <ul className="panel-rows">
-          {incidents.map(({ severity, since, endedAt, clusters }) => (
+        <Rows
+          items={incidents}
+          total={counts.total}
+          nameOf={({ clusters }) => clusters.join(', ')}
+          nameShare={0.33}
+        >
+          {({ severity, since, endedAt, isUnmonitored, clusters }, name) => (
             <li key={`${since} ${clusters.join()}`} data-incident={severity}>
-              <Glyph name={endedAt === null ? severity : 'up'} />
-              <b className="min-w-0 truncate">{clusters.join(', ')}</b>
+              <Glyph name={endedAt === null ? severity : isUnmonitored ? 'unknown' : 'up'} />
+              <b className="min-w-0 truncate">{name}</b>
               <span className="panel-roomy">{t(`embed.incidents.${severity}`)}</span>
               <span className="text-ink-3">{now === 0 ? '' : clockTime(since, lang, now)}</span>
               <span className="ml-auto">
                 {endedAt === null
                   ? t('embed.uptime.ongoing')
-                  : t('embed.incidents.lasted', { spanMs: Date.parse(endedAt) - Date.parse(since) })}
+                  : isUnmonitored
+                    ? t('incidents.state.unmonitored')
+                    : t('embed.incidents.lasted', { spanMs: Date.parse(endedAt) - Date.parse(since) })}
               </span>
             </li>
-          ))}
-        </ul>
-      )}
-      {counts.total > incidents.length && (
-        <p className="note">{t('embed.more', { count: counts.total - incidents.length })}</p>
+          )}
+        </Rows>
       )}
     </PanelFrame>
   );

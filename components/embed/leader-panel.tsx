@@ -1,5 +1,6 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
@@ -55,6 +56,8 @@ const changesIn = (lanes: readonly Lane[], from: number): number =>
     .flatMap((lane) => lane.segments)
     .filter((segment) => segment.value === 'leader' && Date.parse(segment.from) > from).length;
 
+const NAME_CHARACTERS = 11;
+
 const GLYPH: Readonly<Record<string, GlyphName>> = { one: 'leader', none: 'down', contested: 'claim' };
 
 /** Who leads, since when and with whose support, and the roles of all members over the range. */
@@ -65,6 +68,8 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
   const sentence = useSentence(cluster);
   const agreeing = cluster.members.filter((member) => member.agrees === true).length;
   const byName = lanes.toSorted((a, b) => compareNaturally(a.subject, b.subject));
+  const nodeOf = (lane: Lane): string => lane.subject.slice(cluster.id.length + 1);
+  const names = useShortNames(lanes.map(nodeOf), NAME_CHARACTERS);
   return (
     <PanelFrame
       title={cluster.name}
@@ -92,7 +97,7 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
         <div className="mt-3" role="group" aria-label={t('embed.roles')}>
           <ul>
             {byName.map((lane) => {
-              const node = lane.subject.slice(cluster.id.length + 1);
+              const node = nodeOf(lane);
               const role = cluster.members.find((member) => member.node === node)?.role ?? 'unknown';
               return (
                 <li
@@ -100,7 +105,7 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
                   className="grid min-h-5 grid-cols-[96px_minmax(0,1fr)] items-center gap-2 text-12"
                 >
                   <span className="inline-flex items-center gap-1 truncate">
-                    {node}
+                    <ShortName name={node} among={names} />
                     {role === 'leader' && <Glyph name="leader" size={10} />}
                   </span>
                   <RangeStrip

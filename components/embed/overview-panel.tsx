@@ -1,5 +1,6 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
-import { LevelMark, StateCount } from '#components/marks/state.tsx';
+import { useShortNames } from '#components/marks/short-name.tsx';
+import { StateCount } from '#components/marks/state.tsx';
 import { useHeadline } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
@@ -9,35 +10,47 @@ import { withBasePath } from '#lib/model/base-path.ts';
 import { overviewPage, pastOf, topologyPage } from './addresses.ts';
 import { Leader, levelBands, Margin } from './cluster-facts.tsx';
 import { PanelFrame, Value, Values } from './frame.tsx';
-import { RangeAxis, RangeStrip } from './range-strip.tsx';
+import { RangeStrip } from './range-strip.tsx';
+import { Rows } from './rows.tsx';
 
-const Row = ({ cluster, data }: { cluster: ClusterRowDto; data: EmbedOf<'overview'> }) => {
+const LEADER_CHARACTERS = 11;
+
+const Row = ({
+  cluster,
+  name,
+  leaders,
+  data,
+}: {
+  cluster: ClusterRowDto;
+  name: React.ReactNode;
+  leaders: ReadonlyMap<string, string>;
+  data: EmbedOf<'overview'>;
+}) => {
   const t = useTranslations();
   return (
     <li data-cluster={cluster.id}>
-      <span className="panel-wide w-20 flex-none">
-        <LevelMark level={cluster.verdict.level} />
-      </span>
-      <span className="inline-flex w-28 flex-none items-center gap-1.5">
-        <span className="panel-tight">
-          <Glyph name={LEVEL_GLYPH[cluster.verdict.level]} />
-        </span>
+      <span className="inline-flex min-w-0 flex-1 items-center gap-1.5">
+        <Glyph name={LEVEL_GLYPH[cluster.verdict.level]} />
         <a
           className="truncate font-head hover:underline"
           href={withBasePath(topologyPage(cluster.id, pastOf(data)))}
           target="_blank"
           rel="noopener"
         >
-          {cluster.name}
+          {name}
         </a>
       </span>
-      <span className="inline-flex w-36 flex-none items-center gap-2">
+      <span className="panel-roomy inline-flex w-28 flex-none items-center gap-1.5">
+        {cluster.verdict.level === 'healthy' && cluster.leader !== null ? (
+          <Leader cluster={cluster} among={leaders} />
+        ) : (
+          t(`ui.level.${cluster.verdict.level}`)
+        )}
+      </span>
+      <span className="inline-flex min-w-24 flex-none items-center gap-2 @xl:min-w-44">
         <Margin cluster={cluster} />
       </span>
-      <span className="panel-roomy inline-flex min-w-0 flex-1 items-center gap-1.5">
-        <Leader cluster={cluster} brief />
-      </span>
-      <span className="panel-wide w-36 flex-none">
+      <span className="panel-wide w-20 flex-none">
         <RangeStrip
           bands={levelBands(cluster)}
           at={data.at}
@@ -55,12 +68,14 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'overview'> }) => {
   const headline = useHeadline(data.clusters);
   const { clusters, counts } = data;
   const well = clusters.filter((cluster) => cluster.verdict.level === 'healthy').length;
-  const [weakest] = clusters
-    .filter((cluster) => cluster.quorum !== null)
-    .toSorted((a, b) => (a.quorum?.margin.pessimistic ?? 0) - (b.quorum?.margin.pessimistic ?? 0));
+  const leaders = useShortNames(
+    clusters.flatMap(({ leader }) => leader?.node ?? []),
+    LEADER_CHARACTERS,
+  );
   return (
     <PanelFrame
       title={t('ui.overview')}
+      note={t('ui.all-clusters')}
       href={overviewPage(pastOf(data))}
       glyph={LEVEL_GLYPH[headline?.level ?? 'unknown']}
       sentence={headline?.sentence ?? t('ui.no-data')}
@@ -75,21 +90,15 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'overview'> }) => {
             <StateCount key={state} state={state} count={counts[state]} />
           ))}
         </Value>
-        {weakest !== undefined && (
-          <Value label={t('ui.survives')}>
-            <b>{weakest.name}</b>
-            <Margin cluster={weakest} />
-          </Value>
-        )}
       </Values>
-      <ul className="panel-rows">
-        {clusters.map((cluster) => (
-          <Row key={cluster.id} cluster={cluster} data={data} />
-        ))}
-      </ul>
-      <div className="panel-wide ml-auto w-36">
-        <RangeAxis at={data.at} rangeMs={data.rangeMs} past={data.past} />
-      </div>
+      <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.3}>
+        {(cluster, name) => (
+          <Row key={cluster.id} cluster={cluster} name={name} leaders={leaders} data={data} />
+        )}
+      </Rows>
+      <p className="panel-wide note text-right">
+        {t(data.past ? 'ui.time.range.before' : 'ui.time.range.last', { spanMs: data.rangeMs })}
+      </p>
     </PanelFrame>
   );
 };

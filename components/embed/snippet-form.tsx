@@ -11,15 +11,21 @@ import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
 import { localeOf } from '#lib/messages/lang.ts';
-import { parseDuration } from '#lib/model/time.ts';
+import { DAY_MS, parseDuration } from '#lib/model/time.ts';
+import { formatRange, rangePresets } from '#lib/view/time-range.ts';
 
+import { AllowedSites, useSites } from './allowed-sites.tsx';
 import { EmbedPanel } from './embed-panel.tsx';
 import type { EmbedSubject } from './subject.ts';
 import { SnippetHtml } from './snippet-html.tsx';
 import { SnippetList } from './snippet-list.tsx';
-import { Typed, WhoMayFrame } from './snippet-parts.tsx';
+import { Typed } from './snippet-parts.tsx';
 
-const RANGES = ['15m', '1h', '6h', '24h', '7d', '31d'] as const;
+const MIN_RANGE_MS = 60_000;
+const MAX_RANGE_MS = 31 * DAY_MS;
+const RANGES = rangePresets(null)
+  .filter((spanMs) => spanMs <= MAX_RANGE_MS)
+  .map(formatRange);
 const REFRESHES = ['5s', '10s', '30s', '1m', '5m'] as const;
 const THEMES = ['light', 'dark', 'auto'] as const;
 const DAYS = [1, 7, 30, 90, 365] as const;
@@ -28,7 +34,7 @@ const HEIGHTS = ['120', '196', '260', '330', '430'] as const;
 
 /** The height at which each panel fits without being cut off. */
 const HEIGHT: Readonly<Record<EmbedSubject['panel'], (typeof HEIGHTS)[number]>> = {
-  overview: '260',
+  overview: '330',
   status: '430',
   uptime: '330',
   incidents: '260',
@@ -43,9 +49,9 @@ const HEIGHT: Readonly<Record<EmbedSubject['panel'], (typeof HEIGHTS)[number]>> 
 /** The range of panels that don't begin with six hours. A chart begins with that of the page. */
 const RANGE: Readonly<Partial<Record<EmbedSubject['panel'], string>>> = {
   suspicion: '1h',
-  status: '31d',
-  uptime: '31d',
-  incidents: '31d',
+  status: '30d',
+  uptime: '30d',
+  incidents: '30d',
 };
 
 interface Form extends EmbedChoice {
@@ -79,15 +85,16 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
         label={t('embed.what')}
         value={panel}
         options={EMBED_PANELS.map((name) => [name, t(`embed.panel.${name}`)])}
-        onChange={(name) => {
-          const cluster = form.cluster ?? clusters[0]?.id ?? null;
+        onChange={(name) =>
           change({
             panel: name,
             height: HEIGHT[name],
             range: RANGE[name] ?? form.range,
-            ...(needsCluster(name) ? { cluster } : {}),
-          });
-        }}
+            // A panel that can show everything begins with that, whatever the one before was about.
+            cluster: needsCluster(name) ? (form.cluster ?? clusters[0]?.id ?? null) : null,
+            node: null,
+          })
+        }
       />
       {panel !== 'overview' && panel !== 'chart' && (
         <Choice
@@ -132,7 +139,7 @@ const How = ({ form, change }: { form: Form; change: Change }) => {
       <Choice
         label={t('embed.range-label')}
         value={form.range}
-        options={same(RANGES)}
+        options={same([...new Set([...RANGES, form.range])])}
         onChange={(range) => change({ range })}
       />
       <Choice
@@ -221,7 +228,8 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
   const t = useTranslations();
   const { text: at } = useInstant();
   const { status } = useSnapshot();
-  const shown = useRange();
+  const sites = useSites();
+  const { spanMs } = useRange();
   const { panel } = subject;
   const [form, setForm] = useState<Form>({
     panel,
@@ -230,7 +238,10 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
     query: subject.query ?? 'quorate_node_suspicion_phi',
     theme: 'light',
     lang: null,
-    range: panel === 'chart' ? shown.name : (RANGE[panel] ?? '6h'),
+    range:
+      panel === 'chart'
+        ? formatRange(Math.min(MAX_RANGE_MS, Math.max(MIN_RANGE_MS, spanMs)))
+        : (RANGE[panel] ?? '6h'),
     refresh: '10s',
     at,
     days: null,
@@ -249,11 +260,16 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
         <div className="grid grid-cols-2 content-start gap-x-3 gap-y-3">
           <What form={form} change={change} />
           <How form={form} change={change} />
+          <AllowedSites {...sites} />
         </div>
         <div className="grid min-w-0 grid-cols-1 content-start gap-5">
           <Preview form={form} />
-          <SnippetHtml base={base} choice={choice} size={{ width: form.width, height: form.height, title }} />
-          <WhoMayFrame origins={status?.embed.allowedOrigins ?? []} />
+          <SnippetHtml
+            base={base}
+            choice={choice}
+            size={{ width: form.width, height: form.height, title }}
+            allowSite={sites.typed.trim() === '' ? null : sites.allow}
+          />
         </div>
         <div className="min-w-0 lg:col-span-2">
           <SnippetList />

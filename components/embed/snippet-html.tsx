@@ -20,11 +20,14 @@ export const SnippetHtml = ({
   base,
   choice,
   size,
+  allowSite,
 }: {
   /** The base URL of Quorate, without a trailing slash. */
   base: string;
   choice: EmbedChoice;
   size: Parameters<typeof embedSnippet>[3];
+  /** Allows the site that the user has typed, and says whether that worked; null: there is none. */
+  allowSite: (() => Promise<boolean>) | null;
 }) => {
   const t = useTranslations();
   const reader = useLang();
@@ -42,6 +45,7 @@ export const SnippetHtml = ({
       ? embedSnippet(format, base + created.path, { theme, lang, refresh }, size)
       : null;
   const create = async (): Promise<void> => {
+    if (allowSite !== null && !(await allowSite())) return;
     try {
       const { path } = await request('post /api/embeds', { lang: reader, body: choice });
       setCreated({ content, path });
@@ -63,7 +67,7 @@ export const SnippetHtml = ({
         />
         {html === null ? (
           <Button className="primary ml-auto" disabled={!mayCreate} onClick={() => void create()}>
-            {t('embed.create')}
+            {t(allowSite === null ? 'embed.create' : 'embed.create-allow')}
           </Button>
         ) : (
           <CopyButton text={html} className="primary ml-auto" />

@@ -1,8 +1,6 @@
 import { useState } from 'react';
 
 import { Field } from '#components/marks/field.tsx';
-import { Glyph } from '#components/marks/glyphs.tsx';
-import { useTranslations } from '#components/translations.tsx';
 
 /** A text field that commits its value on Enter or when it loses focus. */
 export const Typed = ({
@@ -30,22 +28,5 @@ export const Typed = ({
         />
       </Field>
     </div>
-  );
-};
-
-const EXAMPLE = 'embed: { allowed_origins: ["https://wiki.example.com"] }';
-
-/** What another site needs before it can embed a panel. */
-export const WhoMayFrame = ({ origins }: { origins: readonly string[] }) => {
-  const t = useTranslations();
-  return (
-    <section aria-label={t('embed.frames')} data-testid="origins">
-      <h3 className="mb-1 font-head">{t('embed.frames')}</h3>
-      <p className="st mb-2 whitespace-normal font-normal text-ink-2">
-        <Glyph name={origins.length === 0 ? 'suspect' : 'up'} />
-        {t(origins.length === 0 ? 'embed.frames-none' : 'embed.frames-some')}
-      </p>
-      <pre className="well">{origins.length === 0 ? EXAMPLE : origins.join('\n')}</pre>
-    </section>
   );
 };

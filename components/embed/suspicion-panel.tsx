@@ -14,6 +14,7 @@ import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { nodePage, nodesPage, pastOf } from './addresses.ts';
 import { PanelFrame, Value, Values } from './frame.tsx';
+import { Rows } from './rows.tsx';
 
 const TimeLines = dynamic(() => import('#components/charts/time-lines.tsx'), {
   ssr: false,
@@ -81,6 +82,7 @@ const MostSuspect = ({ data }: { data: Data }) => {
   return (
     <PanelFrame
       title={t('embed.suspicion')}
+      note={data.scope ?? t('ui.all-clusters')}
       href={nodesPage(pastOf(data))}
       glyph={isBad}
       sentence={bad === 0 ? t('embed.suspicion-none') : t('embed.suspicion-some', { count: bad, total })}
@@ -94,8 +96,8 @@ const MostSuspect = ({ data }: { data: Data }) => {
           </Value>
         </Values>
       )}
-      <ul className="panel-rows">
-        {nodes.map((row) => (
+      <Rows items={nodes} total={total} nameOf={({ name }) => name} nameShare={0.38}>
+        {(row, name) => (
           <li key={row.id} data-node={row.id}>
             <span className="w-20 flex-none">
               <StateMark state={row.state} />
@@ -106,17 +108,17 @@ const MostSuspect = ({ data }: { data: Data }) => {
               target="_blank"
               rel="noopener"
             >
-              {row.name}
+              {name}
             </a>
-            <span className="panel-roomy">
+            <span className="panel-wide">
               <PhiBar node={row} width={96} />
             </span>
             <span className="flex-none">
               <b>{phiText(row.phi)}</b> <span className="text-ink-3">/ {phiText(row.downLimit)}</span>
             </span>
           </li>
-        ))}
-      </ul>
+        )}
+      </Rows>
     </PanelFrame>
   );
 };

@@ -7,6 +7,7 @@ import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
+import { Rows } from './rows.tsx';
 
 type Row = EmbedOf<'uptime'>['clusters'][number];
 
@@ -39,11 +40,11 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
     .toSorted((a, b) => b.from.localeCompare(a.from));
   if (outages.length === 0 || now === 0) return null;
   return (
-    <ul className="panel-rows" aria-label={t('embed.uptime.outages')}>
-      {outages.map(({ name, from, to }) => (
+    <Rows items={outages} nameOf={({ name }) => name} nameShare={0.33} label={t('embed.uptime.outages')}>
+      {({ name, from, to }, short) => (
         <li key={`${name} ${from}`}>
           <Glyph name="down" />
-          <b>{name}</b>
+          <b className="truncate">{short}</b>
           <span className="text-ink-3">{clockTime(from, lang, now)}</span>
           <span className="ml-auto">
             {to === at
@@ -51,8 +52,8 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
               : t('embed.uptime.lasted', { spanMs: Date.parse(to) - Date.parse(from) })}
           </span>
         </li>
-      ))}
-    </ul>
+      )}
+    </Rows>
   );
 };
 
@@ -62,16 +63,19 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
   const { clusters, at, rangeMs, past } = data;
   const { level, sentence } = useSentence(clusters);
   return (
-    <PanelFrame title={t('embed.panel.uptime')} href={null} glyph={LEVEL_GLYPH[level]} sentence={sentence}>
-      <ul className="panel-rows">
-        {clusters.map(({ id, name, level: current, strip, uptime, observedMs }) => (
+    <PanelFrame
+      title={t('embed.panel.uptime')}
+      note={data.scope ?? t('ui.all-clusters')}
+      href={null}
+      glyph={LEVEL_GLYPH[level]}
+      sentence={sentence}
+    >
+      <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.33}>
+        {({ id, name, level: current, strip, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
-            <span
-              className="flex w-[min(128px,26cqw)] flex-none items-center gap-2"
-              title={t(`ui.level.${current}`)}
-            >
+            <span className="flex w-[38%] flex-none items-center gap-2" title={t(`ui.level.${current}`)}>
               <Glyph name={LEVEL_GLYPH[current]} />
-              <b className="truncate">{name}</b>
+              <b className="truncate">{short}</b>
               <span className="sr-only">{t(`ui.level.${current}`)}</span>
             </span>
             <span className="min-w-0 flex-1">
@@ -89,9 +93,9 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
               {uptime === null ? '?' : t('embed.uptime.share', { percent: percentOf(uptime) })}
             </b>
           </li>
-        ))}
-      </ul>
-      <div className="mr-[74px] ml-[calc(min(128px,26cqw)+10px)]">
+        )}
+      </Rows>
+      <div className="@xl:mr-[74px] @xl:ml-[calc(38%+10px)]">
         <RangeAxis at={at} rangeMs={rangeMs} past={past} />
       </div>
       <Outages data={data} />

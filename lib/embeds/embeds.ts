@@ -6,6 +6,8 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Objects } from '#lib/storage/objects.ts';
 
+import { openSites } from './sites.ts';
+
 const contentFields = {
   panel: z.string(),
   cluster: z.string().nullable(),
@@ -83,6 +85,7 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
     objects.changeNow(() => embeds.put({ ...used, lastUsedAt: at }), { isLazy });
   };
   return {
+    sites: openSites(objects),
     /** Oldest first. Also those that have expired, so that users find out why a panel is gone. */
     list: (): readonly Embed[] => embeds.all(),
     /**

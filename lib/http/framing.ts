@@ -12,7 +12,7 @@ const policy = (ancestors: string): string => `${DIRECTIVES}; frame-ancestors ${
  * origins; without a configuration, nothing can be framed. Embed pages omit `x-frame-options`, because it doesn't
  * support a list of origins (CSP Level 3, §6.4.2: `frame-ancestors` replaces it).
  * @param pathname the path as requested
- * @param allowedOrigins `embed.allowed_origins`, or null while the engine isn't running
+ * @param allowedOrigins null while the engine isn't running
  */
 export const framingHeaders = (
   pathname: string,

@@ -84,7 +84,7 @@ const sentText = async (request: Request): Promise<string | null> => {
 };
 
 const nameIn = (state: unknown): string | null => {
-  const name = isObject(state) ? (state.name ?? state.panel ?? state.comment) : null;
+  const name = isObject(state) ? (state.name ?? state.panel ?? state.origin ?? state.comment) : null;
   return typeof name === 'string' && name !== '' ? name : null;
 };
 

@@ -3,10 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { live } from '#lib/engine/handle.ts';
-import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 
-import { embedPageStatus, frameKey } from './access.ts';
+import { embedPageStatus, frameKey, framingOrigins } from './access.ts';
+import { NewSnippetSchema, SiteSchema } from './schema.ts';
 
 const WIKI = 'https://wiki.example';
 const SELF = 'self: { canary: [] }\n';
@@ -27,6 +29,45 @@ const SENDERS: Readonly<Record<string, readonly [headers: Record<string, string>
   'frame of another range': [{ origin: 'null' }, `${keyFor('overview')}&range=1d`],
 };
 const OPENED = `embed: { allowed_origins: ["${WIKI}"], allow_unsigned: true }`;
+
+test('a site from the dialog gets snippets until it is removed, and nothing without a token', async () => {
+  const { path: page } = await read(NewSnippetSchema, 'POST /api/embeds', { body: { panel: 'overview' } });
+  const statusOfSnippet = async () =>
+    (await send(`GET ${page.replace('?', '/data?')}`, { headers: { origin: WIKI } })).status;
+  const site = await read(SiteSchema, 'POST /api/embed-sites', {
+    body: { origin: ' Wiki.example/a/page?b ' },
+  });
+  assert.equal(await statusOfSnippet(), 200);
+  assert.deepEqual(framingOrigins(live(), new URLSearchParams(page.split('?')[1])), [WIKI]);
+  for (const query of ['', 'token=', 'token=x&token='])
+    assert.deepEqual(framingOrigins(live(), new URLSearchParams(query)), []);
+  for (const [sender, [headers, query = '']] of Object.entries(SENDERS))
+    assert.equal(
+      (await send(`GET /embed/overview/data?${query}`, { headers })).ok,
+      sender === 'local',
+      sender,
+    );
+  await send(`DELETE /api/embed-sites/${site.id}`);
+  assert.equal(await statusOfSnippet(), 403);
+  const { changes } = await read(AuditSchema, 'GET /api/audit?limit=2');
+  assert.deepEqual(
+    changes.map(({ action, subject }) => `${action} ${subject}`),
+    [`deleted ${WIKI}`, `created ${WIKI}`],
+  );
+});
+
+test('only a single site can be allowed', async () => {
+  for (const origin of [
+    '',
+    '*',
+    'https://*.example',
+    'a.example;sandbox',
+    'a.example,b.example',
+    'a.example/ b.example',
+    'ftp://a.example',
+  ])
+    assert.equal((await send('POST /api/embed-sites', { body: { origin } })).status, 400, origin);
+});
 
 for (const [what, config, readers] of [
   ['by default', '', 'local'],

@@ -14,6 +14,13 @@ export type EmbedRefusal = 'invalid-token' | 'refused' | 'unsigned-accounts' | '
 /** Whether an embed URL has no token. A wrong token never counts as none. */
 export const isUnsigned = (query: URLSearchParams): boolean => (query.get('token') ?? '') === '';
 
+/** The sites that may frame a panel at this address. */
+export const framingOrigins = (engine: EmbedServices, query: URLSearchParams): readonly string[] => {
+  const isSigned = !isUnsigned(query) && query.getAll('token').length === 1;
+  const sites = isSigned ? engine.embeds.sites.list() : [];
+  return [...engine.config().allowedOrigins, ...sites.map(({ origin }) => origin)];
+};
+
 /**
  * Lets the page of an unsigned embed refresh its own content, until Quorate restarts. In a sandboxed frame it has no
  * origin, like the sandboxed frames of any other site; but no other site can read this key from its HTML.
@@ -59,7 +66,7 @@ export const dataRefusal = (
 ): EmbedRefusal | null => {
   const { allowedOrigins, allowUnsigned } = engine.config();
   if (!isUnsigned(query))
-    return mayReadEmbed(request, allowedOrigins)
+    return mayReadEmbed(request, framingOrigins(engine, query))
       ? pageRefusal(engine, panel, query, request.headers)
       : 'refused';
   const origin = request.headers.get('origin') ?? '';

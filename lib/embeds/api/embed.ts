@@ -134,10 +134,11 @@ const readPublicIncidents = async (options: EmbedOptions): Promise<EmbedOf<'inci
     .filter(
       ({ clusters, endedAt }) => clusters.length > 0 && (endedAt === null || Date.parse(endedAt) >= from),
     )
-    .map(({ severity, since, endedAt, clusters }) => ({
+    .map(({ severity, since, endedAt, isUnmonitored, clusters }) => ({
       severity,
       since,
       endedAt,
+      isUnmonitored,
       clusters: clusters.flatMap(({ id, name }) => (cluster === null || id === cluster ? name : [])),
     }));
   return {
@@ -308,7 +309,8 @@ export const readEmbed = (panel: string, query: URLSearchParams, lang: Lang): Pr
         READERS[panel](options),
         readStatus(readOptions(options)),
       ]);
-      return { ...data, isolated: monitor.isolated };
+      const isLimited = options.cluster !== null && panel !== 'overview' && panel !== 'chart';
+      return { ...data, isolated: monitor.isolated, scope: isLimited ? (await rowOf(options)).name : null };
     }
     const known = EMBED_PANELS.join(', ');
     throw embedProblem('not-found', 'unknown-panel', { name: panel, known }, lang, 'panel');

@@ -31,12 +31,13 @@ const REFRESH_MS = 10_000;
 const MIN_REFRESH_MS = 5000;
 const MAX_REFRESH_MS = 86_400_000;
 
-/** Fields that all panels have in common. `readEmbed` adds whether the monitor has a network. */
+/** Fields that all panels have in common. `readEmbed` adds the scope, and whether the monitor has a network. */
 export const frameOf = ({ at, rangeMs }: EmbedOptions, shown: string) => ({
   at: shown,
   past: at !== null,
   rangeMs,
   isolated: null,
+  scope: null,
 });
 
 type Params = Readonly<Record<string, string>>;

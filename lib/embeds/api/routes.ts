@@ -6,6 +6,9 @@ import { route } from '#lib/http/route.ts';
 
 import { readBadge } from '../images/badge.ts';
 import { readImage } from '../images/image.ts';
+import { originOf } from '../sites.ts';
+import { embedProblem } from './options.ts';
+import { live } from './services.ts';
 import { scopeOfPanel } from './scope.ts';
 import { createSnippet, findSnippet, readSnippets, revokeSnippet } from './snippets.ts';
 import { readEmbed, readEmbedFor } from './embed.ts';
@@ -13,6 +16,9 @@ import {
   EMBED_PANELS,
   EmbedSchema,
   NewSnippetSchema,
+  SiteRequestSchema,
+  SiteSchema,
+  SitesSchema,
   SnippetRequestSchema,
   SnippetsSchema,
 } from './schema.ts';
@@ -60,6 +66,32 @@ export const embedRoutes = [
     summary: 'Revoke a snippet: pages that show it say so from then on',
     clusterScope: ({ params }) => scopeOfPanel(findSnippet(params.embed)),
     handle: ({ params }) => revokeSnippet(params.embed),
+  }),
+  route('get /api/embed-sites', {
+    summary: 'The sites that may frame snippets',
+    answer: SitesSchema,
+    handle: async () => ({
+      sites: [...live().embeds.sites.list()],
+      fromFile: [...live().config().allowedOrigins],
+    }),
+  }),
+  route('post /api/embed-sites', {
+    summary: 'Allow a site to frame snippets. It gets nothing without a token',
+    access: 'administer',
+    query: LANG,
+    body: SiteRequestSchema,
+    answer: SiteSchema,
+    status: 201,
+    handle: async ({ body, lang }) => {
+      const origin = originOf(body.origin);
+      if (origin === null) throw embedProblem('bad-request', 'site-invalid', {}, lang, 'origin');
+      return live().embeds.sites.allow(origin);
+    },
+  }),
+  route('delete /api/embed-sites/{site}', {
+    summary: 'No longer allow a site to frame snippets',
+    access: 'administer',
+    handle: ({ params }) => live().embeds.sites.remove(params.site),
   }),
   route('get /embed/{panel}/data', {
     summary: `What an embedded panel shows: ${EMBED_PANELS.join(', ')}. Any origin that may frame us may read it with a token; without one, see embed.allow_unsigned`,

@@ -41,6 +41,8 @@ const frame = {
   rangeMs: z.number(),
   /** That the monitor has no network, so that the states are the last known ones; null: it has. */
   isolated: TextSchema.nullable(),
+  /** The name of the cluster that the panel was limited to; null: none. */
+  scope: z.string().nullable(),
 };
 
 const availability = z.array(
@@ -59,7 +61,7 @@ const availability = z.array(
 const publicIncidents = {
   /** Those that go on first, then the newest. */
   incidents: z.array(
-    IncidentSchema.pick({ severity: true, since: true, endedAt: true }).extend({
+    IncidentSchema.pick({ severity: true, since: true, endedAt: true, isUnmonitored: true }).extend({
       clusters: z.array(z.string()),
     }),
   ),
@@ -192,3 +194,12 @@ export const SnippetsSchema = z.object({
   ),
 });
 export type SnippetsDto = z.infer<typeof SnippetsSchema>;
+
+/** `origin` may also be a host name, which means HTTPS, or the address of any page of the site. */
+export const SiteRequestSchema = z.strictObject({ origin: z.string().max(2000) });
+export const SiteSchema = z.object({ id: z.string(), origin: z.string() });
+export const SitesSchema = z.object({
+  sites: z.array(SiteSchema),
+  /** `embed.allowed_origins`. */
+  fromFile: z.array(z.string()),
+});

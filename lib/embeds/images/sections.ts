@@ -124,14 +124,16 @@ const incidentsSection = (
   { incidents, counts, rangeMs }: EmbedOf<'incidents' | 'status'>,
   t: Translate,
 ): Section => {
-  const rows = incidents.map(({ severity, since, endedAt, clusters }): Row => ({
-    tone: endedAt === null ? severityTone(severity) : 'ok',
+  const rows = incidents.map(({ severity, since, endedAt, isUnmonitored, clusters }): Row => ({
+    tone: endedAt === null ? severityTone(severity) : isUnmonitored ? 'unknown' : 'ok',
     name: clusters.join(', '),
     middle: `${t(`embed.incidents.${severity}`)} · ${zonedText(since, 'minute')}`,
     value:
       endedAt === null
         ? t('embed.uptime.ongoing')
-        : t('embed.incidents.lasted', { spanMs: Date.parse(endedAt) - Date.parse(since) }),
+        : isUnmonitored
+          ? t('incidents.state.unmonitored')
+          : t('embed.incidents.lasted', { spanMs: Date.parse(endedAt) - Date.parse(since) }),
   }));
   return {
     title: t('embed.panel.incidents'),
@@ -308,6 +310,7 @@ export const imageSections = (data: EmbedDto, lang: Lang): Section[] => {
   const t: Translate = (code, params = {}) => renderText({ code, params }, lang);
   return sectionsOf(data, t).map(({ rows = [], notes = [], ...section }) => ({
     ...section,
+    title: data.scope === null || 'cluster' in data ? section.title : `${section.title} · ${data.scope}`,
     // Without a network, the states are only the last known ones.
     ...(data.isolated === null
       ? {}

@@ -1,0 +1,72 @@
+import { useCallback, useState } from 'react';
+
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
+import { useTranslations } from '#components/translations.tsx';
+
+const ROW_PX = 28;
+/** Of bold text, on the generous side. */
+const CHARACTER_PX = 8;
+
+/** The size of an element in pixels; infinite until it is measured. */
+const useRoom = () => {
+  const [room, setRoom] = useState({ width: Infinity, height: Infinity });
+  const measure = useCallback((element: HTMLElement | null) => {
+    if (element === null) return undefined;
+    const observer = new ResizeObserver(() =>
+      setRoom({ width: element.clientWidth, height: element.clientHeight }),
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [room, measure] as const;
+};
+
+/** As many whole rows as the frame has room for, and how many more there are. */
+export const Rows = <Item,>({
+  items,
+  total = items.length,
+  nameOf,
+  nameShare,
+  label,
+  children,
+}: {
+  items: readonly Item[];
+  /** Also counts those that weren't loaded. */
+  total?: number;
+  nameOf: (item: Item) => string;
+  /** The part of a row's width that its name can count on. */
+  nameShare: number;
+  label?: string;
+  /** Renders the `li` of an item. */
+  children: (item: Item, name: React.ReactNode) => React.ReactNode;
+}) => {
+  const t = useTranslations();
+  const [{ width, height }, measure] = useRoom();
+  const [isExpanded, setExpanded] = useState(false);
+  const names = useShortNames(items.map(nameOf), Math.floor((width * nameShare) / CHARACTER_PX));
+  const wanted = items.length + Number(total > items.length);
+  const room = Math.floor(height / ROW_PX);
+  const shown = room >= wanted ? items : items.slice(0, room - 1);
+  const more = t('embed.more', { count: total - shown.length });
+  return (
+    <ul
+      ref={measure}
+      className="panel-rows"
+      aria-label={label}
+      style={{ height: wanted * ROW_PX, minHeight: (isExpanded ? wanted : Math.min(2, wanted)) * ROW_PX }}
+    >
+      {shown.map((item) => children(item, <ShortName name={nameOf(item)} among={names} />))}
+      {shown.length < total && (
+        <li className="note">
+          {shown.length === items.length ? (
+            more
+          ) : (
+            <button type="button" className="h-full underline" onClick={() => setExpanded(true)}>
+              {more}
+            </button>
+          )}
+        </li>
+      )}
+    </ul>
+  );
+};

@@ -11,7 +11,7 @@ import type { Product } from './product.ts';
 import { startReceiver } from './receiver.ts';
 import { startSample } from './sample.ts';
 
-const OF_SAMPLE = /.{0,200}(?:\b(?:kv|px|stock|web-\d|host-[abc])\b|quorate-sample).{0,100}/;
+const OF_SAMPLE = /\b(?:kv|px|stock|web-\d|host-[abc])\b|quorate-sample/;
 const TRACE = 'ab'.repeat(16);
 const SERIES = `/api/v1/series?match[]=${encodeURIComponent('{__name__=~".+"}')}`;
 const LINES = `/loki/api/v1/query_range?query=${encodeURIComponent('{service_name=~".+"}')}`;
@@ -22,7 +22,6 @@ const READS = [
   '/api/alerts?state=firing,pending,resolved',
   '/api/events?limit=500',
   '/api/infrastructure',
-  '/api/senders',
   '/api/v2/services',
   '/api/v1/label/node/values',
   '/api/embeds/preview?panel=status',
@@ -45,8 +44,8 @@ test.afterAll(async () => {
 const textOf = async (address: string): Promise<string> => JSON.stringify(await product.get(address));
 
 const expectOnlyOwnData = async (at: string): Promise<void> => {
-  for (const address of [...READS, `/api/clusters?at=${at}`, `/api/alerts?at=${at}`])
-    expect.soft(OF_SAMPLE.exec(await textOf(address))?.[0], address).toBeUndefined();
+  for (const address of [...READS, '/api/senders', `/api/clusters?at=${at}`, `/api/alerts?at=${at}`])
+    expect.soft(await textOf(address), address).not.toMatch(OF_SAMPLE);
   expect(await textOf(`/api/v2/trace/${TRACE}`)).toContain('own-span');
   expect(await textOf(SERIES)).toContain('own-span');
   expect(await textOf(LINES)).toContain('own line');
@@ -85,7 +84,7 @@ test('the sample is removed during an incident, for good, and a user’s service
   const at = new Date().toISOString();
 
   await openPage(page, product.url);
-  await page.keyboard.press('f');
+  await page.getByRole('button', { name: 'Inject faults' }).click();
   await page.getByRole('button', { name: 'Stop the sample cluster' }).click();
   await page.waitForEvent('load');
   await expect(page.locator('h1')).toContainText('Start monitoring');

@@ -14,6 +14,8 @@ type Row = EmbedOf<'uptime'>['clusters'][number];
 /** Rounded down, so that 100 % means that there was no outage. */
 const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
 
+const MAX_NAMED = 2;
+
 const useSentence = (clusters: readonly Row[]): { level: Level; sentence: string } => {
   const t = useTranslations();
   const named = (level: Level): string[] =>
@@ -23,7 +25,11 @@ const useSentence = (clusters: readonly Row[]): { level: Level; sentence: string
     if (names.length > 0)
       return {
         level,
-        sentence: t(`embed.uptime.${level}`, { names: names.join(', '), count: names.length }),
+        sentence: t(`embed.uptime.${level}`, {
+          names:
+            names.length > MAX_NAMED ? t('embed.uptime.many', { count: names.length }) : names.join(', '),
+          count: names.length,
+        }),
       };
   }
   return clusters.length === 0

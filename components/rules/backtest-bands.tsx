@@ -1,6 +1,7 @@
 import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
+import { useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 
@@ -51,9 +52,6 @@ const Segments = ({
   </>
 );
 
-const shortened = (text: string, most: number): string =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text;
-
 /** One row: the name of a rule, or one of its alerts. Pending is outlined, firing is solid. */
 const Lane = ({
   name,
@@ -61,7 +59,7 @@ const Lane = ({
   row,
   x,
   width,
-  label,
+  short,
   isCritical,
 }: {
   name: string;
@@ -69,13 +67,13 @@ const Lane = ({
   row: number;
   x: (at: number) => number;
   width: number;
-  label: number;
+  short: string;
   isCritical: boolean;
 }) => (
   <g transform={`translate(0 ${row * ROW})`}>
-    <text x="0" y="17" fontSize="12" fill={band === null ? 'var(--ink)' : 'var(--ink-2)'}>
+    <text data-name={name} x="0" y="17" fontSize="12" fill={band === null ? 'var(--ink)' : 'var(--ink-2)'}>
       <title>{name}</title>
-      {shortened(name, Math.floor(label / CHARACTER))}
+      {short}
     </text>
     <path d={`M0 ${ROW - 0.5}H${width}`} stroke="var(--line)" />
     {band !== null && <Segments band={band} x={x} isCritical={isCritical} />}
@@ -118,6 +116,10 @@ export const BacktestBands = ({
           ...saved.bands.map((band, i) => ({ name: savedNames[i] ?? '', band })),
         ]),
   ];
+  const shortNames = useShortNames(
+    rows.map(({ name }) => name),
+    Math.floor(label / CHARACTER),
+  );
   const height = rows.length * ROW;
   const scale = timeScale(from, to, label, Math.max(label + 1, width - 1));
   return (
@@ -134,7 +136,12 @@ export const BacktestBands = ({
         >
           <TimeAxis scale={scale} top={0} bottom={height} />
           {rows.map(({ name, band }, row) => (
-            <Lane key={`${row} ${name}`} {...{ name, band, row, width, label, isCritical }} x={scale.x} />
+            <Lane
+              key={`${row} ${name}`}
+              {...{ name, band, row, width, isCritical }}
+              short={shortNames.get(name) ?? name}
+              x={scale.x}
+            />
           ))}
         </svg>
       )}

@@ -287,6 +287,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
           return scraping.storeEvents(storage.append);
         }, signal),
       ]);
+      if (ready) await storage.commitSamples().catch(() => undefined); // a failing disk is reported already
       samples.close();
       await storage.close();
     },

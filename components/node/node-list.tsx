@@ -21,7 +21,7 @@ import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 const RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;
-const PAGE = 200;
+const PAGE = 50;
 
 /** Every node, worst first. */
 export const NodeList = () => {
@@ -76,7 +76,7 @@ export const NodeList = () => {
         columns={[
           'ui.state',
           'ui.node',
-          ['ui.suspicion', 'num'],
+          ['ui.suspicion', 'wide num'],
           ['ui.cluster', 'wide'],
           ['ui.place', 'wide'],
           ['ui.since', 'num'],
@@ -87,17 +87,17 @@ export const NodeList = () => {
             <td>
               <StateMark state={node.state} />
             </td>
-            <td>
-              <Link href={nodeHref(node.id)} className="font-strong">
+            <td className="wrap">
+              <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">
                 {node.name}
               </Link>
               <Flags flags={node.flags} />
             </td>
-            <td className="num">
+            <td className="wide num">
               <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
             </td>
-            <td className="wide">{node.clusters.map((cluster) => cluster.id).join(', ')}</td>
-            <td className="wide text-ink-2">
+            <td className="wide wrap text-ink-2">{node.clusters.map((cluster) => cluster.id).join(', ')}</td>
+            <td className="wide wrap text-ink-2">
               {[node.labels.zone, node.labels.rack, hostName(node)].filter(Boolean).join(', ')}
             </td>
             <td className="num text-ink-2">{since(node.since)}</td>

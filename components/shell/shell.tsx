@@ -1,19 +1,18 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
 
 import { RightsNote } from '#components/accounts/rights-note.tsx';
 import { useRights } from '#components/accounts/rights.tsx';
 import { Maintenance } from '#components/alerts/maintenance.tsx';
-import { FaultDrawer } from '#components/faults/fault-drawer.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
 
 import { Canary } from './canary.tsx';
-import { Overlay } from './dialog.tsx';
+import { LazyOverlay, onDemand } from './on-demand.tsx';
 import { showFailure } from './failure.tsx';
 import { useInstant } from './instant.tsx';
 import { useHref } from './link.tsx';
@@ -21,7 +20,6 @@ import { FirstProvider, useSnapshot } from './live.ts';
 import type { FirstSnapshot } from './live.ts';
 import { Timed, useIsolated } from './lost-connection.tsx';
 import { toggleTheme } from './preferences.ts';
-import { Palette } from './palette.tsx';
 import type { Entry } from './palette.tsx';
 import { Rail } from './rail.tsx';
 import { Strip } from './strip.tsx';
@@ -32,6 +30,9 @@ import { isTyping } from './typing.ts';
 import { mayLeave } from './unsaved.ts';
 import { useStoppedAt } from './use-now.ts';
 import { useWall } from './use-wall.ts';
+
+const FaultDrawer = onDemand(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer);
+const Palette = onDemand(async () => (await import('./palette.tsx')).Palette);
 
 const GO = {
   o: '/',
@@ -65,7 +66,7 @@ const KEYS = [
 const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
   const t = useTranslations();
   return (
-    <Overlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
+    <LazyOverlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
       <dl className="mt-2 grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
         {KEYS.map(([keys, code]) => (
           <div key={keys} className="contents">
@@ -76,7 +77,7 @@ const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
           </div>
         ))}
       </dl>
-    </Overlay>
+    </LazyOverlay>
   );
 };
 
@@ -137,10 +138,26 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
   const isIsolated = useIsolated() !== null;
   const isOld = useStoppedAt() !== null || isIsolated;
   const [open, setOpen] = useState<Opened | null>(null);
+  const [searched, setSearched] = useState('');
+  if (open !== 'palette' && searched !== '') setSearched('');
   const isWall = useWall();
   const commands = useCommands(setOpen);
   /** When `g` was pressed, on the clock of event timestamps, which starts at zero. */
   const wentAt = useRef(-Infinity);
+  /** Takes the keys that are meant for a dialog that is still loading, before the page reads them as shortcuts. */
+  const typeAhead = useEffectEvent((event: KeyboardEvent): void => {
+    if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return;
+    if (event.key === 'Escape') setOpen(null);
+    if (open !== 'palette' || event.key.length > 1 || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setSearched((text) => text + event.key);
+  });
+  useEffect(() => {
+    const listener = (event: KeyboardEvent): void => typeAhead(event);
+    addEventListener('keydown', listener, true);
+    return () => removeEventListener('keydown', listener, true);
+  }, []);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
@@ -198,6 +215,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
           if (mayLeave()) router.push(href(to));
         }}
         commands={commands}
+        text={searched}
+        setText={setSearched}
       />
       <Help open={open === 'help'} onClose={() => setOpen(null)} />
       <Toaster position="bottom-right" style={{ fontFamily: 'inherit' }} />

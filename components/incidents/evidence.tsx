@@ -51,7 +51,7 @@ export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
                   key={JSON.stringify(cause)}
                   scope="col"
                   title={write(cause)}
-                  className={`max-w-32 truncate ${place === 0 ? '' : 'wide'}`}
+                  className={`w-36 min-w-28 whitespace-normal wrap-anywhere ${place === 0 ? '' : 'wide'}`}
                 >
                   {place + 1} {write(cause)}
                 </th>

@@ -90,7 +90,8 @@ const overlaps = (pieces: readonly Piece[]): string[] =>
 
 const lookalikes = (pieces: readonly Piece[]): string[] =>
   [...Map.groupBy(pieces, ({ shown }) => shown)].flatMap(([shown, group]) => {
-    const [first, second] = new Set(group.map(({ whole }) => whole));
+    // A short form without `data-name` may stand for the same name.
+    const [first, second] = new Set(group.map(({ whole }) => whole).filter((whole) => whole !== shown));
     return second === undefined || !shown.includes('…')
       ? []
       : [`"${first}" and "${second}" both read "${shown}"`];

@@ -75,7 +75,7 @@ export const PanelFrame = ({
   const isolated = use(SnapshotContext)?.isolated ?? null;
   return (
     <div className="panel-box">
-      <section className="panel" aria-label={title} data-testid="panel">
+      <section className="panel" role="group" aria-label={title} data-testid="panel">
         <div className="panel-top">
           <h1>
             {href === null ? (

@@ -1,3 +1,6 @@
+import { readFile } from 'node:fs/promises';
+
+import { faultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
 
@@ -25,6 +28,8 @@ test('by keyboard, a Grafana dashboard is imported, filtered, extended from Expl
   await page.getByRole('button', { name: 'Import from Grafana' }).press('Enter');
   await page.getByLabel('JSON of the dashboard').fill(JSON.stringify(GRAFANA));
   await page.getByRole('button', { name: 'Import', exact: true }).press('Enter');
+  await expect(page.getByRole('dialog')).toContainText('Complete panels: 1 of 2');
+  await page.getByRole('link', { name: 'Open dashboard' }).press('Enter');
 
   await expect(page.getByRole('heading', { name: 'Scrapes' })).toBeVisible();
   const panels = page.getByTestId('panels');
@@ -47,13 +52,68 @@ test('by keyboard, a Grafana dashboard is imported, filtered, extended from Expl
   await page.getByRole('link', { name: 'Scrapes' }).press('Enter');
   await expect(panels.locator('[data-panel=lines]')).toContainText('Targets over time');
   await page.getByRole('button', { name: 'Edit' }).press('Enter');
-  await panels
-    .locator('[data-panel=unsupported]')
-    .getByRole('button', { name: 'Remove panel' })
-    .press('Enter');
+  await page.getByRole('button', { name: 'Actions for Map' }).press('Enter');
+  await page.getByRole('button', { name: 'Remove panel' }).press('Enter');
   await expect(panels.locator('[data-panel]')).toHaveCount(2);
   await page.getByRole('button', { name: 'Delete dashboard' }).press('Enter');
   await expect(page.getByText('There are no dashboards yet')).toBeVisible();
-  await page.getByRole('button', { name: 'Undo' }).press('Enter');
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'Deleted Scrapes' })
+    .getByRole('button', { name: 'Undo' })
+    .press('Enter');
   await expect(panels.locator('[data-panel=lines]')).toContainText('Targets over time');
+});
+
+test('a dashboard is built with a preview, arranged by keyboard and mouse, and exported', async ({
+  page,
+  sample,
+}) => {
+  const { id } = await sample.change<{ id: string }>('POST /api/dashboards', { name: 'Built' });
+  const stored = async () =>
+    (await sample.get<{ panels: { place?: { x: number; h: number } }[] }>(`/api/dashboards/${id}`)).panels;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const downloaded = async (name: string): Promise<string> => {
+    const [file] = await Promise.all([page.waitForEvent('download'), button(name).click()]);
+    return readFile(await file.path(), 'utf8');
+  };
+  await openPage(page, `${sample.url}/dashboards/${id}`);
+  const dialog = page.getByRole('dialog');
+  await button('Add panel').click();
+  await dialog.getByLabel('Title').fill('Traffic');
+  await dialog.getByLabel(/^Type/).selectOption('value');
+  await dialog.locator('.cm-content').fill('vector(2e6)');
+  await dialog.getByLabel('Legend A').fill('=in');
+  await dialog.getByLabel(/^Unit/).selectOption('bps');
+  await expect(dialog.locator('dd')).toHaveText('2 Mb/s');
+  await button('Save panel').click();
+  await button('Add panel').click();
+  await dialog.getByLabel(/^Type/).selectOption('quorum');
+  await button('Save panel').click();
+  await expect(page.locator('[data-panel=quorum]')).toContainText('Leader');
+
+  await button('Edit').click();
+  await button('Move Traffic').press('Shift+ArrowDown');
+  await expect.poll(async () => (await stored())[0]?.place?.h).toBe(5);
+  const drag = async (selector: string, x: number, y: number): Promise<void> => {
+    await page.locator(selector).first().hover();
+    await page.mouse.down();
+    await page.mouse.move(x, y, { steps: 5 });
+    await page.mouse.up();
+  };
+  await drag('.react-resizable-handle', 500, 600);
+  await expect.poll(async () => (await stored())[0]?.place?.h).toBeGreaterThan(5);
+  await drag('.tile-grip', 600, 300);
+  await expect.poll(async () => (await stored()).map(({ place }) => place?.x)).not.toContain(0);
+  await button('Done').click();
+  expect(await faultsOf(page)).toEqual([]);
+
+  await button('Actions for Traffic').click();
+  expect(await downloaded('Download CSV')).toContain(`"'=in",2000000`);
+  const copy = await sample.change<{ id: string; panels: unknown }>(
+    'POST /api/dashboards/grafana',
+    JSON.parse(await downloaded('Export JSON')),
+  );
+  expect(copy.panels).toEqual(await stored());
+  for (const each of [id, copy.id]) await sample.change(`DELETE /api/dashboards/${each}`);
 });

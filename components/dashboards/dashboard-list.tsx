@@ -15,6 +15,7 @@ import { useTranslations } from '#components/translations.tsx';
 import { visible } from '#lib/messages/visible.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { ImportForm } from './import-form.tsx';
 import { useDashboards } from './use-dashboards.ts';
 
 const dashboardHref = (id: string): string => `/dashboards/${encodeURIComponent(id)}`;
@@ -39,33 +40,6 @@ const NewForm = () => {
       />
       <Button type="submit" className="primary justify-self-start" disabled={name.trim() === ''}>
         {t('dashboards.create')}
-      </Button>
-      <Failure message={error} />
-    </form>
-  );
-};
-
-const ImportForm = () => {
-  const t = useTranslations();
-  const router = useRouter();
-  const href = useHref();
-  const [text, setText] = useState('');
-  const { error, submit } = useSubmit(async () => {
-    const body: unknown = JSON.parse(text);
-    const { id } = await request('post /api/dashboards/grafana', { body: { ...Object(body) } });
-    router.push(href(dashboardHref(id)));
-  });
-  return (
-    <form className="grid gap-3" onSubmit={submit}>
-      <input
-        type="file"
-        accept=".json,application/json"
-        aria-label={t('dashboards.file')}
-        onChange={({ target }) => void target.files?.[0]?.text().then(setText)}
-      />
-      <TextField label={t('dashboards.json')} error={undefined} rows={12} value={text} onChange={setText} />
-      <Button type="submit" className="primary justify-self-start" disabled={text.trim() === ''}>
-        {t('dashboards.import')}
       </Button>
       <Failure message={error} />
     </form>

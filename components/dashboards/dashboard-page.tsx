@@ -7,142 +7,206 @@ import { toast } from 'sonner';
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
+import { useLatest } from '#components/charts/use-latest.ts';
 import { EVENTS } from '#components/explore/explore.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { Choice } from '#components/marks/choice.tsx';
+import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, PageFailure, showFailure } from '#components/shell/failure.tsx';
-import { Link, useHref } from '#components/shell/link.tsx';
+import { useHref } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
-import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/view/api.ts';
-import type { DashboardDraft, Panel } from '#lib/dashboards/dashboard.ts';
+import type { Panel } from '#lib/dashboards/dashboard.ts';
+import { arrange, nudge } from '#lib/dashboards/layout.ts';
+import type { Entry, Tile } from '#lib/dashboards/layout.ts';
 import { visible } from '#lib/messages/visible.ts';
-import { timeGrid } from '#lib/model/time-grid.ts';
+import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { readScrapeIntervals } from './api-source.ts';
+import { download } from './download.ts';
+import { PanelEditor } from './panel-editor.tsx';
 import { PanelFrame } from './panel-frame.tsx';
-import type { PanelEdits } from './panel-frame.tsx';
+import type { PanelActions } from './panel-frame.tsx';
+import { PanelGrid } from './panel-grid.tsx';
 import { useChoices } from './use-choices.ts';
+import { useEdits } from './use-edits.ts';
+import type { Stored } from './use-edits.ts';
+import { useReason } from './use-panel-data.ts';
+import type { PanelView } from './use-panel-data.ts';
+import { VariableField } from './variable-field.tsx';
 
-interface Stored extends DashboardDraft {
-  readonly id: string;
-  readonly version: number;
-}
+const NEW_PANEL: Panel = {
+  kind: 'lines',
+  title: '',
+  width: 6,
+  queries: [{ expr: '', legend: '' }],
+  unit: null,
+  text: '',
+};
+const UNDO = 'removed-panel';
 
-const draftOf = ({ name, panels, variables }: DashboardDraft): DashboardDraft => ({
-  name,
-  panels,
-  variables,
-});
-
-const editsOf = (panels: readonly Panel[], i: number, save: (panels: Panel[]) => void): PanelEdits => ({
-  change: (part) => save(panels.map((panel, at) => (at === i ? { ...panel, ...part } : panel))),
-  move: (by) => {
-    const rest = panels.filter((_, at) => at !== i);
-    const [panel] = panels.slice(i, i + 1);
-    if (panel !== undefined) save(rest.toSpliced(Math.max(0, i + by), 0, panel));
-  },
-  remove: () => save(panels.filter((_, at) => at !== i)),
-});
-
-const Dashboard = ({ dashboard, refresh }: { dashboard: Stored; refresh: () => void }) => {
+const DeleteButton = ({
+  id,
+  edits: { draft, version },
+}: {
+  id: string;
+  edits: ReturnType<typeof useEdits>;
+}) => {
   const t = useTranslations();
   const router = useRouter();
   const href = useHref();
-  const now = useNow();
-  const { spanMs } = useRange();
-  const [isEditing, setEditing] = useState(false);
-  const grid = timeGrid(now, spanMs);
-  const { choices, options, failure, choose } = useChoices(dashboard.variables, grid);
-  const { log } = useEventLog(spanMs, EVENTS, null);
-  const { id, version, panels, variables } = dashboard;
-  const save = (part: Partial<DashboardDraft>): void => {
-    request('put /api/dashboards/{dashboard}', {
-      dashboard: id,
-      version,
-      body: { ...draftOf(dashboard), ...part },
-    }).then(refresh, showFailure);
-  };
   const restore = (): void => {
-    request('post /api/dashboards', { body: draftOf(dashboard) }).then(
+    request('post /api/dashboards', { body: draft }).then(
       (restored) => router.push(href(`/dashboards/${restored.id}`)),
       showFailure,
     );
   };
-  const remove = (): void => {
-    request('delete /api/dashboards/{dashboard}', { dashboard: id, version }).then(() => {
-      toast(t('dashboards.deleted', { name: dashboard.name }), {
-        action: { label: t('ui.undo'), onClick: restore },
+  const remove = async (): Promise<void> => {
+    toast.dismiss(UNDO);
+    await request('delete /api/dashboards/{dashboard}', { dashboard: id, version: await version() });
+    toast(t('dashboards.deleted', { name: draft.name }), {
+      action: { label: t('ui.undo'), onClick: restore },
+    });
+    router.push(href('/dashboards'));
+  };
+  return (
+    <Button className="danger" onClick={() => void remove().catch(showFailure)}>
+      {t('dashboards.delete')}
+    </Button>
+  );
+};
+
+const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void }) => {
+  const t = useTranslations();
+  const reason = useReason();
+  const { spanMs } = useRange();
+  const [isEditing, setEditing] = useState(false);
+  const [opened, setOpened] = useState<Readonly<Record<string, boolean>>>({});
+  const [inEditor, setInEditor] = useState<Pick<Tile, 'panel' | 'choices'> | null>(null);
+  const edits = useEdits(stored, refresh);
+  const { name, entries } = edits;
+  const { resolved, choose } = useChoices(stored.variables, spanMs);
+  // Readers who may not list the targets get the assumed interval.
+  const { data: scrapeMs } = useLatest(['scrape-intervals'], null, () =>
+    readScrapeIntervals().catch(() => ({})),
+  );
+  const { log } = useEventLog(spanMs, EVENTS, null);
+  const view: PanelView = {
+    spanMs,
+    choices: resolved?.choices ?? {},
+    scrapeMs: scrapeMs ?? {},
+    events: log?.events.events ?? [],
+  };
+  const isOpen = ({ key, panel }: Entry): boolean => isEditing || (opened[key] ?? panel.isCollapsed !== true);
+  const tiles = arrange(entries, view.choices, isOpen, isEditing ? 1 : undefined);
+  const save = (next: readonly Entry[]): void => void edits.save({ entries: next }).catch(showFailure);
+  const actionsOf = (tile: Tile): PanelActions => ({
+    edit: () => setInEditor(tile),
+    toggle: () => setOpened({ ...opened, [tile.key]: !isOpen(tile) }),
+    step: (by, isResize) => save(nudge(tiles, tile, by, isResize)),
+    remove: () => {
+      save(entries.filter(({ panel }) => panel !== tile.panel));
+      toast(t('dashboards.removed'), {
+        id: UNDO,
+        action: { label: t('ui.undo'), onClick: () => save(entries) },
       });
-      router.push(href('/dashboards'));
-    }, showFailure);
+    },
+  });
+  /** A panel that somebody else has changed meanwhile is added, so that neither version is lost. */
+  const savePanel = async (panel: Panel): Promise<void> => {
+    const i = entries.findIndex((entry) => entry.panel === inEditor?.panel);
+    const key = entries[i]?.key ?? String(Math.max(-1, ...entries.map((entry) => Number(entry.key))) + 1);
+    const section = entries.findLast((entry) => entry.panel.kind === 'section');
+    if (i === -1 && section !== undefined) setOpened({ ...opened, [section.key]: true });
+    await edits.save({ entries: i === -1 ? [...entries, { key, panel }] : entries.with(i, { key, panel }) });
+    setInEditor(null);
   };
   return (
     <>
-      <div className="mb-4 flex flex-wrap items-end gap-3">
-        {isEditing ? (
+      <div className="mb-3 flex flex-wrap items-center gap-2">
+        <h1 className={isEditing ? 'sr-only' : 'verdict mr-auto wrap-anywhere'}>{visible(name)}</h1>
+        {isEditing && (
           <input
-            className="field max-w-80 text-18"
+            className="field mr-auto max-w-80 text-18"
             aria-label={t('dashboards.name')}
-            defaultValue={dashboard.name}
+            defaultValue={name}
             onBlur={({ target }) =>
-              target.value.trim() !== '' && target.value !== dashboard.name && save({ name: target.value })
+              target.value.trim() !== '' &&
+              target.value !== name &&
+              edits.save({ name: target.value }).catch(showFailure)
             }
           />
-        ) : (
-          <h1 className="verdict">{visible(dashboard.name)}</h1>
         )}
-        {variables.map(({ name, label, hasAll }) => {
-          const values = options[name] ?? [];
-          const value = choices?.[name] ?? '';
-          const listed = value === '' || values.includes(value) ? values : [value, ...values];
-          return (
-            <Choice
-              key={name}
-              label={label || name}
-              value={value}
-              options={[
-                ...(hasAll || value === '' ? [['', t('dashboards.all')] as const] : []),
-                ...listed.map((each) => [each, each] as const),
-              ]}
-              onChange={(next) => choose(name, next)}
-            />
-          );
-        })}
-        <span className="flex-1" />
-        {isEditing && (
-          <Button className="danger" onClick={remove}>
-            {t('dashboards.delete')}
-          </Button>
-        )}
+        {isEditing && <DeleteButton id={stored.id} edits={edits} />}
+        <Button
+          className="ghost"
+          onClick={() =>
+            download(`${name}.json`, 'application/json', `${JSON.stringify(edits.draft, null, 2)}\n`)
+          }
+        >
+          {t('dashboards.export')}
+        </Button>
         <ForEditors>
+          <Button onClick={() => setInEditor({ panel: NEW_PANEL, choices: view.choices })}>
+            {t('dashboards.add-panel')}
+          </Button>
           <Button aria-pressed={isEditing} onClick={() => setEditing(!isEditing)}>
             {t(isEditing ? 'dashboards.done' : 'dashboards.edit')}
           </Button>
         </ForEditors>
       </div>
-      <Failure message={failure} className="mb-3" />
-      {panels.length === 0 && (
-        <p className="text-ink-2">
-          {t('dashboards.empty')} <Link href="/explore">{t('explore.title')}</Link>
-        </p>
-      )}
-      {now !== 0 && choices !== null && (
-        <CursorProvider>
-          <div className="panels" data-testid="panels">
-            {panels.map((panel, i) => (
-              <PanelFrame
-                key={`${i} ${panel.title}`}
-                panel={panel}
-                view={{ choices, grid, events: log?.events.events ?? [] }}
-                edits={isEditing ? editsOf(panels, i, (next) => save({ panels: next })) : null}
+      <div className="mb-3 flex flex-wrap items-end gap-3 empty:hidden">
+        {stored.variables.map((variable) => {
+          const menu = resolved?.menus[variable.name];
+          return (
+            menu !== undefined &&
+            variable.isHidden !== true && (
+              <VariableField
+                key={variable.name}
+                variable={variable}
+                menu={menu}
+                onChange={(values) => choose(variable.name, values)}
               />
-            ))}
-          </div>
-        </CursorProvider>
+            )
+          );
+        })}
+      </div>
+      {resolved?.failures.map((failure) => (
+        <Failure key={failure.name} message={`$${failure.name}: ${reason(failure.cause)}`} className="mb-3" />
+      ))}
+      {isEditing && <p className="note mb-3">{t('dashboards.move-hint')}</p>}
+      {entries.length === 0 && <p className="text-ink-2">{t('dashboards.empty')}</p>}
+      {resolved === undefined || scrapeMs === undefined ? (
+        <div className="skeleton h-64" />
+      ) : (
+        <PanelGrid tiles={tiles} isEditing={isEditing} onChange={save}>
+          {(tile, height) => (
+            <PanelFrame
+              tile={tile}
+              view={{ ...view, choices: tile.choices }}
+              height={height}
+              isEditing={isEditing}
+              isOpen={isOpen(tile)}
+              actions={actionsOf(tile)}
+            />
+          )}
+        </PanelGrid>
       )}
+      <Overlay
+        open={inEditor !== null}
+        onClose={() => setInEditor(null)}
+        title={t(inEditor?.panel === NEW_PANEL ? 'dashboards.add-panel' : 'dashboards.edit-panel')}
+        shape="sheet"
+      >
+        {inEditor !== null && (
+          <PanelEditor
+            initial={inEditor.panel}
+            view={{ ...view, choices: inEditor.choices }}
+            onSave={savePanel}
+          />
+        )}
+      </Overlay>
     </>
   );
 };
@@ -153,7 +217,12 @@ export const DashboardPage = ({ id }: { id: string }) => {
     address('/api/dashboards/{dashboard}', { dashboard: id }),
     { dedupingInterval: 0 }, // a panel may have been added just before
   );
-  if (error !== undefined) return <PageFailure error={error} />;
-  if (data === undefined) return <div className="skeleton h-64" />;
-  return <Dashboard dashboard={data} refresh={() => void mutate()} />;
+  if (data === undefined)
+    return error === undefined ? <div className="skeleton h-64" /> : <PageFailure error={error} />;
+  return (
+    <CursorProvider>
+      <Failure message={error?.message} />
+      <Dashboard key={id} stored={data} refresh={() => void mutate()} />
+    </CursorProvider>
+  );
 };

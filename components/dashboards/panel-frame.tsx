@@ -1,101 +1,168 @@
-import { ArrowLeft, ArrowRight, X } from 'lucide-react';
+import { ChevronDown, Ellipsis, GripVertical } from 'lucide-react';
+import { Popover } from 'radix-ui';
 
+import { ForEditors } from '#components/accounts/rights.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { Button } from '#components/marks/button.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { COLUMNS } from '#lib/dashboards/dashboard.ts';
+import { csvOf } from '#lib/dashboards/csv.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
+import type { Tile } from '#lib/dashboards/layout.ts';
+import type { PanelData } from '#lib/dashboards/panel-data.ts';
+import { fillText } from '#lib/dashboards/variables.ts';
 import { visible } from '#lib/messages/visible.ts';
 
-import { filled, PanelContent } from './panel-content.tsx';
-import type { PanelView } from './panel-content.tsx';
-import { useSeen } from './use-seen.ts';
+import { download } from './download.ts';
+import { PanelContent } from './panel-content.tsx';
+import { useNear } from './use-near.ts';
+import { usePanelData, useValueReader } from './use-panel-data.ts';
+import type { PanelView } from './use-panel-data.ts';
 
-const WIDTHS = [3, 4, 6, 8, 12] as const;
+/** What the title and the edges of a panel take, in pixels. */
+const FRAME_HEIGHT = 38;
+const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
 
-/** Changes one panel. */
-export interface PanelEdits {
-  change(part: Partial<Panel>): void;
-  move(by: -1 | 1): void;
+/** What can be done with one panel. */
+export interface PanelActions {
+  edit(): void;
   remove(): void;
+  toggle(): void;
+  step(by: readonly [number, number], isResize: boolean): void;
 }
 
-const Tools = ({ panel, view, edits }: { panel: Panel; view: PanelView; edits: PanelEdits }) => {
+const Tools = ({
+  panel,
+  title,
+  data,
+  actions,
+}: {
+  panel: Panel;
+  title: string;
+  data: PanelData | undefined;
+  actions: PanelActions;
+}) => {
   const t = useTranslations();
+  const reader = useValueReader();
+  const label = t('dashboards.actions', { title });
+  const expressions = panel.queries.some(({ language }) => language === 'logql')
+    ? []
+    : (data?.answers.map(({ expr }) => expr) ?? []);
+  const query = new URLSearchParams(expressions.map((expr) => ['expr', expr]));
+  if (panel.kind === 'stacked' || panel.kind === 'heat') query.set('draw', panel.kind);
   return (
-    <div className="mb-2 flex flex-wrap items-center gap-1.5">
-      <input
-        className="field min-w-0 flex-1"
-        aria-label={t('dashboards.panel-title')}
-        defaultValue={panel.title}
-        onBlur={({ target }) => target.value !== panel.title && edits.change({ title: target.value })}
-      />
-      {panel.kind !== 'section' && (
-        <select
-          className="select"
-          aria-label={t('dashboards.width')}
-          value={panel.width}
-          onChange={({ target }) => edits.change({ width: Number(target.value) })}
-        >
-          {[...new Set([...WIDTHS, panel.width])]
-            .toSorted((a, b) => a - b)
-            .map((width) => (
-              <option key={width} value={width}>
-                {width}/{COLUMNS}
-              </option>
-            ))}
-        </select>
-      )}
-      <Button className="ghost" aria-label={t('dashboards.move-back')} onClick={() => edits.move(-1)}>
-        <ArrowLeft size={14} aria-hidden="true" />
-      </Button>
-      <Button className="ghost" aria-label={t('dashboards.move-on')} onClick={() => edits.move(1)}>
-        <ArrowRight size={14} aria-hidden="true" />
-      </Button>
-      <Button className="ghost" aria-label={t('dashboards.remove-panel')} onClick={edits.remove}>
-        <X size={14} aria-hidden="true" />
-      </Button>
-      {panel.queries.length > 0 && <EmbedButton panel="chart" query={filled(panel, view)[0] ?? null} />}
-    </div>
+    <Popover.Root>
+      <Popover.Trigger className="tile-tools" aria-label={label}>
+        <Ellipsis size={14} aria-hidden="true" />
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content className="tile-pop" align="end" collisionPadding={12} aria-label={label}>
+          <p className="px-2 py-1 text-12 whitespace-pre-line text-ink-2">
+            {visible(panel.description ?? title)}
+          </p>
+          {data !== undefined && data.frames.length > 0 && (
+            <Popover.Close
+              className="btn ghost"
+              onClick={() => download(`${title}.csv`, 'text/csv', csvOf(panel, data, reader))}
+            >
+              {t('dashboards.csv')}
+            </Popover.Close>
+          )}
+          {expressions.length > 0 && (
+            <Link className="btn ghost" href={`/explore?${query.toString()}`}>
+              {t('explore.title')}
+            </Link>
+          )}
+          <ForEditors>
+            {expressions.length > 0 && <EmbedButton panel="chart" query={expressions[0] ?? null} />}
+            <Popover.Close className="btn ghost" onClick={actions.edit}>
+              {t('dashboards.edit-panel')}
+            </Popover.Close>
+            <Popover.Close className="btn ghost" onClick={actions.remove}>
+              {t('dashboards.remove-panel')}
+            </Popover.Close>
+          </ForEditors>
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
   );
 };
 
-/** A panel in its place on the dashboard. Its title leads to its expressions in Explore. */
+/** A panel or the head of a section. While the dashboard is edited, its title moves it. */
 export const PanelFrame = ({
-  panel,
+  tile,
   view,
-  edits,
+  height,
+  isEditing,
+  isOpen,
+  actions,
 }: {
-  panel: Panel;
+  tile: Tile;
   view: PanelView;
-  /** Null: the dashboard isn't being edited. */
-  edits: PanelEdits | null;
+  height: number;
+  isEditing: boolean;
+  isOpen: boolean;
+  actions: PanelActions;
 }) => {
-  const [element, isSeen] = useSeen<HTMLElement>();
-  const query = new URLSearchParams(filled(panel, view).map((expr) => ['expr', expr]));
-  if (panel.kind === 'stacked' || panel.kind === 'heat') query.set('draw', panel.kind);
+  const t = useTranslations();
+  const { panel } = tile;
+  const [element, isNear] = useNear<HTMLElement>();
+  const loaded = usePanelData(panel, view, isNear);
   const isSection = panel.kind === 'section';
-  const Title = isSection ? 'h2' : 'h3';
+  const title =
+    visible(fillText(panel.title, view.choices, t('dashboards.all'))).trim() ||
+    t(`dashboards.kind.${panel.kind}`);
+  const onKeyDown = (event: React.KeyboardEvent): void => {
+    const by = ARROWS[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    actions.step(by, event.shiftKey);
+  };
+  const name = (
+    <span className="truncate" title={title}>
+      {title}
+    </span>
+  );
   return (
-    <section
-      ref={element}
-      className={`panel min-w-0 ${isSection ? 'border-b border-line-2 pb-1' : 'pb-3'}`}
-      style={{ '--columns': panel.width } as React.CSSProperties /* its types know no custom properties */}
-      data-panel={panel.kind}
-    >
-      {edits === null ? (
-        <Title className={`mb-1.5 truncate ${isSection ? 'text-14 font-head' : 'text-12 font-semibold'}`}>
-          {panel.queries.length === 0 ? (
-            visible(panel.title)
-          ) : (
-            <Link href={`/explore?${query.toString()}`}>{visible(panel.title) || '–'}</Link>
-          )}
-        </Title>
-      ) : (
-        <Tools panel={panel} view={view} edits={edits} />
+    <section ref={element} className="tile" data-panel={panel.kind}>
+      <h2>
+        {isEditing && (
+          <button
+            type="button"
+            className="tile-grip"
+            aria-label={t('dashboards.move', { title })}
+            onKeyDown={onKeyDown}
+          >
+            <GripVertical size={12} aria-hidden="true" />
+            {name}
+          </button>
+        )}
+        {!isEditing && isSection && (
+          <button type="button" aria-expanded={isOpen} onClick={actions.toggle}>
+            <ChevronDown size={14} className={isOpen ? '' : '-rotate-90'} aria-hidden="true" />
+            {name}
+          </button>
+        )}
+        {!isEditing && !isSection && name}
+        {!isEditing && tile.omitted > 0 && (
+          <span className="note">{t('dashboards.omitted', { count: tile.omitted })}</span>
+        )}
+      </h2>
+      {(isEditing || !isSection) && (
+        <Tools panel={panel} title={title} data={loaded.data} actions={actions} />
       )}
-      {!isSection && isSeen && <PanelContent panel={panel} view={view} />}
+      {!isSection && (
+        <div className="tile-body" role="group" aria-label={title} tabIndex={0}>
+          {isNear && (
+            <PanelContent panel={panel} view={view} loaded={loaded} height={height - FRAME_HEIGHT} />
+          )}
+        </div>
+      )}
     </section>
   );
 };

@@ -78,12 +78,13 @@ interface Plot {
   y(value: number): number;
 }
 
-const Trace = ({
+/** A line with its gaps, and its area if it is stacked. */
+export const Trace = ({
   line,
   edge,
   plot,
 }: {
-  line: ChartLine;
+  line: Pick<ChartLine, 'colour' | 'isDashed'>;
   edge: { low: Values | null; high: Values };
   plot: Plot;
 }) => {

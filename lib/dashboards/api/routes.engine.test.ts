@@ -95,7 +95,7 @@ test('an invalid dashboard is rejected with the place of the error, and nothing 
       'panels.1.width',
       { body: { name: 'x', panels: [panel, { ...panel, width: 13 }] } },
     ],
-    [post, 400, 'bad-request', 'panels.0.kind', { body: { name: 'x', panels: [{ ...panel, kind: 'pie' }] } }],
+    [post, 400, 'bad-request', 'panels.0.kind', { body: { name: 'x', panels: [{ ...panel, kind: 'map' }] } }],
     [
       post,
       400,
@@ -136,8 +136,18 @@ test('a Grafana dashboard is imported, whatever its panels are, and can then be 
       ['text', 'Read me'],
     ],
   );
-  const { id, version, name, panels } = imported;
-  const saved = await read(DashboardSchema, `PUT /api/dashboards/${id}`, { version, body: { name, panels } });
+  assert.deepEqual(imported.missing, [
+    {
+      panel: 'Map',
+      what: 'type',
+      detail: 'worldmap',
+      hidesData: true,
+      message: 'Panels of this type can’t be shown here: worldmap',
+    },
+  ]);
+  const { id, version, changedAt: _changedAt, ...body } = imported;
+  assert.deepEqual((await read(DashboardSchema, post, { body })).panels, imported.panels);
+  const saved = await read(DashboardSchema, `PUT /api/dashboards/${id}`, { version, body });
   assert.deepEqual(saved.panels, imported.panels);
   await removeAll();
   await assertRejected([

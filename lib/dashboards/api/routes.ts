@@ -6,9 +6,10 @@ import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { parsed } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
+import { renderText } from '#lib/messages/render.ts';
 
-import { DashboardDraftSchema } from '../dashboard.ts';
-import { importGrafana } from '../grafana.ts';
+import { DashboardDraftSchema, GapSchema } from '../dashboard.ts';
+import { importGrafana } from '../grafana/import.ts';
 import type { Dashboard } from '../service/dashboards.ts';
 import { live } from './services.ts';
 
@@ -29,6 +30,29 @@ const DashboardsSchema = z.object({
     }),
   ),
 });
+
+const ImportedSchema = DashboardSchema.extend({
+  /** What couldn't be taken over. `panel` is a title; null: it concerns the whole dashboard. */
+  missing: z.array(GapSchema.extend({ panel: z.string().nullable(), message: z.string() })),
+});
+/** Programs may send back what an import returned. */
+const SentSchema = DashboardDraftSchema.extend({ missing: z.array(z.unknown()).optional() });
+
+/** Reads a dashboard of Grafana, or one that Quorate exported. */
+const readImport = (
+  body: Readonly<Record<string, unknown>>,
+): NonNullable<ReturnType<typeof importGrafana>> => {
+  const isOurs = 'name' in body && 'variables' in body && !('title' in body);
+  const imported = isOurs
+    ? { draft: { name: body.name, panels: body.panels, variables: body.variables }, gaps: [] }
+    : importGrafana(body);
+  if (imported === null)
+    throw new Problem(
+      'bad-request',
+      'this isn’t a Grafana dashboard: it has neither panels nor rows. In Grafana, export the “Classic” model',
+    );
+  return { draft: parsed(DashboardDraftSchema, imported.draft, 'body'), gaps: imported.gaps };
+};
 
 const dto = ({ id, version, changedAt, draft }: Dashboard): z.output<typeof DashboardSchema> => ({
   id,
@@ -56,21 +80,27 @@ export const dashboardRoutes = [
   }),
   route('post /api/dashboards', {
     summary: 'A new dashboard',
-    body: DashboardDraftSchema,
+    body: SentSchema,
     answer: DashboardSchema,
     status: 201,
-    handle: async ({ body }) => dto(await live().dashboards.create(body)),
+    handle: async ({ body: { missing: _missing, ...draft } }) => dto(await live().dashboards.create(draft)),
   }),
   route('post /api/dashboards/grafana', {
-    summary: 'Import a Grafana dashboard from its JSON. Panels that can’t be drawn are marked as unsupported',
+    summary:
+      'Import a dashboard that Grafana or Quorate exported. `missing` lists what couldn’t be taken over',
     body: z.looseObject({}),
-    answer: DashboardSchema,
+    answer: ImportedSchema,
     status: 201,
-    handle: async ({ body }) => {
-      const draft = importGrafana(body);
-      if (draft === null)
-        throw new Problem('bad-request', 'this isn’t a Grafana dashboard: it has neither panels nor rows');
-      return dto(await live().dashboards.create(parsed(DashboardDraftSchema, draft, 'body')));
+    handle: async ({ body, lang }) => {
+      const { draft, gaps } = readImport(body);
+      const missing = [
+        ...gaps.map((gap) => ({ panel: null, ...gap })),
+        ...draft.panels.flatMap((panel) => (panel.gaps ?? []).map((gap) => ({ panel: panel.title, ...gap }))),
+      ].map((gap) => ({
+        ...gap,
+        message: renderText({ code: `dashboards.gap.${gap.what}`, params: { detail: gap.detail } }, lang),
+      }));
+      return { ...dto(await live().dashboards.create(draft)), missing };
     },
   }),
   route('get /api/dashboards/{dashboard}', {
@@ -81,10 +111,10 @@ export const dashboardRoutes = [
   route('put /api/dashboards/{dashboard}', {
     summary: 'Edit a dashboard; If-Match carries the version that was read',
     versioned: true,
-    body: DashboardDraftSchema,
+    body: SentSchema,
     answer: DashboardSchema,
-    handle: async ({ params, body, version }) =>
-      dto(await live().dashboards.edit(params.dashboard, body, version)),
+    handle: async ({ params, body: { missing: _missing, ...draft }, version }) =>
+      dto(await live().dashboards.edit(params.dashboard, draft, version)),
   }),
   route('delete /api/dashboards/{dashboard}', {
     summary: 'Delete a dashboard; If-Match carries the version that was read',

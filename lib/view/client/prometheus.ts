@@ -8,7 +8,7 @@ type Labels = Readonly<Record<string, string>>;
 type Sample = readonly [seconds: number, value: string];
 type HistogramSample = NonNullable<MatrixSeriesDto['histograms']>[number];
 
-interface Wire {
+export interface Wire {
   readonly resultType: 'vector' | 'matrix' | 'scalar' | 'string';
   readonly result:
     | readonly (MatrixSeriesDto & { readonly value?: Sample; readonly histogram?: HistogramSample })[]
@@ -65,7 +65,7 @@ const histogramOf = ([seconds, rest]: HistogramSample) => ({ at: Math.round(seco
 type Success<Data> = Extract<Envelope<Data>, { status: 'success' }>;
 
 /** @throws QueryError also if the response is a text, as while the samples are still loading */
-const successOf = async <Data>(response: Response): Promise<Success<Data>> => {
+export const successOf = async <Data>(response: Response): Promise<Success<Data>> => {
   if (response.headers.get('content-type')?.startsWith('application/json') !== true)
     throw new QueryError((await response.text()).trim() || `HTTP ${response.status}`);
   const body = (await response.json()) as Envelope<Data>; // same build on both ends
@@ -88,7 +88,7 @@ const ask = async <Data>(
 
 const isSample = (result: Wire['result']): result is Sample => typeof result[0] === 'number';
 
-const answerOf = ({ data, warnings = [], infos = [] }: Success<Wire>) => {
+export const answerOf = ({ data, warnings = [], infos = [] }: Success<Wire>) => {
   const { result, resultType, stats } = data;
   const isText = resultType === 'string';
   const series = isSample(result)

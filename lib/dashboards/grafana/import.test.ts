@@ -3,8 +3,10 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { DashboardDraftSchema } from './dashboard.ts';
-import { importGrafana } from './grafana.ts';
+import { DashboardDraftSchema } from '../dashboard.ts';
+import { importGrafana as convert } from './import.ts';
+
+const importGrafana = (json: unknown) => convert(json)?.draft ?? null;
 
 const query = (expr: string, legendFormat = '') => ({ refId: 'A', expr, legendFormat });
 
@@ -71,7 +73,7 @@ test('panels keep their order, width, queries and unit; what can’t be drawn sa
       ['table', 'Free', 12, null],
     ],
   );
-  assert.deepEqual(draft.panels[2]?.queries, [{ expr: 'node_load1', legend: '' }]);
+  assert.deepEqual(draft.panels[2]?.queries, [{ expr: 'node_load1', legend: '', ref: 'A' }]);
   assert.equal(draft.panels[3]?.text, 'geomap');
   assert.deepEqual(
     draft.variables.map(({ name, from, options, hasAll, value }) => [name, from, options, hasAll, value]),

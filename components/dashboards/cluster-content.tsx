@@ -1,0 +1,32 @@
+import { EmbedPanel } from '#components/embed/embed-panel.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useLang } from '#components/translations.tsx';
+import type { ClusterKind } from '#lib/dashboards/dashboard.ts';
+import { clamp } from '#lib/dashboards/layout.ts';
+import { DAY_MS, formatDuration } from '#lib/model/time.ts';
+import { address } from '#lib/view/api.ts';
+
+/** One of Quorate's own panels, as other sites embed it. Its axis names its range, which is 31 days at most. */
+const ClusterContent = ({
+  kind,
+  cluster,
+  spanMs,
+}: {
+  kind: ClusterKind;
+  cluster: string;
+  spanMs: number;
+}) => {
+  const lang = useLang();
+  const { text: at } = useInstant();
+  const source = address('/api/embeds/preview', {
+    panel: kind === 'quorum' ? 'cluster' : kind,
+    cluster: cluster || null,
+    range: formatDuration(clamp(spanMs, 60_000, 31 * DAY_MS)),
+    at,
+    lang,
+  });
+  return (
+    <EmbedPanel key={source} lang={lang} address={source} refreshMs={5000} first={null} problem={null} />
+  );
+};
+export default ClusterContent;

@@ -1,0 +1,52 @@
+import { withBasePath } from '#lib/model/base-path.ts';
+import type { TimeGrid } from '#lib/model/time-grid.ts';
+
+import { answerOf, successOf } from './prometheus.ts';
+import type { Wire } from './prometheus.ts';
+
+interface Streams {
+  readonly resultType: 'streams';
+  readonly result: readonly {
+    readonly stream: Readonly<Record<string, string>>;
+    readonly values: readonly (readonly [ns: string, line: string])[];
+  }[];
+}
+
+const nanoseconds = (ms: number): string => `${Math.round(ms)}000000`;
+
+/** Evaluates LogQL over a range, or only at its end. Throws a `QueryError`. */
+export const queryLogs = async ({
+  expr,
+  limit,
+  isInstant,
+  from,
+  to,
+  stepMs,
+}: TimeGrid & { readonly expr: string; readonly limit: number; readonly isInstant: boolean }) => {
+  const body = new URLSearchParams(
+    isInstant
+      ? { query: expr, time: nanoseconds(to) }
+      : {
+          query: expr,
+          limit: String(limit),
+          start: nanoseconds(from),
+          end: nanoseconds(to),
+          step: String(stepMs / 1000),
+        },
+  );
+  const { data, ...rest } = await successOf<Wire | Streams>(
+    await fetch(withBasePath(`/loki/api/v1/${isInstant ? 'query' : 'query_range'}`), {
+      method: 'POST',
+      body,
+    }),
+  );
+  if (data.resultType !== 'streams')
+    return answerOf({ ...rest, data: { resultType: data.resultType, result: data.result } });
+  const lines = data.result.flatMap(({ stream, values }) =>
+    values.map(([ns, line]) => ({ at: Number(ns.slice(0, -6)), labels: stream, line })),
+  );
+  return {
+    ...answerOf({ ...rest, data: { resultType: 'matrix', result: [] } }),
+    lines: lines.sort((a, b) => b.at - a.at),
+  };
+};

@@ -118,6 +118,7 @@ test('dashboards of Grafana 4 have rows; anything else isn’t a dashboard', () 
       ['lines', 4, 'bytes'],
     ],
   );
+  assert.equal(importGrafana({ 'a.json': { title: 'Mixin', panels: [{ type: 'text' }] } })?.name, 'Mixin');
   for (const json of [null, [], {}, { title: 'x' }, { panels: 7 }, { panels: [] }])
     assert.equal(importGrafana(json), null);
 });

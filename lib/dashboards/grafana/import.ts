@@ -136,7 +136,10 @@ export const importGrafana = (
   json: unknown,
 ): { readonly draft: DashboardDraft; readonly gaps: readonly Gap[] } | null => {
   const outer = record.parse(json);
-  const grafana = GrafanaSchema.parse(withConstants(outer.dashboard ?? outer.spec ?? outer));
+  // A monitoring mixin puts its dashboard below the name of its file.
+  const [key = '', ...others] = Object.keys(outer);
+  const ofMixin = others.length === 0 && key.endsWith('.json') ? outer[key] : undefined;
+  const grafana = GrafanaSchema.parse(withConstants(outer.dashboard ?? outer.spec ?? ofMixin ?? outer));
   if (grafana.panels.length === 0 && grafana.rows.length === 0) return null;
   const gaps = new Gaps();
   const limited = <T>(items: readonly T[], name: 'panels' | 'variables'): T[] => {

@@ -30,16 +30,16 @@ const REFRESHES = ['5s', '10s', '30s', '1m', '5m'] as const;
 const THEMES = ['light', 'dark', 'auto'] as const;
 const DAYS = [1, 7, 30, 90, 365] as const;
 const WIDTHS = ['280', '320', '480', '640', '800', '100%'] as const;
-const HEIGHTS = ['120', '196', '260', '330', '430'] as const;
+const HEIGHTS = ['120', '196', '260', '330', '460'] as const;
 
 /** The height at which each panel fits without being cut off. */
 const HEIGHT: Readonly<Record<EmbedSubject['panel'], (typeof HEIGHTS)[number]>> = {
   overview: '330',
-  status: '430',
+  status: '460',
   uptime: '330',
   incidents: '260',
   cluster: '196',
-  topology: '430',
+  topology: '460',
   suspicion: '330',
   leader: '260',
   alerts: '260',

@@ -52,6 +52,9 @@ export const consequenceOf = ({ code, params }: Text): Text => {
 export const detailOf = (sentence: Text): Text | null => {
   const { code, params } = sentence;
   if (code === 'verdict.place-gone') return { code: 'why.place-gone', params };
-  const isCounted = COUNTS_ONLY.includes(code) && (params.lack ?? params.rule) === 'majority';
+  const isCounted =
+    COUNTS_ONLY.includes(code) &&
+    (params.lack ?? params.rule) === 'majority' &&
+    (params.reach ?? 'up') === 'up';
   return isCounted || SHORT[code] === undefined ? null : sentence;
 };

@@ -7,6 +7,7 @@ import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
+import { useShortNames } from '#components/marks/short-name.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -15,7 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Band, BandLane, Bands } from './use-bands.ts';
 
 const NARROW = 640;
-const LEFT = 208;
+const LEFT = 296;
 const TOP = 28;
 const MARK_Y = 14;
 const FILL = {
@@ -76,6 +77,11 @@ export const BandsChart = ({ bands, spanMs }: { bands: Bands; spanMs: Ms }) => {
   const [box, width] = useWidth<HTMLDivElement>();
   const cursor = useCursor();
   const isNarrow = width < NARROW;
+  const rules = useShortNames(
+    bands.lanes.map(({ rule }) => rule),
+    22,
+  );
+  const places = useShortNames(bands.lanes.map(whereOf), 20);
   const row = isNarrow ? 32 : 20;
   const scale = timeScale(
     end - spanMs,
@@ -138,16 +144,23 @@ export const BandsChart = ({ bands, spanMs }: { bands: Bands; spanMs: Ms }) => {
                   fontSize="12"
                   fill={isQuiet ? 'var(--ink-3)' : 'var(--ink)'}
                 >
-                  {lane.rule.slice(0, 20)}
+                  {rules.get(lane.rule)}
                   {isNarrow && (
-                    <tspan dx="6" fill="var(--ink-3)">
-                      {whereOf(lane).slice(0, 24)}
+                    <tspan data-name={whereOf(lane)} dx="6" fill="var(--ink-3)">
+                      {places.get(whereOf(lane))}
                     </tspan>
                   )}
                 </text>
                 {!isNarrow && (
-                  <text x={LEFT - 12} y={y + 4} textAnchor="end" fontSize="11" fill="var(--ink-3)">
-                    {whereOf(lane).slice(0, 16)}
+                  <text
+                    data-name={whereOf(lane)}
+                    x={LEFT - 12}
+                    y={y + 4}
+                    textAnchor="end"
+                    fontSize="11"
+                    fill="var(--ink-3)"
+                  >
+                    {places.get(whereOf(lane))}
                   </text>
                 )}
                 {lane.bands.map((band) => (

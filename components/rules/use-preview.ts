@@ -1,5 +1,4 @@
-import useSWR from 'swr';
-
+import { useLatest } from '#components/charts/use-latest.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import type {
   GroupSettingsDto,
@@ -65,16 +64,16 @@ export const usePreview = (
 ): Previewed => {
   const debounced = useDebounced(draft);
   const end = Math.floor(now / REFRESH_MS) * REFRESH_MS;
-  const question =
-    debounced === null || debounced.expr.trim() === '' || now === 0
-      ? null
-      : requestOf(debounced, group, spanMs, end);
-  const { data, error } = useSWR<PreviewDto, Error>(
-    question === null ? null : ['/api/rules/preview', question],
-    ([, body]: [string, PreviewRequestDto]) => request('post /api/rules/preview', { body }),
-    { keepPreviousData: true, shouldRetryOnError: false, revalidateOnFocus: false },
+  const asked = debounced === null || debounced.expr.trim() === '' || now === 0 ? null : debounced;
+  const { data, error } = useLatest(
+    asked === null ? null : ['rule-preview', requestOf(asked, group, spanMs, 0)],
+    end,
+    async () =>
+      asked === null
+        ? undefined
+        : request('post /api/rules/preview', { body: requestOf(asked, group, spanMs, end) }),
   );
-  if (question === null) return { preview: undefined, fault: null, error: null };
+  if (asked === null) return { preview: undefined, fault: null, error: null };
   const fault = error === undefined ? null : faultOf(error);
   return {
     preview: error === undefined ? data : undefined,

@@ -24,7 +24,7 @@ export const useJson = <Answer>(
 export const useRead = <Answer>(address: Address<Answer> | null, refreshMs = 0, changed: unknown = null) => {
   const lang = useLang();
   const { text: at, isPast } = useInstant();
-  const { data, error, isLoading, mutate } = useSWR<{ body: Answer; isPast: boolean }, Error>(
+  const { data, error, isLoading, isValidating, mutate } = useSWR<{ body: Answer; isPast: boolean }, Error>(
     address === null ? null : extend(address, { lang, at }),
     async (current: Address<Answer>) => ({ body: await getJson(current), isPast }),
     {
@@ -43,8 +43,9 @@ export const useRead = <Answer>(address: Address<Answer> | null, refreshMs = 0, 
   }, [isPast, mutate]);
   const readFor = useRef(changed);
   useEffect(() => {
+    if (isValidating) return; // SWR would discard the answer that is under way
     if (readFor.current !== changed) refresh();
     readFor.current = changed;
-  }, [changed, refresh]);
+  }, [changed, isValidating, refresh]);
   return { data: data?.isPast === isPast ? data.body : undefined, error, isLoading, refresh };
 };

@@ -9,7 +9,11 @@ import { link } from '#lib/runtime/rpc.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { isCorrupt, isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
+import type { Fence } from '#lib/storage/postgres/fence.ts';
+import { isPostgresFailure } from '#lib/storage/postgres/settings.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import { REFUSALS } from '#lib/storage/state/state-store.ts';
+import type { StateWriter } from '#lib/storage/state/state-store.ts';
 import type { Places, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
 import { DatabaseKeeper } from './database-keeper.ts';
@@ -20,6 +24,10 @@ export interface StoreOptions {
   readonly folder: string;
   /** Whether the thread was restarted because a database is damaged. */
   readonly isSuspect?: boolean;
+  /** Has the state instead of `state.db`. */
+  readonly postgres?: PostgresSettings | null;
+  /** Of all writes to PostgreSQL. */
+  readonly fence?: Fence | null;
 }
 
 /** Removes what the sample cluster has left. The signals stand in for deadlines. */
@@ -38,18 +46,25 @@ const MAINTAIN_MS: Ms = 2000;
 /** Marks an error that is about the change rather than the disk, so that nobody retries it. */
 const refusalOf = (cause: unknown): unknown => {
   if (!(cause instanceof Error)) return cause;
-  const isAboutDisk = isUnavailable(cause) || isCorrupt(cause);
+  const isAboutDisk = isUnavailable(cause) || isCorrupt(cause) || isPostgresFailure(cause);
   const isMarked = 'code' in cause && REFUSALS.has(cause.code);
   return isAboutDisk || isMarked ? cause : refusal('change-refused', cause.message);
 };
 
 /** The content of the `store` thread, the only writer of the data folder: a slow disk holds up no other thread. */
 export const createStore = (
-  { folder, isSuspect = false }: StoreOptions,
+  { folder, isSuspect = false, postgres = null, fence = null }: StoreOptions,
   owner: FolderOwner,
 ): ThreadContent => {
   const keeper = new DatabaseKeeper(folder, owner, isSuspect);
   const opened = Promise.withResolvers<void>();
+  const shared =
+    postgres === null
+      ? null
+      : import('#lib/storage/postgres/state.ts').then(({ openPostgresWriter }) =>
+          openPostgresWriter(postgres, () => fence),
+        );
+  const placed = (local: Places): Places => ({ ...local, state: postgres ?? local.state });
   const write = async <T>(work: (databases: Databases) => T | Promise<T>): Promise<T> => {
     await opened.promise;
     try {
@@ -59,10 +74,13 @@ export const createStore = (
       throw cause;
     }
   };
+  /** PostgreSQL is written whatever the state of the disk. */
+  const writeState = <T>(work: (state: StateWriter) => Promise<T>): Promise<T> =>
+    shared?.then(work) ?? write(({ state }) => work(state));
   const peer: SampleStorePeer = {
     suspect: async () => keeper.suspect(),
     commit: (change, until) =>
-      write(async ({ state }) => {
+      writeState(async (state) => {
         const isLate = until !== null && Date.now() > until;
         if (isLate && !(await state.hasEvents(change.events ?? [])))
           throw new Error('the disk was busy for too long');
@@ -72,8 +90,8 @@ export const createStore = (
           throw refusalOf(cause);
         }
       }),
-    putCheckpoint: (checkpoint) => write(({ state }) => state.putCheckpoint(checkpoint)),
-    putPools: (pools) => write(({ state }) => state.putPools(pools)),
+    putCheckpoint: (checkpoint) => writeState((state) => state.putCheckpoint(checkpoint)),
+    putPools: (pools) => writeState((state) => state.putPools(pools)),
     journal: (record) => write(({ samples }) => samples.journal(record)),
     seal: (block) =>
       write(async ({ samples }) => {
@@ -89,15 +107,21 @@ export const createStore = (
     clean: (memoryFrom) => write(({ samples }) => samples.clean(memoryFrom)),
     snapshot: (skipHead) => write(({ samples }) => samples.snapshot(skipHead)),
     retain: (before, limits = { before: [before, before, before], maxBytes: null }) =>
-      write(async ({ state, samples }) => {
+      write(async ({ samples }) => {
         samples.retain(limits.before, limits.maxBytes);
-        await state.retain(before);
+        await writeState((state) => state.retain(before));
       }),
   };
 
   const sample: SampleEraser = {
     eraseHistory: (runs) =>
-      write(async (databases) => (await eraser()).eraseHistory(databases, runs, Date.now())),
+      write(async (databases) =>
+        (await eraser()).eraseHistory(
+          { ...databases, places: placed(databases.places), state: (await shared) ?? databases.state },
+          runs,
+          Date.now(),
+        ),
+      ),
     eraseTelemetry: async (runs) => (await eraser()).eraseTelemetry(folder, runs),
   };
 
@@ -105,8 +129,8 @@ export const createStore = (
   let places: Places | null = null;
   const announce = (next: Places | null): void => {
     if (next === null) return;
-    places = next;
-    for (const reader of readers.values()) reader.readFrom(next).catch(() => undefined); // it may have died
+    places = placed(next);
+    for (const reader of readers.values()) reader.readFrom(places).catch(() => undefined); // it may have died
   };
   let served: MessagePort | null = null;
   return {
@@ -128,6 +152,7 @@ export const createStore = (
       opened.resolve();
       await repeat(MAINTAIN_MS, signal, async () => announce(await keeper.maintain()));
       await keeper.close();
+      await (await shared)?.close();
     },
   };
 };

@@ -21,6 +21,7 @@ import { globalKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorage } from '#lib/metrics/config/storage.ts';
 import { basePathMismatch } from '#lib/model/base-path.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
+import { readPostgres } from '#lib/storage/postgres/config.ts';
 import { traceStorage } from '#lib/traces/config/storage.ts';
 
 import { hostsOf } from './addresses.ts';
@@ -72,6 +73,7 @@ const assemble = (
       traces: traceStorage(root.storage?.traces),
       logs: logStorage(root.storage?.logs),
     },
+    postgres: readPostgres(root.storage?.postgres, root.unblocked_addresses ?? [], reading),
     unblockedAddresses: root.unblocked_addresses ?? [],
     auth: authConfig(root.auth, access),
     self: {

@@ -12,6 +12,7 @@ import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
+import { postgresKeys } from '#lib/storage/postgres/config.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
 export const rootKeys = z.strictObject({
@@ -24,6 +25,7 @@ export const rootKeys = z.strictObject({
     .strictObject({
       path: z.string().min(1).optional(),
       ...sampleStorageKeys.shape,
+      postgres: postgresKeys.optional(),
       traces: traceStorageKeys.optional(),
       logs: logStorageKeys.optional(),
     })

@@ -14,6 +14,7 @@ import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 import { Collection } from './collection.ts';
 import type { ObjectKind, StagedEdit } from './collection.ts';
 import { OBJECTS_FILE } from './contents.ts';
+import { isPostgresFailure } from './postgres/settings.ts';
 import type { ObjectEdit, ObjectRow, ObjectStore } from './state/object-store.ts';
 import { SqliteObjects } from './state/sqlite-objects.ts';
 
@@ -159,7 +160,8 @@ export class Objects {
       await this.#commit([...earlier, ...edits]);
     } catch (cause) {
       this.#isDue ||= wasDue;
-      if (wasDue || edits.length > 0) writeFailed(path.join(this.#folder, OBJECTS_FILE), cause, FAILURE_MS);
+      if ((wasDue || edits.length > 0) && !isPostgresFailure(cause))
+        writeFailed(path.join(this.#folder, OBJECTS_FILE), cause, FAILURE_MS);
       throw refusal('unavailable', machineFault(cause) ?? `this can’t be stored: ${messageOf(cause)}`);
     }
     for (const edit of earlier)

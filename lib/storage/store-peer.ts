@@ -1,11 +1,12 @@
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { PostgresSettings } from './postgres/settings.ts';
 import type { StateChange, StateWriter } from './state/state-store.ts';
 
-/** Where readers find `state.db` and `head.db`: a path, or the URI of a stand-in. */
+/** Where readers find `state.db` and `head.db`: a path, or the URI of a stand-in. The state may be in PostgreSQL instead. */
 export interface Places {
-  readonly state: string;
+  readonly state: string | PostgresSettings;
   readonly head: string;
 }
 

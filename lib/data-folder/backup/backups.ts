@@ -4,6 +4,7 @@ import path from 'node:path';
 import { openAuditLog } from '#lib/accounts/audit-log.ts';
 import type { Change } from '#lib/accounts/audit-log.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 
 import { SCRATCH } from './replace.ts';
@@ -32,6 +33,7 @@ export const createBackups = (
   folder: string,
   snapshot: () => Promise<string>,
   restart: () => void,
+  postgres: PostgresSettings | null = null,
 ): Backups => {
   const file = path.join(folder, SCRATCH, 'upload');
   let state: 'idle' | 'busy' | 'staged' = 'idle';
@@ -55,6 +57,7 @@ export const createBackups = (
   };
   return {
     create: async (signal) => {
+      if (postgres !== null) throw refusal('conflict', 'back up PostgreSQL with pg_dump');
       const { backupOf } = await import('./send.ts');
       return backupOf(folder, await snapshot(), signal);
     },

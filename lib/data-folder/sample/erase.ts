@@ -6,7 +6,7 @@ import type { Event } from '#lib/model/event.ts';
 import { SAMPLE_NAMESPACE } from '#lib/model/sample-cluster.ts';
 import type { SampleRun } from '#lib/model/sample-cluster.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readStateAt } from '#lib/storage/state/sqlite.ts';
+import { readerAt } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import { eraseSpans } from '#lib/traces/service/erase.ts';
 import { isOfSampleCluster } from '#lib/traces/span.ts';
@@ -38,7 +38,7 @@ export const eraseHistory = async (
   runs: readonly SampleRun[],
   now: Ms,
 ): Promise<string[]> => {
-  const reader = readStateAt(() => places.state);
+  const reader = await readerAt(places.state);
   try {
     const from = Math.min(...runs.map((run) => run.from));
     const ownership = new SampleOwnership(runs, await createHistoryReads(reader).projectionAt(from - 1));

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { sql } from 'kysely';
 import type { Kysely, Selectable, Transaction } from 'kysely';
 import { z } from 'zod';
 
@@ -7,6 +8,7 @@ import type { Event, NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Dialect } from './dialect.ts';
 import { eventToRow, rowToEvent } from './event-rows.ts';
 import type { Schema } from './schema.ts';
 import { FORGOTTEN_KINDS, OUTBOX_STATES, VERSION_CHANGES, VERSION_TABLES } from './state-store.ts';
@@ -21,7 +23,7 @@ import type {
   VersionTableName,
 } from './state-store.ts';
 
-/** Rules, alerts, receivers and messages in `state.db`. Stored JSON isn't validated, since it was written here. */
+/** Rules, alerts, receivers and messages. Stored JSON isn't validated, since it was written here. */
 
 const INSERT_ROWS = 500;
 const IDS = 500;
@@ -32,6 +34,7 @@ const states = z.enum(OUTBOX_STATES);
 /** Stores events in order. An event whose key exists is returned as it was stored. */
 export const insertEvents = async (
   db: Transaction<Schema>,
+  dialect: Dialect,
   events: readonly NewEvent[],
 ): Promise<Event[]> => {
   const stored: Event[] = [];
@@ -40,7 +43,7 @@ export const insertEvents = async (
     await db
       .insertInto('event')
       .values(part.map(eventToRow))
-      .onConflict((conflict) => conflict.column('key').doNothing())
+      .onConflict((conflict) => conflict.expression(dialect.unique('key')).doNothing())
       .execute();
     const rows = await db
       .selectFrom('event')
@@ -57,59 +60,59 @@ export const insertEvents = async (
   return stored;
 };
 
-const chunks = (ids: readonly string[]): string[][] =>
-  Array.from({ length: Math.ceil(ids.length / IDS) }, (_, i) => ids.slice(i * IDS, (i + 1) * IDS));
-
-const applyAlerts = async (
-  db: Transaction<Schema>,
-  edits: NonNullable<StateChange['alerts']>,
-): Promise<void> => {
-  for (const ids of chunks(edits.remove)) await db.deleteFrom('alert').where('id', 'in', ids).execute();
-  for (const alert of edits.put) {
-    const text = JSON.stringify(alert);
-    await db
-      .insertInto('alert')
-      .values({ id: alert.id, rule_id: alert.ruleId, alert: text })
-      .onConflict((conflict) => conflict.column('id').doUpdateSet({ alert: text }))
-      .execute();
-  }
-};
+/** Splits a list into parts that fit into one statement. */
+export const chunks = <T>(items: readonly T[]): T[][] =>
+  Array.from({ length: Math.ceil(items.length / IDS) }, (_, i) => items.slice(i * IDS, (i + 1) * IDS));
 
 /** Earlier versions had no `inFlight`: they counted messages in flight as delivered. */
 type StoredMemory = Omit<Records['group'], 'inFlight'> & Partial<Records['group']>;
 
-const applyGroups = async (
+/** The tables of records, and their columns with the JSON. */
+const RECORD_COLUMNS = { alert: 'alert', notification_group: 'memory', ping: 'record' } as const;
+type RecordTable = keyof typeof RECORD_COLUMNS;
+
+const applyRecords = async (
   db: Transaction<Schema>,
-  edits: NonNullable<StateChange['groups']>,
+  dialect: Dialect,
+  { alerts, groups, pings }: StateChange,
 ): Promise<void> => {
-  for (const ids of chunks(edits.remove))
-    await db.deleteFrom('notification_group').where('id', 'in', ids).execute();
-  for (const group of edits.put) {
-    const memory = JSON.stringify(group);
-    await db
-      .insertInto('notification_group')
-      .values({ id: group.id, receiver: group.receiver, memory })
-      .onConflict((conflict) => conflict.column('id').doUpdateSet({ memory }))
-      .execute();
-  }
+  const apply = async (
+    table: RecordTable,
+    remove: readonly string[] = [],
+    put: readonly Schema[RecordTable][] = [],
+  ): Promise<void> => {
+    for (const ids of chunks(remove)) await db.deleteFrom(table).where('id', 'in', ids).execute();
+    const column = RECORD_COLUMNS[table];
+    // One statement may change a row only once.
+    for (const rows of chunks([...new Map(put.map((row) => [row.id.toWellFormed(), row])).values()]))
+      await db
+        .insertInto(table)
+        .values(rows)
+        .onConflict((conflict) =>
+          conflict
+            .expression(dialect.unique('id'))
+            .doUpdateSet({ [column]: sql`excluded.${sql.ref(column)}` }),
+        )
+        .execute();
+  };
+  await apply(
+    'alert',
+    alerts?.remove,
+    alerts?.put.map((alert) => ({ id: alert.id, rule_id: alert.ruleId, alert: JSON.stringify(alert) })),
+  );
+  await apply(
+    'notification_group',
+    groups?.remove,
+    groups?.put.map((group) => ({ id: group.id, receiver: group.receiver, memory: JSON.stringify(group) })),
+  );
+  await apply(
+    'ping',
+    pings?.remove,
+    pings?.put.map((ping) => ({ id: ping.id, record: JSON.stringify(ping) })),
+  );
 };
 
-const applyPings = async (
-  db: Transaction<Schema>,
-  edits: NonNullable<StateChange['pings']>,
-): Promise<void> => {
-  for (const ids of chunks(edits.remove)) await db.deleteFrom('ping').where('id', 'in', ids).execute();
-  for (const ping of edits.put) {
-    const record = JSON.stringify(ping);
-    await db
-      .insertInto('ping')
-      .values({ id: ping.id, record })
-      .onConflict((conflict) => conflict.column('id').doUpdateSet({ record }))
-      .execute();
-  }
-};
-
-const applyOutbox = async (db: Transaction<Schema>, change: StateChange): Promise<void> => {
+const applyOutbox = async (db: Transaction<Schema>, dialect: Dialect, change: StateChange): Promise<void> => {
   for (const row of change.outbox ?? []) {
     const values = {
       receiver: row.receiver,
@@ -128,7 +131,7 @@ const applyOutbox = async (db: Transaction<Schema>, change: StateChange): Promis
       .insertInto('outbox')
       .values({ key: row.key, ...values })
       .onConflict((conflict) =>
-        conflict.column('key').doUpdateSet(values).where('outbox.state', '=', 'failed'),
+        conflict.expression(dialect.unique('key')).doUpdateSet(values).where('outbox.state', '=', 'failed'),
       )
       .execute();
   }
@@ -159,7 +162,13 @@ const insertVersions = async (
   versions: readonly Version<unknown>[] = [],
 ): Promise<void> => {
   for (const { draft, ...version } of versions) {
-    const row = { ...version, draft: JSON.stringify(draft) };
+    // As the database returns it, so that a repeated change is recognized.
+    const row = {
+      ...version,
+      id: version.id.toWellFormed(),
+      actor: version.actor?.toWellFormed() ?? null,
+      draft: JSON.stringify(draft),
+    };
     const stored = await db
       .selectFrom(table)
       .selectAll()
@@ -191,12 +200,14 @@ export const forgetDeleted = async (db: Transaction<Schema>, before: Ms): Promis
 };
 
 /** Applies a whole change within the caller's transaction. */
-export const applyWithin = async (db: Transaction<Schema>, change: StateChange): Promise<Event[]> => {
-  const events = await insertEvents(db, change.events ?? []);
-  if (change.alerts !== undefined) await applyAlerts(db, change.alerts);
-  if (change.groups !== undefined) await applyGroups(db, change.groups);
-  if (change.pings !== undefined) await applyPings(db, change.pings);
-  await applyOutbox(db, change);
+export const applyWithin = async (
+  db: Transaction<Schema>,
+  dialect: Dialect,
+  change: StateChange,
+): Promise<Event[]> => {
+  const events = await insertEvents(db, dialect, change.events ?? []);
+  await applyRecords(db, dialect, change);
+  await applyOutbox(db, dialect, change);
   for (const kind of VERSIONED_KINDS) await insertVersions(db, tableOf(kind), change[kind]);
   return events;
 };
@@ -252,18 +263,18 @@ export const changeReads = (db: Kysely<Schema>): ChangeReads => ({
   },
   alerts: async () => {
     const rows = await db.selectFrom('alert').select('alert').orderBy('id').execute();
-    return rows.map((row) => JSON.parse(row.alert) as Records['alert']); // written by applyAlerts
+    return rows.map((row) => JSON.parse(row.alert) as Records['alert']); // written by applyRecords
   },
   groups: async () => {
     const rows = await db.selectFrom('notification_group').select('memory').orderBy('id').execute();
     return rows.map((row) => {
-      const memory = JSON.parse(row.memory) as StoredMemory; // written by applyGroups
+      const memory = JSON.parse(row.memory) as StoredMemory; // written by applyRecords
       return { ...memory, inFlight: memory.inFlight ?? [] };
     });
   },
   pings: async () => {
     const rows = await db.selectFrom('ping').select('record').execute();
-    return rows.map((row) => JSON.parse(row.record) as Records['ping']); // written by applyPings
+    return rows.map((row) => JSON.parse(row.record) as Records['ping']); // written by applyRecords
   },
   outbox: async (state, limit) => {
     const rows = await db
@@ -271,6 +282,7 @@ export const changeReads = (db: Kysely<Schema>): ChangeReads => ({
       .selectAll()
       .where('state', '=', state)
       .orderBy('created_at')
+      .orderBy(sql`rowid`)
       .limit(limit)
       .execute();
     return rows.map(toOutboxRow);
@@ -292,6 +304,7 @@ export const changeReads = (db: Kysely<Schema>): ChangeReads => ({
       .selectFrom('outbox')
       .selectAll()
       .orderBy('created_at', 'desc')
+      .orderBy(sql`rowid`, 'desc')
       .limit(limit)
       .execute();
     return rows.map(toOutboxRow);

@@ -12,6 +12,7 @@ import { openDashboards } from '#lib/dashboards/service/dashboards.ts';
 import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { createBackups } from '#lib/data-folder/backup/backups.ts';
 import { openDataFolder } from '#lib/data-folder/data-folder.ts';
+import { openMainStores } from '#lib/data-folder/main-stores.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
 import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
@@ -32,8 +33,6 @@ import type { Config } from '#lib/settings/config.ts';
 import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
 import { configStatusOf } from '#lib/settings/status.ts';
-import { openObjects } from '#lib/storage/objects.ts';
-import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
 import { createTargetCommands } from '#lib/targets/commands.ts';
 import { checkConfig } from '#lib/targets/config-check.ts';
@@ -144,7 +143,9 @@ export const startEngine = async (
   sampleUrl = async (): Promise<string> => ownOrigin(LISTEN),
 ): Promise<RunningEngine> => {
   const dataFolder = openDataFolder(folder, systemClock);
-  const objects = await openObjects(folder, dataFolder.claim);
+  const { postgres } = first.config;
+  const stores = await openMainStores(folder, postgres, dataFolder.claim);
+  const { objects } = stores;
   const maintenance = setInterval(() => void objects.maintain(), MAINTAIN_MS).unref();
   const stopping = new AbortController();
   const monitor = first.config.self.name ?? hostname();
@@ -153,6 +154,7 @@ export const startEngine = async (
     folder,
     dataFolder,
     objects,
+    postgres,
     monitor,
     ownUrl: ownOrigin(LISTEN),
     config: () => current(),
@@ -256,7 +258,7 @@ export const startEngine = async (
   });
 
   const ruleSandbox = createRuleSandbox(requestMs, REQUEST_WAIT_MS);
-  const audit = openAuditLog(new SqliteAudit(folder));
+  const audit = openAuditLog(stores.audit);
   const restart = Promise.withResolvers<void>();
   setEngine({
     ...services,
@@ -274,7 +276,12 @@ export const startEngine = async (
     embeds,
     accounts,
     audit,
-    backups: createBackups(folder, () => services.admin.snapshot(false, stopping.signal), restart.resolve),
+    backups: createBackups(
+      folder,
+      () => services.admin.snapshot(false, stopping.signal),
+      restart.resolve,
+      postgres,
+    ),
     oidc: createOidc(connector.agent(), () => configManager.current().auth.oidc, systemClock.wall),
     dashboards: openDashboards(objects, systemClock.wall),
     savedViews: openSavedViews(objects),
@@ -297,6 +304,7 @@ export const startEngine = async (
       await Promise.all([sample.shutDown(), ruleSandbox.stop(), threads.stop()]);
       clearInterval(maintenance);
       await Promise.all([objects.maintain(), audit.close()]);
+      await stores.close();
       dataFolder.close();
     },
   };

@@ -12,6 +12,7 @@ import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import type { DataStatus } from '#lib/status/data-status.ts';
 import { createDiskHealth } from '#lib/storage/disk-health.ts';
+import { isPostgresFailure } from '#lib/storage/postgres/settings.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
 import type { StateLogOptions } from '#lib/storage/state-log.ts';
 import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
@@ -50,7 +51,9 @@ export const createDataStorage = (options: DataStorageOptions) => {
   };
   const store = createPeerLink<SampleStorePeer>('store', served, { deadlineMs: 30_000 });
   const events = createEventLog(() => store.remote());
-  const health = createDiskHealth(clock, (cause) => writeFailed(folder, cause, FAILING_MS));
+  const health = createDiskHealth(clock, (cause) => {
+    if (!isPostgresFailure(cause)) writeFailed(folder, cause, FAILING_MS);
+  });
   let damagedRecords = 0;
   let recordedSince: Ms | null = null;
 

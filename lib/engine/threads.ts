@@ -32,6 +32,8 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly folder: string;
   readonly dataFolder: DataFolder;
   readonly objects: Objects;
+  /** As of the start. */
+  readonly postgres: Config['postgres'];
   readonly monitor: string;
   readonly ownUrl: string;
   /** The current configuration, also for threads that are started again. */
@@ -79,7 +81,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   // A restarted thread creates new events, whose keys must differ from those of its previous run.
   const life = (): string => `${bootId}-${randomUUID().slice(0, 4)}`;
   let isSuspect = false;
-  const storeOptions = (): StoreOptions => ({ folder, isSuspect });
+  const storeOptions = (): StoreOptions => ({ folder, isSuspect, postgres: options.postgres });
   const forStore: FolderOwner = {
     claim: async () => options.dataFolder.claim(),
     // They start as they do with the process, so that nothing in their memory refers to what the repair has lost.

@@ -3,6 +3,9 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { problemText } from '#lib/config/problem.ts';
+import { OBJECTS_FILE } from '#lib/storage/contents.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import { assertKnownFormat } from '#lib/data-folder/format.ts';
 import { lockFolder } from '#lib/runtime/folder-lock.ts';
 import { readArchive } from '#lib/data-folder/backup/archive.ts';
@@ -15,7 +18,7 @@ import { stageRestore } from '#lib/data-folder/backup/stage.ts';
 import { createAgent, send } from './client.ts';
 
 /** A running instance, or the data folder of a stopped one. */
-type Place = { readonly url: string } | { readonly folder: string };
+type Place = { readonly url: string } | { readonly folder: string; readonly config?: string | undefined };
 
 /** Reverse proxies often accept no more. */
 const PART_BYTES = 1024 * 1024;
@@ -30,20 +33,39 @@ const verify = (file: string): Promise<void> =>
   });
 
 /** Locks a data folder until the command ends, and finishes a restore that was interrupted. */
-const takeOver = (folder: string): void => {
+export const takeOver = (folder: string): void => {
   process.umask(0o077);
   assertKnownFormat(folder);
   lockFolder(folder);
   finishRestore(folder);
 };
 
+/** The `storage.postgres` of a configuration file. @throws Error with its problems */
+export const postgresIn = async (file: string | undefined): Promise<PostgresSettings | null> => {
+  if (file === undefined) return null;
+  const loaded = await (await import('#lib/settings/config-manager.ts')).readConfig(file);
+  if (!loaded.ok) throw new Error(loaded.problems.map(problemText).join('\n'));
+  return loaded.config.postgres;
+};
+
+const transfer = () => import('#lib/data-folder/state-transfer.ts');
+
 const archiveOf = async (place: Place): Promise<AsyncIterable<Uint8Array> | ''> => {
   if ('url' in place)
     return (await send(place.url, '/api/backup', { ...PATIENT, method: 'POST' })).body ?? '';
   const { folder } = place;
   if (existsSync(folder)) takeOver(folder);
-  if (!existsSync(path.join(folder, 'state.db'))) throw new Error(`${folder} isn’t a data folder of Quorate`);
-  return backupOf(folder, await takeSnapshot(folder, false));
+  const postgres = await postgresIn(place.config);
+  if (!existsSync(path.join(folder, postgres === null ? 'state.db' : 'head.db')))
+    throw new Error(`${folder} isn’t a data folder of Quorate`);
+  const snapshot = (): Promise<string> => takeSnapshot(folder, false);
+  if (postgres !== null)
+    return backupOf(folder, await (await transfer()).snapshotWithState(folder, postgres, snapshot));
+  if (!existsSync(path.join(folder, OBJECTS_FILE)))
+    console.warn(
+      `quorate: ${folder} has no ${OBJECTS_FILE}; if its state is in PostgreSQL, this backup lacks it: add --config`,
+    );
+  return backupOf(folder, await snapshot());
 };
 
 /** Writes a backup to a new file, which only appears when it is complete and checked. @returns the exit code */
@@ -96,7 +118,12 @@ export const restore = async (file: string, place: Place): Promise<number> => {
     return 0;
   }
   takeOver(place.folder);
-  await stageRestore(place.folder, file);
+  const postgres = await postgresIn(place.config);
+  await stageRestore(place.folder, file, async (unpacked) => {
+    if (postgres === null) return;
+    await (await import('#lib/engine/former-files.ts')).importFormerFiles(unpacked);
+    await (await transfer()).restoreState(place.folder, unpacked, postgres, { mustBeStopped: true });
+  });
   const aside = finishRestore(place.folder);
   console.log(`${place.folder} has the backup.${aside === null ? '' : ` The replaced data is in ${aside}.`}`);
   return 0;

@@ -37,11 +37,13 @@ const SERVER_OPTIONS: Command['options'] = [
 
 const backupCommand = (name: 'backup' | 'restore', about: string): Command => ({
   usage: { FILE: about },
-  options: ['url', 'data'],
-  run: async ([file], { url, data }) => {
+  options: ['url', 'data', 'config'],
+  run: async ([file], { url, data, config }) => {
     if (file === undefined) return fail(`${name} needs a file`);
     if (data !== undefined && url !== undefined) return fail('give --data or --url, not both');
-    const place = data === undefined ? { url: url ?? DEFAULT_URL } : { folder: path.resolve(data) };
+    if (config !== undefined && data === undefined)
+      console.warn('quorate: --config has no effect without --data');
+    const place = data === undefined ? { url: url ?? DEFAULT_URL } : { folder: path.resolve(data), config };
     return (await import('./backup.ts'))[name](file, place);
   },
 });
@@ -108,6 +110,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     'restore',
     'Replace all data of a running instance, which restarts; with `--data`, of a stopped one.',
   ),
+  'copy-state': {
+    usage: { '': 'Copy the state of a stopped instance from its data folder to PostgreSQL, or back.' },
+    options: ['to', 'config', 'data'],
+    run: async (_args, options) => (await import('./copy-state.ts')).copyState(options),
+  },
   status: {
     usage: {
       '': 'Show the status of a running instance. The exit code is 3 if a cluster has lost its quorum.',

@@ -80,6 +80,11 @@ async function* checkAll(options: Options): AsyncGenerator<Section> {
     [...(await checkSettings(loaded, start)), ...checkWebConfig(env.QUORATE_WEB_CONFIG)],
   ];
   yield ['Disk', checkDisk(env.QUORATE_DATA ?? (loaded.ok ? loaded.config.storage.path : null) ?? 'data')];
+  if (loaded.ok && loaded.config.postgres !== null)
+    yield [
+      'PostgreSQL',
+      [await (await import('./doctor/postgres.ts')).checkPostgres(loaded.config.postgres)],
+    ];
   if (loaded.ok) yield* checkMonitoring(loaded);
   else
     yield [

@@ -86,6 +86,12 @@ export const OPTIONS = {
     about: `The running instance, by default \`${DEFAULT_URL}\`. If it has accounts, set \`QUORATE_TOKEN\` to an API token.`,
   },
   from: { type: 'string', value: 'URL', about: 'The Prometheus to copy from.' },
+  to: {
+    type: 'string',
+    value: 'STORE',
+    choices: ['postgres', 'folder'],
+    about: 'Where to copy the state: `postgres` or `folder`.',
+  },
   start: {
     type: 'string',
     value: 'TIME',

@@ -54,6 +54,10 @@ keys:
   storage.retention.percentage: The same as a percentage of the disk.
   storage.retention_5m: How long the last, lowest and highest sample of every five minutes is kept; by default 90d.
   storage.retention_1h: The same for every hour; by default 2y.
+  storage.postgres: Keeps the state in [PostgreSQL](../postgresql.md) instead of the data folder.
+  storage.postgres.url: Such as `postgres://USER@HOST:5432/DATABASE`. Of several hosts, the writable one is used.
+  storage.postgres.password: The password of the role.
+  storage.postgres.password_file: A file with it, which is read for each connection.
   storage.traces: Limits of traces.
   storage.traces.time: How long they are kept; by default 7d.
   storage.traces.size: Their disk space; by default 10GB.

@@ -26,8 +26,12 @@ export const folderHasState = (folder: string): boolean => {
  * @throws Error without a code if the database is empty and the folder isn't; with code `unavailable` if that is unknown
  */
 export const assertStateNotLeftBehind = async (folder: string, settings: PostgresSettings): Promise<void> => {
-  if (folderHasState(folder) && !(await withPostgres(settings, {}, ({ db }) => hasState(db))))
+  if (!folderHasState(folder)) return;
+  if (!(await withPostgres(settings, {}, ({ db }) => hasState(db))))
     throw new Error(
       `${nameOf(settings)} is empty, but ${folder} has history and settings; copy them with \`quorate copy-state --to postgres\`, or start with another data folder`,
     );
+  console.warn(
+    `quorate: the history and settings in ${folder} aren’t used, but those in ${nameOf(settings)}`,
+  );
 };

@@ -71,6 +71,14 @@ const discoveredClusters = (clusters: Config['clusters']) =>
     discovery === undefined ? [] : { name, unrelabelled: [], ...discovery },
   );
 
+/** The settings that only a start reads. */
+const databaseOf = ({ postgres }: Config): string =>
+  JSON.stringify({
+    ...postgres,
+    password: postgres?.passwordFile ?? postgres?.password,
+    unblockedAddresses: null,
+  });
+
 const OVERLAP_MS: Ms = 1000;
 
 export const createConfigManager = async ({
@@ -124,6 +132,10 @@ export const createConfigManager = async ({
   };
   await discover(loaded.config);
 
+  const restartWarnings = (): string[] =>
+    databaseOf(loaded.config) === databaseOf(first.config)
+      ? []
+      : ['storage.postgres has changed; restart Quorate to apply it'];
   const refuse = (text: string): void => {
     if (rejected?.text === text) return;
     rejected = { text, error: message('config.rejected', { error: text }), at: now() };
@@ -149,6 +161,7 @@ export const createConfigManager = async ({
     console.info('configuration reloaded');
     for (const warning of read.warnings) console.warn(problemText(warning));
     loaded = read;
+    for (const warning of restartWarnings()) console.warn(warning);
     rejected = null;
     loadedAt = now();
     await discover(loaded.config);
@@ -207,7 +220,7 @@ export const createConfigManager = async ({
       error: rejected?.error ?? null,
       rejectedAt: rejected?.at ?? null,
       file,
-      warnings: [...loaded.warnings.map(problemText), ...discovered().errors],
+      warnings: [...loaded.warnings.map(problemText), ...restartWarnings(), ...discovered().errors],
     }),
     text: () => maskedText(loaded.text),
     reload,

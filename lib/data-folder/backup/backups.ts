@@ -9,6 +9,8 @@ import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 
 import { SCRATCH } from './replace.ts';
 
+const transfer = () => import('../state-transfer.ts');
+
 /** Backup and restore of the data folder while it is in use. */
 export interface Backups {
   /** An archive of everything that was stored before the call. @param signal aborted if nobody reads it any more */
@@ -57,9 +59,10 @@ export const createBackups = (
   };
   return {
     create: async (signal) => {
-      if (postgres !== null) throw refusal('conflict', 'back up PostgreSQL with pg_dump');
       const { backupOf } = await import('./send.ts');
-      return backupOf(folder, await snapshot(), signal);
+      const name =
+        postgres === null ? snapshot() : (await transfer()).snapshotWithState(folder, postgres, snapshot);
+      return backupOf(folder, await name, signal);
     },
     upload: (offset, part) =>
       step('idle', async () => {
@@ -74,7 +77,7 @@ export const createBackups = (
       step('staged', async () => {
         const { stageRestore } = await import('./stage.ts');
         await assertUploaded(bytes);
-        await stageRestore(folder, file, (unpacked) => {
+        await stageRestore(folder, file, async (unpacked) => {
           const audit = openAuditLog(new SqliteAudit(unpacked));
           audit.record({
             ...who,
@@ -85,7 +88,8 @@ export const createBackups = (
             before: null,
             after: null,
           });
-          return audit.close();
+          await audit.close();
+          if (postgres !== null) await (await transfer()).restoreState(folder, unpacked, postgres);
         });
       }),
     restart,

@@ -62,6 +62,8 @@ const PASSWORD_IN_URL = /^([^:]+:\/\/[^:/?#]*):[^/?#]+@/;
 /** Masks the password and the query values in a URL. Other texts stay as they are. */
 export const maskUrl = (text: string): string => {
   if (text.startsWith('/')) return maskQuery(text);
-  if (!URL.canParse(text) || !text.includes('://')) return text;
+  // With several hosts, it isn't a URL by the standard.
+  const isPostgres = /^\s*postgres(?:ql)?:/.test(text);
+  if (!(isPostgres || URL.canParse(text)) || !text.includes('://')) return text;
   return maskQuery(text.replace(PASSWORD_IN_URL, `$1:${SECRET}@`));
 };

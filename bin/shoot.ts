@@ -37,6 +37,7 @@ const PAGES = {
   traces: '/traces?range=1h',
   logs: '/logs?range=1h',
   'logs-patterns': '/logs?range=1h&view=patterns',
+  instances: '/settings/instances',
   senders: '/settings/senders',
   'rule-new': '/rules/new?from=ready-QuorumAtRisk',
 } as const;

@@ -26,6 +26,7 @@ const SETTINGS = [
   { href: '/settings/notifications', code: 'ui.receivers' },
   { href: '/settings/watchdogs', code: 'watchdogs.title' },
   { href: '/settings/senders', code: 'senders.title' },
+  { href: '/settings/instances', code: 'instances.title' },
   { href: '/settings/accounts', code: 'accounts.title' },
   { href: '/settings/changes', code: 'audit.title' },
 ] as const;

@@ -1,0 +1,17 @@
+import { InstancesHead } from '#components/settings/instances-head.tsx';
+
+export const metadata = { title: 'Instances' };
+
+export default function InstancesPage() {
+  return (
+    <>
+      <InstancesHead />
+
+      {/* Replicas */}
+
+      {/* Observers */}
+
+      {/* Sites */}
+    </>
+  );
+}

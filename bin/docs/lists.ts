@@ -86,6 +86,8 @@ const ACCESS: Readonly<Record<Access, string>> = {
   administer: holders('administer'),
   open: 'Everybody, without logging in',
   user: 'Everybody with an account',
+  site: 'A site, with its own token',
+  observer: 'An observer, with its own token',
   loopback: 'Those who may write, but only on Quorate’s machine',
   push: 'Senders that a push job accepts',
   embed: 'Also the sites that may [embed panels](../embeds.md)',

@@ -28,6 +28,8 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   incidents: 'audit.incident',
   users: 'audit.account',
   tokens: 'audit.token',
+  sites: 'audit.reporting-site',
+  observers: 'audit.observer',
   views: 'audit.view',
   senders: 'audit.sender',
   passkeys: 'audit.passkey',

@@ -6,6 +6,7 @@ import type { Objects } from '#lib/storage/objects.ts';
 import type { GivenToken } from './config/keys.ts';
 import { createPasskeys } from './passkeys.ts';
 import { anonymous, SCOPE_PERMISSIONS } from './principal.ts';
+import { openReporterTokens } from './reporter-tokens.ts';
 import { createSessions } from './sessions.ts';
 import { hashSecret, newSecret, Store } from './store.ts';
 import { createTokens } from './tokens.ts';
@@ -42,6 +43,7 @@ const tokenIn = (authorization: string): string => {
 export const openAccounts = (objects: Objects, now: () => Ms, settings: () => AccountSettings) => {
   const store = new Store(objects, now);
   const users = createUsers(store, now);
+  const reporters = openReporterTokens(objects, now);
   /** The sample cluster's, valid until Quorate stops. */
   const ownToken = newSecret();
 
@@ -85,6 +87,7 @@ export const openAccounts = (objects: Objects, now: () => Ms, settings: () => Ac
     sessions: createSessions(store, now),
     tokens: createTokens(store, now),
     passkeys: createPasskeys(store, now),
+    reporters,
     ownToken,
     /** Aborted when a session or token is revoked or has expired. */
     ended: (id: string): AbortSignal => store.ended(id),
@@ -93,6 +96,9 @@ export const openAccounts = (objects: Objects, now: () => Ms, settings: () => Ac
      * @returns null if it has an API token that isn't valid. An expired session makes it anonymous
      */
     authenticate: ({ session, authorization }: Credentials): Principal | null => {
+      const reporter = authorization === null ? undefined : reporters.holderOf(tokenIn(authorization));
+      if (reporter !== undefined)
+        return { ...anonymous(false), kind: 'token', name: reporter.name, reportsAs: reporter.kind };
       const { isRequired, isAnonymousReader } = settings();
       if (!isRequired) return LOCAL;
       const byToken = authorization === null ? null : tokenPrincipal(tokenIn(authorization));

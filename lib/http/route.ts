@@ -28,8 +28,9 @@ type Method = 'get' | 'post' | 'put' | 'delete';
  * - `loopback`: those who may write, but only on this machine
  * - `push`: senders that a push job accepts
  * - `embed`: also the sites that may embed panels
+ * - `site`, `observer`: the holder of a token of that kind, with or without accounts
  */
-export type Access = Permission | 'open' | 'user' | 'loopback' | 'push' | 'embed';
+export type Access = Permission | 'open' | 'user' | 'loopback' | 'push' | 'embed' | 'site' | 'observer';
 
 export type ParamsOf<Path extends string> = Path extends `${string}{${infer Name}}${infer Rest}`
   ? { readonly [Key in Name]: string } & ParamsOf<Rest>

@@ -140,20 +140,24 @@ const SENDERS = [
   'an expired token',
   'a revoked token',
   'a token to administer',
+  'a site',
+  'an observer',
 ] as const;
 type Sender = (typeof SENDERS)[number];
 
 /** The answers to `SENDERS`, in their order. 0: the request reaches the handler. */
 const ANSWERS: Readonly<Record<Access, readonly number[]>> = {
-  open: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-  push: [0, 0, 0, 0, 0, 401, 401, 401, 401, 401, 401, 401, 401], // push jobs have tokens of their own
-  embed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-  read: [401, 0, 0, 0, 0, 0, 0, 403, 403, 401, 401, 401, 0],
-  user: [401, 401, 0, 0, 0, 403, 403, 403, 403, 401, 401, 401, 403],
-  ingest: [401, 401, 403, 0, 0, 403, 0, 0, 403, 401, 401, 401, 0],
-  write: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0],
-  loopback: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0],
-  administer: [401, 401, 403, 403, 0, 403, 403, 403, 403, 401, 401, 401, 0],
+  open: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
+  push: [0, 0, 0, 0, 0, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401], // push jobs have tokens of their own
+  embed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
+  read: [401, 0, 0, 0, 0, 0, 0, 403, 403, 401, 401, 401, 0, 403, 403],
+  user: [401, 401, 0, 0, 0, 403, 403, 403, 403, 401, 401, 401, 403, 403, 403],
+  ingest: [401, 401, 403, 0, 0, 403, 0, 0, 403, 401, 401, 401, 0, 403, 403],
+  write: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0, 403, 403],
+  loopback: [401, 401, 403, 0, 0, 403, 0, 403, 403, 401, 401, 401, 0, 403, 403],
+  site: [401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 0, 403],
+  observer: [401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 403, 0],
+  administer: [401, 401, 403, 403, 0, 403, 403, 403, 403, 401, 401, 401, 0, 403, 403],
 };
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-access-'));
@@ -199,6 +203,8 @@ const HEADERS: Readonly<Record<Sender, Readonly<Record<string, string>>>> = {
   'an expired token': (await tokenFor('expired', 'write', { expiresAt: Date.now() - 1 })).headers,
   'a revoked token': revoked.headers,
   'a token to administer': (await tokenFor('administer', 'administer')).headers,
+  'a site': { authorization: `Bearer ${await accounts.reporters.create('site', 'edge', 'x')}` },
+  'an observer': { authorization: `Bearer ${await accounts.reporters.create('observer', 'edge', 'x')}` },
 };
 
 const nameOf = ({ method, path: at }: Route): string => `${method} ${at}`;

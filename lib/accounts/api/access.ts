@@ -47,6 +47,15 @@ const refusalOf = (
   // Nobody can be identified yet, and the engine may start before the whole body has arrived.
   if (servicesOrNull<AccountServices>() === null)
     return new Problem('not-ready', 'the engine is not running yet');
+  if (principal?.reportsAs !== undefined)
+    return principal.reportsAs === access
+      ? null
+      : new Problem(
+          'forbidden',
+          `this token only lets the ${principal.reportsAs} "${principal.name}" report`,
+        );
+  if (access === 'site' || access === 'observer')
+    return new Problem('unauthorized', `no ${access} has this token; Settings ▸ Instances creates one`);
   if (principal === null)
     return new Problem('unauthorized', 'this API token isn’t valid: it is unknown, revoked or has expired');
   if (access === 'user' && (principal.kind === 'user' || principal.kind === 'local')) return null;

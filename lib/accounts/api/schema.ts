@@ -158,3 +158,15 @@ export const PasskeyLoginOptionsSchema = z.object({
 export const PasskeysSchema = z.object({
   passkeys: z.array(z.object({ id: z.string(), browser: z.string(), createdAt: instant })),
 });
+
+/** A site or an observer. Its name is part of addresses, labels and commands. */
+export const ReporterDraftSchema = z.object({
+  name: z
+    .string()
+    .trim()
+    .regex(
+      /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u,
+      'use up to 63 letters, digits, dots, dashes and underscores, and start with a letter or digit',
+    ),
+});
+export const NewReporterSchema = z.object({ name: z.string(), token: z.string() });

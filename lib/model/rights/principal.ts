@@ -17,6 +17,8 @@ export interface Principal {
   readonly user: string | null;
   /** The ID of the session or the token. */
   readonly credential: string | null;
+  /** It is another instance, whose token only allows it to report under `name`. */
+  readonly reportsAs?: 'site' | 'observer';
 }
 
 export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {

@@ -75,7 +75,9 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
     keys.put(content.signingKey);
     embeds.put(...content.embeds);
   });
-  const signingKey = keys.get('key') ?? randomBytes(KEY_BYTES).toString('base64url');
+  const newKey = randomBytes(KEY_BYTES).toString('base64url');
+  /** Another replica may store one at any time. */
+  const signingKey = (): string => keys.get('key') ?? newKey;
   let usesSavedAt = 0;
   /** A full disk must not blank a panel. */
   const recordUse = (used: Embed): void => {
@@ -101,15 +103,15 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
           throw new TooManyEmbeds(`there are ${MAX_EMBEDS} snippets already; revoke those that nobody uses`);
         const id = randomUUID().slice(0, 8);
         const embed = { ...content, id, createdAt: now(), expiresAt, lastUsedAt: null };
-        keys.put(signingKey);
+        keys.put(signingKey());
         embeds.put(embed);
-        return { embed, token: tokenOf(signingKey, id, content) };
+        return { embed, token: tokenOf(signingKey(), id, content) };
       },
     ),
     /** Whether a token was created for exactly this content, and has neither expired nor been revoked. */
     verify: (token: string, content: EmbedContent): boolean => {
       const embed = embeds.all().find(({ id }) => token.startsWith(`${id}.`));
-      if (embed === undefined || !isEqual(token, tokenOf(signingKey, embed.id, content))) return false;
+      if (embed === undefined || !isEqual(token, tokenOf(signingKey(), embed.id, content))) return false;
       if (embed.expiresAt !== null && embed.expiresAt <= now()) return false;
       recordUse(embed);
       return true;

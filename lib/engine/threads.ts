@@ -96,7 +96,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     troubles: () => options.dataFolder.troubles.list(),
     flushKeys: () => objects.flush(),
   };
-  const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
+  const keys = { links: openLinkKey(objects)(), push: openPushKeyPair(objects)() };
   const aliases = openAliases(objects);
   const forTelemetry: MainForTelemetry = { ...options.senderCheck, assignAlias: aliases.assign };
   const dataOptions = (): DataOptions => ({

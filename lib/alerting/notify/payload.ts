@@ -121,3 +121,15 @@ export const webhookPayload = (
     truncatedAlerts: sorted.length - alerts.length,
   };
 };
+
+/** The message of a replica that can't rule out that it is sent twice. */
+export const mayRepeat = (message: WebhookPayload): WebhookPayload => {
+  const note = {
+    may_repeat: 'This message may repeat: Quorate can’t reach its database, or has changed its leader.',
+  };
+  return {
+    ...message,
+    alerts: message.alerts.map((alert) => ({ ...alert, annotations: { ...alert.annotations, ...note } })),
+    commonAnnotations: { ...message.commonAnnotations, ...note },
+  };
+};

@@ -18,6 +18,7 @@ const SHARED = {
   __subject: [
     '{{ $others := .CommonLabels.Remove .GroupLabels.Names }}',
     '[{{ toUpper .Status }}{{ with .Alerts.Firing }}:{{ len . }}{{ end }}] ',
+    '{{ if .CommonAnnotations.may_repeat }}(may repeat) {{ end }}',
     '{{ join " " .GroupLabels.Values }} ',
     '{{ if $others }}({{ join " " $others.Values }}){{ end }}',
   ].join(''),

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { mayRepeat } from '../notify/payload.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
 import { MARKDOWN } from './markup.ts';
 import { RECEIVER_TYPES, receiverTypeOf } from './registry.ts';
@@ -273,4 +274,11 @@ test('Discord: the summary stands beside its link, and a URL in it stays whole',
   assert.deepEqual(textsIn(requestOf('discord', { ...firing, alerts }), 'description'), [
     'Disk > 90% (db\\_1) http://h.example/a_b [Details](http://h.example/r)',
   ]);
+});
+
+test('every type says when a message may repeat, and only then', () => {
+  for (const { kind } of RECEIVER_TYPES) {
+    assert.match(JSON.stringify(requestOf(kind, mayRepeat(firing))), /may repeat/, kind);
+    assert.doesNotMatch(JSON.stringify(requestOf(kind, firing)), /may repeat/, kind);
+  }
 });

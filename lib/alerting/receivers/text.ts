@@ -30,7 +30,13 @@ const placeOf = (labels: Labels): (readonly [string, string])[] =>
  * `[FIRING:2] NodeDown, DiskFull (kv, kv-1)`: how many alerts fire (`2+` if the message has no room for all), their
  * names, and the cluster and node that they share.
  */
-export const titleOf = ({ status, alerts, truncatedAlerts, commonLabels }: WebhookPayload): string => {
+export const titleOf = ({
+  status,
+  alerts,
+  truncatedAlerts,
+  commonLabels,
+  commonAnnotations,
+}: WebhookPayload): string => {
   const firing = alerts.filter((alert) => alert.status === 'firing').length;
   const names = [...new Set(alerts.map(({ labels }) => labels.alertname ?? 'alert'))];
   const shown = names.slice(0, MAX_NAMES).map((name) => shorten(name, MAX_NAME));
@@ -39,7 +45,8 @@ export const titleOf = ({ status, alerts, truncatedAlerts, commonLabels }: Webho
   const place = placeOf(commonLabels)
     .map(([, value]) => value)
     .join(', ');
-  return `[${status.toUpperCase()}${count}] ${shown.join(', ')}${more}${place === '' ? '' : ` (${place})`}`;
+  const note = commonAnnotations.may_repeat === undefined ? '' : ' (may repeat)';
+  return `[${status.toUpperCase()}${count}]${note} ${shown.join(', ')}${more}${place === '' ? '' : ` (${place})`}`;
 };
 
 const labelText = (labels: Labels): string =>

@@ -14,7 +14,7 @@ import { firing, flood, resolved } from './testdata/vendor.ts';
 
 const openPushKeys = async (from: string) => {
   const objects = await openObjects(from);
-  return createPushKeys(openPushKeyPair(objects), () => objects.flush());
+  return createPushKeys(openPushKeyPair(objects)(), () => objects.flush());
 };
 
 const [folder = '', other = ''] = [0, 1].map(() => mkdtempSync(path.join(tmpdir(), 'quorate-push-')));

@@ -8,6 +8,7 @@ import type { Task } from '#lib/model/task.ts';
 import { advanceBy } from './holding.ts';
 import type { Reading } from './holding.ts';
 import { overlay, withoutName } from './labelset.ts';
+import type { SampleCheck } from './missing-samples.ts';
 import type { Alert, Rule } from './rule.ts';
 
 /** After a longer outage, pending alerts aren't restored (Prometheus's `--rules.alert.for-outage-tolerance`). */
@@ -144,6 +145,16 @@ function* readOthers(
   return read;
 }
 
+/** Keeps the alerts that the expression may only have left out because this replica lacks samples. */
+function* markUnknown(read: Map<string, Read>, open: readonly Alert[], check: SampleCheck): Task<void> {
+  for (const alert of open) {
+    const [reading = 'missing', entry = null] = read.get(alert.id) ?? [];
+    const mayEnd = reading === 'missing' && entry === null;
+    if (mayEnd && (yield* check.lacksSamples(alert))) read.set(alert.id, ['unknown', null]);
+    yield;
+  }
+}
+
 /** Advances an alert by one evaluation. */
 const stepAlert = (
   rule: Rule,
@@ -190,6 +201,7 @@ const transition = (before: Alert | null, after: Alert | null): AlertTransition[
  * @param limit maximum number of pending and firing alerts; 0: no limit. Exceeding it is an error that removes all
  * alerts
  * @param observed null: the rule has neither a resolve condition nor a policy for missing data
+ * @param check null: there are no other replicas
  */
 export function* evaluateAlerts(
   rule: Rule,
@@ -200,6 +212,7 @@ export function* evaluateAlerts(
   limit = 0,
   observed: Observed | null = null,
   enrich: Enrich = (alert) => alert,
+  check: SampleCheck | null = null,
 ): Task<AlertsEvaluated> {
   const active = new Map<string, Active>();
   const failed = (error: string): AlertsEvaluated => ({
@@ -227,6 +240,12 @@ export function* evaluateAlerts(
     state === 'resolved' || active.has(id) ? [] : [id],
   );
   const read = new Map(observed === null ? [] : yield* readOthers(rule, observed, open, at, templates));
+  if (check !== null)
+    yield* markUnknown(
+      read,
+      open.flatMap((id) => before.get(id) ?? []),
+      check,
+    );
   for (const [id, entry] of active) read.set(id, ['holds', entry]);
   for (const id of new Set([...before.keys(), ...read.keys()])) {
     const was = before.get(id) ?? null;

@@ -8,6 +8,8 @@ import { endAlerts, evaluateAlerts } from './alerting.ts';
 import type { AlertTransition, Observed, Enrich, Templates } from './alerting.ts';
 import { conditionsOf, withoutConditions } from './conditions.ts';
 import { withoutName } from './labelset.ts';
+import { SampleCheck } from './missing-samples.ts';
+import type { Inheritance } from './missing-samples.ts';
 import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
@@ -37,6 +39,8 @@ export interface GroupSurroundings {
   readonly enrich?: Enrich | undefined;
   /** When Quorate started, or continued after a long pause; absent: long ago. */
   readonly runsSince?: Ms;
+  /** Absent: there are no other replicas. */
+  readonly inheritance?: Inheritance | undefined;
 }
 
 /** The state of a rule between two evaluations. */
@@ -112,7 +116,7 @@ function* make(
   group: RuleGroup,
   before: RuleState,
   at: Ms,
-  { query, templates, enrich, runsSince = -Infinity }: GroupSurroundings,
+  { query, templates, enrich, inheritance, runsSince = -Infinity }: GroupSurroundings,
 ): Task<Made> {
   try {
     const vector = vectorOf(yield* query(rule.expr, at - group.queryOffsetMs));
@@ -133,7 +137,27 @@ function* make(
       at - runsSince < WARM_UP_MS,
     );
     const plain = { ...rule, annotations: withoutConditions(rule.annotations) };
-    const made = yield* evaluateAlerts(plain, vector, before.alerts, at, templates, limit, observed, enrich);
+    const check =
+      inheritance &&
+      new SampleCheck(
+        rule,
+        at - group.queryOffsetMs,
+        function* vectorAt(expr, when) {
+          return vectorOf(yield* query(expr, when));
+        },
+        inheritance,
+      );
+    const made = yield* evaluateAlerts(
+      plain,
+      vector,
+      before.alerts,
+      at,
+      templates,
+      limit,
+      observed,
+      enrich,
+      check,
+    );
     return {
       ...made,
       present: observed?.next,

@@ -67,9 +67,9 @@ const advance = (before: Holding | null, holds: boolean, at: Ms, rule: Holds): H
 /**
  * What an evaluation says about a series: the rule's expression returns it, it is good again, it is `between` the
  * rule's condition and its resolve condition, or it is `missing`. `empty` is for the alert of a rule that has no
- * series at all, which has no time limit.
+ * series at all, which has no time limit. It is `unknown` if this replica lacks the samples, whatever the rule's policy.
  */
-export type Reading = 'holds' | 'ended' | 'between' | 'missing' | 'empty';
+export type Reading = 'holds' | 'ended' | 'between' | 'missing' | 'empty' | 'unknown';
 
 /**
  * Advances an alert like `advance`, for a rule that may have a resolve condition and a policy for missing data.
@@ -82,6 +82,7 @@ export const advanceBy = (
   rule: Holds,
   missingData: MissingDataPolicy,
 ): Holding | null => {
+  if (reading === 'unknown') return advanceBy(before, 'missing', at, rule, 'keep');
   const by = reading === 'between' ? 'resolve-condition' : 'no-data';
   const held = before?.held?.by === by ? before.held : ({ by, since: at } as const);
   const hold = (holding: Holding): Holding => ({ ...holding, keptSince: null, held });

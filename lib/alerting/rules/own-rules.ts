@@ -23,6 +23,18 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (folder) => `The disk of Quorate’s data folder ${folder} is almost full.`,
     advice: 'Free space, or lower the retention under storage.',
   },
+  database: {
+    name: 'MonitorDatabaseUnreachable',
+    severity: 'critical',
+    summary: (database) => `Quorate can’t use ${database}.`,
+    advice: 'Alerts still go out, but may repeat. Changes are refused until the database is back.',
+  },
+  replica: {
+    name: 'MonitorReplicaMissing',
+    severity: 'warning',
+    summary: (replica) => `Quorate can’t count on its replica ${replica}.`,
+    advice: 'It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances.',
+  },
   damage: {
     name: 'MonitorDataDamaged',
     severity: 'critical',

@@ -26,6 +26,7 @@ import type { StateChange, StateReader } from '#lib/storage/state/state-store.ts
 
 import type { AlertsConfig } from '../config/config.ts';
 import { RESOLVE_TIMEOUT_MS } from '../config/notify-keys.ts';
+import type { Duty } from '../duty.ts';
 import { incidentOfAlert } from '../incident-of-alert.ts';
 import { createAlertmanagers } from '../notify/service/alertmanagers.ts';
 import { createExplanations } from '../notify/service/explanations.ts';
@@ -61,6 +62,8 @@ import type { WatchdogsService } from '../watchdogs/service/watchdogs.ts';
 import { createAlertsService } from './alerts-service.ts';
 import { createExternalAlerts, isExternal } from './external-alerts.ts';
 import type { ExternalAlerts } from './external-alerts.ts';
+import { createReplicaAlerting } from './replica-alerting.ts';
+import type { ReplicaAlerting } from './replica-alerting.ts';
 import { createRepositories } from './repositories.ts';
 import type { Repositories } from './repositories.ts';
 import type { AlertsService, ReceiversService, RulesService } from './services.ts';
@@ -71,6 +74,7 @@ export interface Alerting {
   readonly alerts: AlertsService & SilencesService & AcknowledgementsService & ExplanationsService;
   readonly receivers: ReceiversService & RotationsService;
   readonly watchdogs: WatchdogsService;
+  readonly replica: ReplicaAlerting;
   /** Called when a change is stored, or in effect without being stored yet: memory follows it. */
   accepted(change: StateChange): void;
   /** Called when the store refused a change: memory returns to what is stored. */
@@ -101,6 +105,8 @@ export interface AlertingOptions {
   readonly history: () => HistoryReads;
   readonly projection: () => Projection;
   readonly appender: Appender;
+  /** Absent: there are no other replicas. */
+  readonly duty?: Duty | undefined;
   /** Whether requests from other machines could arrive since the last call. */
   readonly isListening: () => boolean;
   /** The URL of this monitor, unless the configuration sets another one. */
@@ -162,7 +168,7 @@ const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
 
 /** Where alerts come from: our own rules, and other programs. Both store their transitions in the same way. */
 const createSources = (
-  { clock, log, scheduler, appender, projection, canary, pause }: AlertingOptions,
+  { clock, log, scheduler, appender, projection, canary, duty, pause }: AlertingOptions,
   {
     config,
     ...parts
@@ -187,6 +193,7 @@ const createSources = (
     ...options,
     clock,
     scheduler,
+    duty,
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name
@@ -246,6 +253,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const repositories = createRepositories();
   const { rules, groups } = repositories;
   let config = options.config;
+  const isStandby = options.duty?.isStandby === true;
   let isRestored = false;
   let configuring: Promise<void> = Promise.resolve();
 
@@ -331,6 +339,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     }),
     receivers: whenRestored({ ...receivers.service, ...rotations.service }),
     watchdogs: whenRestored(watchdogs.service),
+    replica: whenRestored(createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs })),
     accepted: (change) => {
       repositories.adopt(change);
       silences.adopt(change);
@@ -339,9 +348,9 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     refused: (change) => notifications.refused(change),
     restore: async (reader, downMs) => {
       await Promise.all([repositories.restore(reader), silences.restore(reader)]);
-      await watchdogs.restore(reader, downMs);
+      if (!isStandby) await watchdogs.restore(reader, downMs);
       files.restore();
-      const alerts = await notifications.restore(reader);
+      const alerts = isStandby ? [] : await notifications.restore(reader);
       route();
       external.restore(alerts.filter(isExternal));
       await manager.restore(
@@ -374,8 +383,9 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       signal.addEventListener('abort', () => files.stop(), { once: true });
       const notifying = notifications.run(signal);
       await ready;
+      const leading = isStandby ? [] : [external, silences, alertmanagers, heartbeat, watchdogs];
       await Promise.all([
-        ...[manager, external, silences, alertmanagers, heartbeat, watchdogs].map((part) => part.run(signal)),
+        ...[manager, ...leading].map((part) => part.run(signal)),
         followSystems({ ...options, regroup: () => manager.regroup() }, signal),
       ]);
       await notifying;

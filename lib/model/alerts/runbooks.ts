@@ -19,6 +19,8 @@ export const RUNBOOKS = [
   'MonitorDegraded',
   'MonitorDiskFailing',
   'MonitorDiskAlmostFull',
+  'MonitorDatabaseUnreachable',
+  'MonitorReplicaMissing',
   'MonitorDataDamaged',
   'MonitorThreadCrashing',
   'MonitorLimitReached',

@@ -2,6 +2,7 @@ import type { AlertingConfig } from '#lib/alerting/config/alerting-keys.ts';
 import { alertmanagersOf } from '#lib/alerting/config/alertmanagers.ts';
 import type { Alertmanager } from '#lib/alerting/config/alertmanagers.ts';
 import type { AlertsConfig } from '#lib/alerting/config/config.ts';
+import type { Duty } from '#lib/alerting/duty.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { RuleManager } from '#lib/alerting/rules/service/rule-manager.ts';
@@ -38,6 +39,7 @@ interface Followed {
 export interface AlertmanagersOptions {
   readonly clock: Clock;
   readonly connector: Connector;
+  readonly duty?: Duty | undefined;
   readonly rules: Pick<RuleManager, 'groups' | 'stateOf'>;
   readonly config: () => Pick<AlertsConfig, 'alerting' | 'externalLabels'>;
   readonly externalUrl: () => string;
@@ -142,7 +144,7 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
   };
 
   const turn = async (entry: Followed, signal: AbortSignal): Promise<void> => {
-    if (entry.isBusy || clock.mono() < entry.retryAt) return;
+    if (entry.isBusy || clock.mono() < entry.retryAt || options.duty?.standing() === 'quiet') return;
     entry.isBusy = true;
     try {
       await update(entry, signal);

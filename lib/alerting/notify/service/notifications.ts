@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
+import type { Duty } from '#lib/alerting/duty.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
@@ -43,6 +44,7 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly log: StateLog;
   readonly sender: NotificationSender;
   readonly links: ResponseLinks;
+  readonly duty?: Duty | undefined;
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
   /** The ids of the active silences of an alert. */
   readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
@@ -198,8 +200,37 @@ export class Notifications {
     const stored = await this.#reload();
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
     for (const row of (await reader.recentOutbox(REMEMBERED_ROWS)).reverse()) this.#keep(row);
-    this.#outbox.add(await reader.outbox('waiting', WAITING_ROWS));
+    const waiting = await reader.outbox('waiting', WAITING_ROWS);
+    this.#outbox.inherit(waiting);
+    this.#outbox.add(waiting);
     return stored;
+  }
+
+  /**
+   * Continues with alerts that only another replica knew, with what it has sent and still had to send about them.
+   * @param left what that replica couldn't store
+   * @returns what has to be stored
+   */
+  adopt(alerts: readonly Alert[], left: StateChange): StateChange {
+    const ids = new Set(alerts.map(({ id }) => id));
+    const outbox = (left.outbox ?? []).filter(
+      (row) => row.state === 'waiting' && row.alerts.some((id) => ids.has(id)),
+    );
+    const keys = new Set(outbox.map(({ key }) => key));
+    const entries = (left.groups?.put ?? [])
+      .filter((entry) => !this.#memories.has(entry.id) && [...reportedIn([entry])].some((id) => ids.has(id)))
+      .map((entry) => ({ ...entry, inFlight: entry.inFlight.filter(({ key }) => keys.has(key)) }));
+    for (const alert of alerts) this.#alerts.set(alert.id, alert);
+    for (const entry of entries) this.#memories.set(entry.id, entry);
+    this.#outbox.inherit(outbox);
+    this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
+    this.#dispatcher = this.#build(null);
+    return { alerts: { put: alerts, remove: [] }, groups: { put: entries, remove: [] }, outbox };
+  }
+
+  /** Resolves when no message is in flight. */
+  idle(): Promise<void> {
+    return this.#outbox.idle();
   }
 
   /** Replaces the routing. */

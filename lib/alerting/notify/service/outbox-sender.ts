@@ -1,5 +1,6 @@
 import { zstdDecompressSync } from 'node:zlib';
 
+import type { Duty } from '#lib/alerting/duty.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -10,6 +11,7 @@ import type { Attempt, OutboxRow, StateChange } from '#lib/storage/state/state-s
 
 import type { IncidentMessage } from '../incident-message.ts';
 import type { Receipt } from '../notification-log.ts';
+import { mayRepeat } from '../payload.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Receiver } from '../route.ts';
 import type { Posted } from './delivery.ts';
@@ -25,6 +27,7 @@ export interface SenderOptions {
   readonly receiverOf: (id: string) => Receiver | undefined;
   readonly links: ResponseLinks;
   readonly signal: AbortSignal;
+  readonly duty?: Duty | undefined;
   /** Asked before each attempt, because it depends on what became of the group's earlier messages. */
   readonly incidentMessageOf: (row: OutboxRow) => IncidentMessage | null;
   /** The changes that follow when a message is accepted or given up. They are stored together with it. */
@@ -130,6 +133,8 @@ export class OutboxSender {
   readonly #busy = new Map<string, Promise<void>>();
   /** Keys of the messages that are being sent or dropped. */
   readonly #onTheWay = new Set<string>();
+  /** Keys of the messages that another replica may have sent. */
+  readonly #inherited = new Set<string>();
   #dropping: Promise<void> | null = null;
   /** Whether messages were added or an integration failed since superseded ones were last dropped. */
   #hasNews = false;
@@ -148,6 +153,11 @@ export class OutboxSender {
     this.#hasNews ||= more.length > 0;
   }
 
+  /** Notes that messages are from before the start, or from another replica. */
+  inherit(rows: readonly OutboxRow[]): void {
+    if (this.#options.duty !== undefined) for (const { key } of rows) this.#inherited.add(key);
+  }
+
   /** Starts to send the messages that are due; returns immediately. */
   turn(): void {
     const now = this.#options.clock.wall();
@@ -164,6 +174,7 @@ export class OutboxSender {
     for (const row of due) {
       const lane = integrationOf(row.receiver, row.webhook);
       if (this.#busy.has(lane) || this.#options.signal.aborted) continue;
+      if (this.#options.duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER) continue;
       this.#onTheWay.add(row.key);
       const sending = this.#send(row)
         .catch(() => undefined) // rejects only during shutdown; the message stays in the outbox
@@ -242,12 +253,13 @@ export class OutboxSender {
   }
 
   async #send(row: OutboxRow): Promise<void> {
-    const { sender, receiverOf, links, signal, incidentMessageOf } = this.#options;
+    const { sender, receiverOf, links, signal, duty, incidentMessageOf } = this.#options;
     const receiver = receiverOf(row.receiver);
     const integration = receiver?.integrations[row.webhook];
     const name = receiver?.name ?? row.receiver;
     if (integration === undefined) return this.#settle(row, name, REMOVED, true);
-    const message = messageIn(row, links);
+    const isOnce = duty === undefined || (duty.standing() === 'sole' && !this.#inherited.has(row.key));
+    const message = isOnce ? messageIn(row, links) : mayRepeat(messageIn(row, links));
     const incident = incidentMessageOf(row);
     const posted = await sender.send({ ...integration, message, key: row.key, incident }, signal);
     if (row.receiver === CANARY_RECEIVER) return this.#discard(row);

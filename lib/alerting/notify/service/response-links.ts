@@ -41,8 +41,8 @@ export const createResponseLinks = (signingKey: string): ResponseLinks => {
 };
 
 /** The stored signing key, or a new one. */
-export const openLinkKey = (objects: Objects): string => {
+export const openLinkKey = (objects: Objects): (() => string) => {
   const keys = objects.collection({ name: 'link_key', schema: linkFile.shape.signingKey, idOf: () => 'key' });
   objects.importFile('response-links.json', linkFile, ({ signingKey }) => keys.put(signingKey));
-  return objects.ensure(keys, () => randomBytes(KEY_BYTES).toString('base64url'));
+  return () => objects.ensure(keys, () => randomBytes(KEY_BYTES).toString('base64url'));
 };

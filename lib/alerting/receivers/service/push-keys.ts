@@ -33,10 +33,10 @@ const newPair = (): PushKeyPair => {
 };
 
 /** The stored key pair, or a new one. */
-export const openPushKeyPair = (objects: Objects): PushKeyPair => {
+export const openPushKeyPair = (objects: Objects): (() => PushKeyPair) => {
   const pairs = objects.collection({ name: 'push_key', schema: keyPair, idOf: () => 'key' });
   objects.importFile('web-push.json', keyPair, (pair) => pairs.put(pair));
-  return objects.ensure(pairs, newPair);
+  return () => objects.ensure(pairs, newPair);
 };
 
 /**

@@ -1,3 +1,4 @@
+import type { Duty } from '#lib/alerting/duty.ts';
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
@@ -11,6 +12,7 @@ import { restoreAlert } from '../alerting.ts';
 import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
 import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
 import type { QueryFunc, RuleState } from '../group.ts';
+import { createInheritance } from '../inheritance.ts';
 import type { Alert, Rule, RuleGroup } from '../rule.ts';
 import { alertSamples, endedSeries, seriesOf } from '../series.ts';
 import type { RuleSample } from '../series.ts';
@@ -32,6 +34,8 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly scheduler: Scheduler;
   readonly templates: () => Templates;
   readonly enrich?: Enrich;
+  /** Absent: there are no other replicas. */
+  readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
   readonly afterEvaluation?: (group: RuleGroup, at: Ms) => Task<void> | null;
   /** Stores the samples of a rule, and stale markers for series that ended. */
@@ -41,6 +45,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
 
 /** Prometheus's default for `--query.timeout`. */
 const QUERY_MS = 120_000;
+const QUIET_MS = 100;
 
 /** Appends the queries of a group to the log. */
 const logged = (
@@ -87,15 +92,19 @@ export class RuleManager {
   /** Group ids by rule id. */
   readonly #groupOf = new Map<string, string>();
   readonly #evaluations = new Map<string, GroupEvaluation>();
+  readonly #inheritance: ReturnType<typeof createInheritance> | undefined;
+  /** On a replica, the samples before this time may be those of a standby, or from before a freeze. */
+  #actsSince: Ms = Number.NEGATIVE_INFINITY;
   #groups: readonly RuleGroup[] = [];
 
   constructor(options: RuleManagerOptions) {
     this.#options = options;
+    this.#inheritance = options.duty && createInheritance(options.clock.wall(), () => this.#rules.values());
     this.#store = createTransitionStore(options);
     this.#schedule = createRuleSchedule(
       options.clock,
       (group, at, signal) =>
-        this.#evaluate(group, at, signal)
+        this.#evaluate(group, Math.max(at, this.#actsSince), signal)
           .catch((cause: unknown) => (signal.aborted ? undefined : this.#fail(group, at, cause)))
           .catch(() => undefined), // rejects only during shutdown
     );
@@ -108,21 +117,32 @@ export class RuleManager {
   async restore(alerts: readonly Alert[], downMs: Ms): Promise<void> {
     const active = alerts.filter((alert) => alert.state !== 'resolved');
     const { known = [], forgotten = [] } = Object.groupBy(active, (alert) => fateOf(alert, downMs));
-    const byRule = Map.groupBy(known, (alert) => alert.ruleId);
-    for (const [id, list] of byRule) {
-      const byId = new Map(list.map((alert) => [alert.id, alert]));
-      this.#states.set(id, { ...unevaluated, alerts: byId, series: seriesOf(alertSamples(byId)) });
-    }
+    this.adopt(known);
     await this.#store(
       forgotten.map((alert) => ({ alert, from: alert.state, to: 'inactive' })),
       () => null,
     ).catch(() => undefined); // they are gone all the same
   }
 
+  /** Continues with alerts that weren't evaluated here. */
+  adopt(alerts: readonly Alert[]): void {
+    this.#inheritance?.add(alerts);
+    for (const [id, list] of Map.groupBy(alerts, (alert) => alert.ruleId)) {
+      const state = this.stateOf(id);
+      const byId = new Map([...state.alerts, ...list.map((alert) => [alert.id, alert] as const)]);
+      this.#states.set(id, { ...state, alerts: byId, series: seriesOf(alertSamples(byId)) });
+    }
+  }
+
   /** Reloads the rules from all sources: files, the UI, and built-in rules that users enabled or disabled. */
   async regroup(): Promise<void> {
     const before = new Map(this.#rules);
     this.#groups = allGroups(this.#options.parts());
+    if (this.#options.duty?.isStandby === true)
+      this.#groups = this.#groups.map((group) => ({
+        ...group,
+        rules: group.rules.filter(({ kind }) => kind === 'record'),
+      }));
     this.#rules.clear();
     this.#groupOf.clear();
     for (const group of this.#groups)
@@ -160,9 +180,15 @@ export class RuleManager {
 
   /** Resolves when no evaluation is running. Running ones end at their next time slice. */
   async run(signal: AbortSignal): Promise<void> {
+    const { clock, duty, pause } = this.#options;
+    let wasQuiet = duty !== undefined;
     while (!signal.aborted) {
-      this.#schedule.turn(signal);
-      await this.#options.pause(this.#schedule.restMs(), signal);
+      const isQuiet = duty?.isStandby === false && duty.standing() === 'quiet';
+      // The clock may have been set back.
+      this.#actsSince = wasQuiet ? clock.wall() : Math.min(this.#actsSince, clock.wall());
+      wasQuiet = isQuiet;
+      if (!isQuiet) this.#schedule.turn(signal);
+      await pause(isQuiet ? QUIET_MS : this.#schedule.restMs(), signal);
     }
     await this.#schedule.idle();
   }
@@ -205,6 +231,7 @@ export class RuleManager {
         mono: () => clock.mono(),
         templates: this.#options.templates(),
         enrich: this.#options.enrich,
+        inheritance: this.#inheritance,
         runsSince: this.#schedule.runsSince(),
       }),
       () => signal.throwIfAborted(),
@@ -221,6 +248,8 @@ export class RuleManager {
       this.#states,
       made.rules,
     );
+    for (const [id, { health, alerts }] of made.rules)
+      if (ours.has(id) && health === 'ok') this.#inheritance?.evaluated(alerts.values());
     const failed = [...made.rules.values()].filter(({ health }) => health === 'err').length;
     this.#noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
     const end = Math.max(clock.wall(), at + 1); // a stale marker with the timestamp of a sample would end nothing

@@ -175,6 +175,20 @@ groups:
         annotations:
           summary: The disk of Quorate’s data folder {{ $labels.subject }} is almost full.
           description: "Free space, or lower the retention under storage. Details: {{ $labels.reason }}"
+      - alert: MonitorDatabaseUnreachable
+        expr: quorate_monitor_trouble{kind="database"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t use {{ $labels.subject }}.
+          description: "Alerts still go out, but may repeat. Changes are refused until the database is back. Details: {{ $labels.reason }}"
+      - alert: MonitorReplicaMissing
+        expr: quorate_monitor_trouble{kind="replica"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t count on its replica {{ $labels.subject }}.
+          description: "It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances. Details: {{ $labels.reason }}"
       - alert: MonitorDataDamaged
         expr: quorate_monitor_trouble{kind="damage"} == 1
         labels:

@@ -201,6 +201,15 @@ export const createWatchdogs = (options: WatchdogsOptions) => {
   return {
     service,
     follow: (): void => follow(),
+    /** Takes over later pings that another replica has received. */
+    adopt: (records: readonly PingRecord[]): void => {
+      for (const entry of entries) {
+        const other = records.find(
+          ({ id, settings }) => id === entry.id && settings === entry.record.settings,
+        );
+        if (other?.last != null && other.last.at > (entry.record.last?.at ?? 0)) update(entry, other);
+      }
+    },
     /** @param downMs how long Quorate didn't run */
     restore: async (reader: Pick<StateReader, 'pings'>, downMs: Ms): Promise<void> => {
       const stoppedAt = clock.wall() - downMs;

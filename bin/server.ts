@@ -61,6 +61,7 @@ const respondWithPage: Handler = async (request, response) => {
 };
 
 const respond = (request: IncomingMessage, response: ServerResponse): void => {
+  if (engineOrNull()?.replica?.gateway.respond(request, response) === true) return;
   if (!respondToApi(request, response)) void respondWithPage(request, response);
 };
 
@@ -73,7 +74,9 @@ const { server, isTls } = await Promise.try(() =>
   createWebServer(process.env.QUORATE_WEB_CONFIG, respond, (request) => dev || isTail(request)),
 ).catch((cause: unknown) => fail(`--web.config.file: ${messageOf(cause)}`));
 process.env.QUORATE_TLS = isTls ? '1' : '0';
-acceptWebSockets(server, isTail, respondToTail);
+acceptWebSockets(server, isTail, (...upgrade) => {
+  if (engineOrNull()?.replica?.gateway.upgrade(...upgrade) !== true) respondToTail(...upgrade);
+});
 await once(server.listen(port, hostname), 'listening').catch((cause: unknown) => fail(messageOf(cause)));
 server.on('error', (cause) => console.error(cause));
 let samplePort: Promise<string> | null = null;

@@ -18,7 +18,7 @@ export const LAYERS: readonly Layer[] = [
   ...effectful('probes'),
   ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
   ...effectful('ingest'),
-  ...pure('traces', 'logs', 'dashboards'),
+  ...pure('traces', 'logs', 'dashboards', 'replicas'),
   ...effectful('data-folder', 'status', 'embeds', 'settings', 'targets', 'engine', 'view', 'pages'),
 ];
 

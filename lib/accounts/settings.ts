@@ -59,7 +59,7 @@ export const proxyWarning = (
 };
 
 /** An address that other machines can open. */
-const reachable = (listen: string): string => {
+export const reachable = (listen: string): string => {
   const { hostname, port } = new URL(`http://${listen}`);
   if (hostname !== '0.0.0.0' && hostname !== '[::]') return ownOrigin(listen);
   const found = Object.values(networkInterfaces())

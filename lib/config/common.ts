@@ -10,5 +10,6 @@ export interface CommonConfig {
   readonly self: {
     readonly externalUrl: string | null;
     readonly name: string | null;
+    readonly replicaUrl?: string;
   };
 }

@@ -8,12 +8,14 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 
-import { pause } from '#lib/runtime/clock.ts';
+import type { Term } from '#lib/replicas/service/term.ts';
+import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { createAlerting } from '#lib/alerting/service/alerting.ts';
+import type { Alerting } from '#lib/alerting/service/alerting.ts';
 import { createCanary } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { createCanaryMetrics } from '#lib/alerting/self/service/canary-metrics.ts';
@@ -47,7 +49,7 @@ import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
 import { createDataMetrics } from '#lib/runtime/thread-metrics.ts';
 import { createDataStorage } from './data-storage.ts';
 import type { DataStorage } from './data-storage.ts';
-import type { DataServices } from './services.ts';
+import type { DataControl, DataServices } from './services.ts';
 
 export interface DataOptions {
   readonly folder: string;
@@ -57,6 +59,8 @@ export interface DataOptions {
   readonly found: readonly (readonly [string, readonly DiscoveredGroup[]])[];
   /** The URL of this monitor, for links in notifications. */
   readonly ownUrl: string;
+  /** Absent without `storage.postgres`. */
+  readonly term?: Term | undefined;
   readonly keys: { readonly links: string; readonly push: PushKeyPair };
 }
 
@@ -72,6 +76,8 @@ const MAX_SERIES = Math.floor(getHeapStatistics().heap_size_limit / 4 / 1024);
 /** The alert about the limit of series must not fail at that limit. */
 const TROUBLE_SERIES = 5000;
 const QUEUED_EVENTS = 5000;
+const IN_FLIGHT_MS = 500;
+const FOLLOW_RULES_MS = 2000;
 
 const assertLoaded = (isLoaded: boolean): void => {
   if (!isLoaded) throw Object.assign(new Error('storage is still loading'), { code: 'not-ready' });
@@ -128,6 +134,28 @@ const scrapingOf = (
   };
 };
 
+const replicaControl = (
+  { replica }: Alerting,
+  storage: DataStorage,
+  signal: AbortSignal,
+): Pick<DataControl, 'leftovers' | 'adopt'> => ({
+  adopt: replica.adopt,
+  leftovers: async () => {
+    await Promise.race([replica.idle(), pause(IN_FLIGHT_MS, signal)]);
+    return storage.leftovers();
+  },
+});
+
+/** A standby records by the rules that are edited on the leader. */
+const followRules = async (
+  { replica }: Alerting,
+  { duty, reader }: DataStorage,
+  signal: AbortSignal,
+): Promise<void> => {
+  if (duty?.isStandby === true)
+    await repeat(FOLLOW_RULES_MS, signal, () => replica.followRules(reader).catch(console.error));
+};
+
 /** Thread `data`: scrapes, samples, queries, rules, alerts and notifications. */
 export const createData = (options: DataOptions, around: Surroundings): ThreadContent => {
   const { clock, random, hasMainRun } = around;
@@ -145,10 +173,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
 
   const stopping = new AbortController();
   const storage = createDataStorage({
-    folder: options.folder,
+    ...options,
     clock,
-    boot: options.boot,
-    monitor: options.monitor,
     config: () => config,
     samples,
     accepted: (change) => alerting.accepted(change),
@@ -173,7 +199,10 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     history: () => history.remote(),
     projection: events.projection,
     appender: samples.appender(),
-    isListening: () => hasMainRun() && events.projection().monitor.isolatedSince === null,
+    duty: storage.duty,
+    // Pings may go to a leader that an interim replica doesn't reach.
+    isListening: () =>
+      options.term?.role !== 'interim' && hasMainRun() && events.projection().monitor.isolatedSince === null,
     ownUrl: options.ownUrl,
     config: options.config,
     pause,
@@ -235,6 +264,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         if (ready) sync();
         void alerting.configure(next).catch(() => undefined); // rejects only during shutdown
       },
+      ...replicaControl(alerting, storage, stopping.signal),
       metrics: () => {
         scraping.count();
         metrics.set({ series: samples.seriesCount, queries: { ...runner.status() } });
@@ -280,6 +310,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         scraping.loop.run(signal),
         remotes.run(signal),
         watch.run(signal),
+        followRules(alerting, storage, signal),
         runSelfAlerts(own, signal),
         alerting.run(watch.firstSeries(signal), signal),
         storage.keepUp(() => {

@@ -12,6 +12,7 @@ import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
+import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
@@ -26,6 +27,7 @@ export interface Engine
     StatusServices,
     DataFolderServices,
     TargetServices,
+    ReplicaServices,
     DashboardServices,
     LogServices,
     TraceServices,

@@ -13,9 +13,11 @@ import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
+import type { Leftovers } from '#lib/replicas/service/term.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
 import type { DataStatus } from '#lib/status/data-status.ts';
+import type { Alias } from '#lib/traces/service/aliases.ts';
 import type { SendersService } from '#lib/traces/service/senders.ts';
 import type { StoredTraces } from '#lib/traces/service/stored-elsewhere.ts';
 import type { TraceViews } from '#lib/traces/service/trace-views.ts';
@@ -27,6 +29,9 @@ export interface DataControl {
   /** Applies a configuration, with the targets of file discovery by scrape job. */
   configure(config: Config, found: readonly (readonly [string, readonly DiscoveredGroup[]])[]): void;
   metrics(): Promise<string>;
+  /** For the end of a replica's term. Messages in flight get a moment to arrive. */
+  leftovers(): Promise<Leftovers>;
+  adopt: Alerting['replica']['adopt'];
 }
 
 export interface DataServices extends Pick<Alerting, 'rules' | 'alerts' | 'receivers' | 'watchdogs'> {
@@ -51,6 +56,8 @@ export interface HistoryServices {
 export interface TelemetryServices {
   readonly telemetry: {
     configure(config: Config): void;
+    /** Takes over those that another replica has stored. */
+    setAliases(aliases: readonly Alias[]): void;
     /** Whether the stored data was read, and the listeners for pushes were started. */
     isReady(): boolean;
   };

@@ -107,6 +107,7 @@ export const createTelemetry = (
     senders: senders.service,
     telemetry: {
       isReady: () => isReady,
+      setAliases: senders.setAliases,
       configure: (next) => {
         config = next;
         connector.configure(config.unblockedAddresses);

@@ -18,20 +18,25 @@ import type { DataFolder } from '#lib/data-folder/data-folder.ts';
 import type { SampleEraser, StoreOptions } from '#lib/data-folder/store.ts';
 import { openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
 import { openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
+import type { ReplicaThreads } from '#lib/replicas/service/replica.ts';
+import type { Term } from '#lib/replicas/service/term.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 import { openAliases } from '#lib/traces/service/aliases.ts';
 
 import type { DataOptions, MainForData } from './data.ts';
+import { restartForTerm } from './restart.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
 import type { MainForTelemetry, TelemetryOptions } from './telemetry.ts';
 import type { WatchOptions } from './watch.ts';
-import { takeWorker } from './workers.ts';
+import { prepareWorkers, takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {
   readonly folder: string;
   readonly dataFolder: DataFolder;
   readonly objects: Objects;
+  /** The replica's current term; undefined without `storage.postgres`. */
+  readonly term: () => Term | undefined;
   readonly monitor: string;
   readonly ownUrl: string;
   /** The current configuration, also for threads that are started again. */
@@ -50,6 +55,9 @@ export interface Threads {
   startWatch(): Promise<void>;
   startTelemetry(): Promise<void>;
   readonly eraser: SampleEraser;
+  readonly forReplica: Omit<ReplicaThreads, 'onChange'>;
+  /** What `watch` gets of the current configuration. */
+  watched(): WatchOptions['config'];
   /** Stops a thread for some work on its files. It starts again afterwards. */
   whileStopped<T>(thread: 'data' | 'telemetry', work: () => Promise<T>): Promise<T>;
   status(): ThreadStatus[];
@@ -96,7 +104,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     troubles: () => options.dataFolder.troubles.list(),
     flushKeys: () => objects.flush(),
   };
-  const keys = { links: openLinkKey(objects)(), push: openPushKeyPair(objects)() };
+  const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
   const aliases = openAliases(objects);
   const forTelemetry: MainForTelemetry = { ...options.senderCheck, assignAlias: aliases.assign };
   const dataOptions = (): DataOptions => ({
@@ -106,7 +114,8 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     config: config(),
     found: discovered().scrapes,
     ownUrl,
-    keys,
+    term: options.term(),
+    keys: { links: keys.links(), push: keys.push() },
   });
   const telemetryOptions = (): TelemetryOptions => ({
     folder,
@@ -114,10 +123,17 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     start: options.start,
     aliases: aliases.list(),
   });
+  const watched = (): WatchOptions['config'] => {
+    const all = withScrapedNodes(withCanaries(config()), discovered().scrapes);
+    // Heartbeats are passed on to the leader, so a standby would take their nodes for down.
+    return options.term()?.role === 'standby'
+      ? { ...all, heartbeats: all.heartbeats.filter(({ push }) => push === null) }
+      : all;
+  };
   const watchOptions = (): WatchOptions => ({
     monitor,
     boot: life(),
-    config: withScrapedNodes(withCanaries(config()), discovered().scrapes),
+    config: watched(),
     found: discovered().heartbeats,
     loopCounters,
   });
@@ -126,13 +142,32 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   let telemetry: Promise<HostedThread> | null = null;
   const vitals = followVitals(ownVitals, threads, signal);
 
+  const services = connectServices({
+    data: linkTo('data'),
+    watch: linkTo('watch'),
+    history: linkTo('history'),
+    telemetry: linkTo('telemetry'),
+  });
+
   return {
-    services: connectServices({
-      data: linkTo('data'),
-      watch: linkTo('watch'),
-      history: linkTo('history'),
-      telemetry: linkTo('telemetry'),
-    }),
+    services,
+    watched,
+    forReplica: {
+      restart: (between) => {
+        prepareWorkers();
+        return restartForTerm(
+          threads,
+          async () => services.data.leftovers(),
+          (left) => {
+            between(left);
+            services.telemetry.setAliases(aliases.list()).catch(() => undefined); // it gets them when it starts
+          },
+        );
+      },
+      prepare: prepareWorkers,
+      isLoaded: async () => threads.get('data')?.alive() === true && (await services.data.status()).ready,
+      adopt: (left) => services.data.adopt(left),
+    },
     // They start at the same time: each waits for the others where it needs them.
     startStorage: async () => {
       const started = await Promise.all([

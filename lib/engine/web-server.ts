@@ -18,6 +18,12 @@ import { expiryOf, isAllowed } from '#lib/runtime/network/server-tls.ts';
 const REFRESH_MS: Ms = 10_000;
 const HANDSHAKE_MS: Ms = 15_000;
 
+let servedTls: WebConfig['tls'] = null;
+
+/** The certificate of our own port and its key; null: it has no TLS. */
+export const ownTls = (): { readonly cert: string; readonly key: string } | null =>
+  servedTls?.context ?? null;
+
 const logLoaded = ({ tls, warnings }: WebConfig): void => {
   for (const warning of warnings) console.warn(warning);
   if (tls === null) return;
@@ -38,6 +44,7 @@ export const createWebServer = (
   mayUpgrade: (request: IncomingMessage) => boolean,
 ): { readonly server: Server; readonly isTls: boolean } => {
   let config = readWebConfig(file);
+  servedTls = config.tls;
   let rejection = '';
   /** Reading a certificate is too much work for each request. */
   let allowed = new WeakSet<Socket>();
@@ -77,6 +84,7 @@ export const createWebServer = (
       if (isDeepStrictEqual(next, config)) return;
       if (next.tls !== null) secure?.setSecureContext(next.tls.context);
       config = next;
+      servedTls = config.tls;
       allowed = new WeakSet();
       logLoaded(config);
     } catch (cause) {

@@ -19,7 +19,8 @@ const prepared = new Map<WorkerName, Worker>();
 
 /** Lets the threads that a start waits for load their code, while the main thread reads the configuration. They do nothing else yet. */
 export const prepareWorkers = (): void => {
-  for (const name of ['data', 'watch', 'store', 'history'] as const) prepared.set(name, newWorker(name));
+  for (const name of ['data', 'watch', 'store', 'history'] as const)
+    if (!prepared.has(name)) prepared.set(name, newWorker(name));
 };
 
 /** A thread that waits for its options: the prepared one at first, later a new one. */

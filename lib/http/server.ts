@@ -62,3 +62,16 @@ export const acceptWebSockets = (
 
 /** Node's response to the current request; null outside of a request. */
 export const currentResponse = (): ServerResponse | null => responses.getStore() ?? null;
+
+const fromReplicas = perProcess('http-from-replicas', new WeakSet<IncomingMessage>());
+
+/** Notes that another replica has passed a request on, so that the last entry of its `X-Forwarded-For` is true. */
+export const trustSender = (request: IncomingMessage): void => void fromReplicas.add(request);
+
+/** The other end of the current request's connection. Another replica counts as this machine, which is a trusted proxy. */
+export const currentPeer = (): string => {
+  const request = currentResponse()?.req;
+  return request !== undefined && fromReplicas.has(request)
+    ? '127.0.0.1'
+    : (request?.socket.remoteAddress ?? '');
+};

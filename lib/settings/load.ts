@@ -77,6 +77,7 @@ const assemble = (
     self: {
       externalUrl,
       name: root.self?.name ?? null,
+      ...(root.self?.replica_url === undefined ? {} : { replicaUrl: root.self.replica_url }),
       canary: root.self?.canary ?? null,
       heartbeat:
         root.self?.heartbeat === undefined

@@ -11,6 +11,7 @@ import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
+import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
@@ -40,6 +41,7 @@ export const rootKeys = z.strictObject({
     .strictObject({
       external_url: z.url().optional(),
       name: z.string().min(1).max(63).optional(),
+      replica_url: replicaUrl.optional(),
       canary: z.array(hostPort).optional(),
       /** Where to report regularly that alerting works, and how often. */
       heartbeat: z

@@ -22,12 +22,18 @@ export class Collection<T> {
   readonly #objects = new Map<string, T>();
   #list: readonly T[] | null = null;
 
-  /** Rows that don't fit the schema are left out. */
   constructor(kind: ObjectKind<T>, rows: readonly ObjectRow[], stage: (edit: StagedEdit) => void) {
     this.#kind = kind;
     this.#stage = stage;
+    this.load(rows);
+  }
+
+  /** Replaces what is in memory. Rows that don't fit the schema are left out. */
+  load(rows: readonly ObjectRow[]): void {
+    this.#objects.clear();
+    this.#list = null;
     for (const { id, value } of rows) {
-      const parsed = kind.schema.safeParse(JSON.parse(value));
+      const parsed = this.#kind.schema.safeParse(JSON.parse(value));
       if (parsed.success) this.#objects.set(id, parsed.data);
     }
   }

@@ -1,5 +1,6 @@
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 
 import { z } from 'zod';
 
@@ -21,12 +22,16 @@ const FAILURE_MS: Ms = 10_000;
 
 const keyOf = ({ kind, id }: ObjectEdit): string => `${kind} ${id}`;
 
+const byKey = (rows: readonly ObjectRow[]): Map<string, ObjectRow> =>
+  new Map(rows.map((row) => [keyOf(row), row]));
+
 /** The objects of all features: read from memory, and changed in transactions of an `ObjectStore`, one at a time. */
 export class Objects {
   readonly #folder: string;
   readonly #commit: ObjectStore['commit'];
-  /** As of the start; null: they couldn't be read. */
-  readonly #rows: readonly ObjectRow[] | null;
+  /** What is stored; null: it couldn't be read. */
+  #rows: Map<string, ObjectRow> | null;
+  readonly #collections = new Map<string, Pick<Collection<unknown>, 'load'>>();
   readonly #imported: Collection<string>;
   /** Edits that are in effect, but not stored yet. */
   readonly #unsaved = new Map<string, ObjectEdit>();
@@ -39,14 +44,14 @@ export class Objects {
 
   constructor(folder: string, rows: readonly ObjectRow[] | null, commit: ObjectStore['commit']) {
     this.#folder = folder;
-    this.#rows = rows;
+    this.#rows = rows && byKey(rows);
     this.#commit = commit;
     this.#imported = this.collection({ name: 'imported_file', schema: z.string(), idOf: (name) => name });
   }
 
   /** Opens a kind; call it once. Rows that don't fit its schema are reported, and stay in the store. */
   collection<T>(kind: ObjectKind<T>): Collection<T> {
-    const rows = this.#rows?.filter((row) => row.kind === kind.name) ?? [];
+    const rows = this.stored().filter((row) => row.kind === kind.name);
     const collection = new Collection(kind, rows, (edit) => {
       if (this.#staged === null) throw new Error(`${kind.name} was edited outside of a change`);
       this.#staged.push(edit);
@@ -57,7 +62,46 @@ export class Objects {
         path.join(this.#folder, OBJECTS_FILE),
         `Invalid rows of ${kind.name} aren’t used: ${invalid.join(', ')}.`,
       );
+    this.#collections.set(kind.name, collection);
     return collection;
+  }
+
+  stored(): ObjectRow[] {
+    return [...(this.#rows?.values() ?? [])];
+  }
+
+  /**
+   * Follows what another replica has stored. Of the edits that wait, only new objects stay, such as a login: the use of
+   * a token must not bring it back.
+   * @returns whether anything has changed
+   */
+  reload(rows: readonly ObjectRow[]): boolean {
+    const [before, next] = [this.stored(), byKey(rows)];
+    for (const key of this.#unsaved.keys())
+      if (next.has(key) || this.#rows?.has(key) === true) this.#unsaved.delete(key);
+    this.#rows = next;
+    const created = [...this.#unsaved.values()].flatMap(({ kind, id, value }) =>
+      value === null ? [] : { kind, id, value },
+    );
+    let hasChanged = false;
+    for (const [name, collection] of this.#collections) {
+      const isOwn = ({ kind }: ObjectRow): boolean => kind === name;
+      if (isDeepStrictEqual(before.filter(isOwn), rows.filter(isOwn))) continue;
+      collection.load([...rows, ...created].filter(isOwn));
+      hasChanged = true;
+    }
+    return hasChanged;
+  }
+
+  /** Stores again what a store has lost. @param rows what it has now; nobody else may have written to it */
+  rewrite(rows: readonly ObjectRow[]): void {
+    const found = byKey(rows);
+    for (const [key, row] of byKey([...rows, ...this.stored()])) {
+      const value = this.#rows?.get(key)?.value ?? null;
+      if (value === found.get(key)?.value || this.#unsaved.has(key)) continue;
+      this.#unsaved.set(key, { ...row, value });
+      this.#isDue = true;
+    }
   }
 
   /**
@@ -161,6 +205,11 @@ export class Objects {
       this.#isDue ||= wasDue;
       if (wasDue || edits.length > 0) writeFailed(path.join(this.#folder, OBJECTS_FILE), cause, FAILURE_MS);
       throw refusal('unavailable', machineFault(cause) ?? `this can’t be stored: ${messageOf(cause)}`);
+    }
+    for (const edit of [...earlier, ...edits]) {
+      const { kind, id, value } = edit;
+      if (value === null) this.#rows?.delete(keyOf(edit));
+      else this.#rows?.set(keyOf(edit), { kind, id, value });
     }
     for (const edit of earlier)
       if (this.#unsaved.get(keyOf(edit)) === edit) this.#unsaved.delete(keyOf(edit));

@@ -108,7 +108,14 @@ const outcomeUnknown = async (): Promise<never> => {
   );
 };
 
-export const createStateLog = (options: StateLogOptions): StateLog => {
+/** What a replica needs to know of the changes that aren't stored. */
+interface Backlog {
+  waiting(): StateChange[];
+  /** Whether some are in effect already. */
+  isAhead(): boolean;
+}
+
+export const createStateLog = (options: StateLogOptions): StateLog & Backlog => {
   const { clock, boot, monitor, commit, signal } = options;
   const { accepted = () => undefined, refused = async () => undefined } = options;
   const waiting: Waiting[] = [];
@@ -216,6 +223,8 @@ export const createStateLog = (options: StateLogOptions): StateLog => {
   };
 
   return {
+    waiting: () => waiting.map(({ change }) => change),
+    isAhead: () => isAhead,
     apply: (make) => {
       const mine = turn.then(async () => {
         const { change, result } = makeAt(make);

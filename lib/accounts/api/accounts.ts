@@ -6,7 +6,7 @@ import { isLoopbackListen } from '#lib/config/listen.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { currentResponse } from '#lib/http/server.ts';
+import { currentPeer } from '#lib/http/server.ts';
 import { servicesOrNull } from '#lib/http/services.ts';
 import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
 import type { Principal } from '#lib/model/rights/principal.ts';
@@ -38,7 +38,7 @@ export const accounts = (): Accounts => {
 export const clientOf = ({ headers }: Request): Client => ({
   browser: headers.get('user-agent') ?? '',
   address: clientAddress(
-    currentResponse()?.req.socket.remoteAddress ?? '',
+    currentPeer(),
     headers.get('x-forwarded-for'),
     live().accounts.settings().trustedProxies ?? [],
   ),

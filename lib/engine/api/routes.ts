@@ -39,6 +39,7 @@ import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { replicaRoutes } from '#lib/replicas/api/routes.ts';
 import { demoRoutes } from '#lib/status/demo-routes.ts';
 import { processRoutes } from '#lib/status/process-routes.ts';
 import { statusRoutes } from '#lib/status/prometheus-routes.ts';
@@ -75,6 +76,7 @@ const pageRoutes = [
   ...silenceRoutes,
   ...receiverRoutes,
   ...watchdogRoutes,
+  ...replicaRoutes,
   ...ruleRoutes,
   ...ruleSourceRoutes,
   ...objectiveRoutes,

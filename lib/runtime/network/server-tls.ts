@@ -7,7 +7,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 
 /** The TLS settings of our own port. */
 export interface ServerTls {
-  readonly context: SecureContextOptions & { readonly cert: string };
+  readonly context: SecureContextOptions & { readonly cert: string; readonly key: string };
   /** What becomes of the certificates of clients. */
   readonly clients: {
     readonly isRequested: boolean;
@@ -22,7 +22,7 @@ export interface ServerTls {
 export const isKnownCipher = (name: string): boolean => getCiphers().includes(name.toLowerCase());
 
 /** @throws Error if a server can't use the certificate with the key */
-export const assertUsable = (context: ServerTls['context'] & { readonly key: string }): void => {
+export const assertUsable = (context: ServerTls['context']): void => {
   const { cert, key } = context;
   try {
     createSecureContext(context);

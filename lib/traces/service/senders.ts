@@ -83,7 +83,7 @@ export const createSenders = (stored: Aliases, clock: Clock) => {
   /** The one that sent last is the last one. */
   const seen = new Map<string, Seen>();
   const forgotten = { spans: { total: 0, ofNodes: 0 }, lines: { total: 0, ofNodes: 0 } };
-  const aliases = new Map(stored.list());
+  let aliases = new Map(stored.list());
   let nodes: readonly NodeNames[] = [];
   let away: ReadonlySet<NodeId> = new Set();
   let lookup = createNodeLookup(nodes, aliases);
@@ -176,6 +176,10 @@ export const createSenders = (stored: Aliases, clock: Clock) => {
     return known.node;
   };
   return {
+    setAliases: (all: ReturnType<Aliases['list']>): void => {
+      aliases = new Map(all);
+      prepare();
+    },
     service,
     /** Whether a span ran on a node that is suspect or down. */
     isOnAwayNode: (span: Pick<Span, 'source' | 'zipkin'>): boolean => {

@@ -1,4 +1,5 @@
 import { InstancesHead } from '#components/settings/instances-head.tsx';
+import { Replicas } from '#components/settings/replicas.tsx';
 
 export const metadata = { title: 'Instances' };
 
@@ -7,7 +8,7 @@ export default function InstancesPage() {
     <>
       <InstancesHead />
 
-      {/* Replicas */}
+      <Replicas />
 
       {/* Observers */}
 

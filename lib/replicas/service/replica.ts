@@ -1,0 +1,257 @@
+import { createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
+import { deserialize, serialize } from 'node:v8';
+
+import { z } from 'zod';
+
+import { messageOf } from '#lib/model/message-of.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { Trouble } from '#lib/model/trouble.ts';
+import { repeat } from '#lib/runtime/clock.ts';
+import { VERSION } from '#lib/runtime/installation.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
+import { Objects } from '#lib/storage/objects.ts';
+import type { StateChange } from '#lib/storage/state/state-store.ts';
+
+import { createGateway } from '../api/gateway.ts';
+import type { ReplicaDto } from '../api/schema.ts';
+import { createPeerClient, fingerprintOf } from '../network/peer-client.ts';
+import type { OwnTls } from '../network/peer-client.ts';
+import { statementOf } from '../role.ts';
+import { openLastRead } from '../storage/last-read.ts';
+import type { LastRead, Member } from '../storage/last-read.ts';
+import type { SharedDatabase } from '../storage/shared-database.ts';
+import { createElection } from './election.ts';
+import { createPeers } from './peers.ts';
+import { processMs, standingBy } from './permit.ts';
+import type { Leftovers, Term } from './term.ts';
+import { Terms } from './terms.ts';
+
+export interface ReplicaOptions {
+  readonly folder: string;
+  readonly name: string;
+  /** Where the other replicas reach this one. */
+  readonly url: string;
+  readonly openDatabase: (id: string) => SharedDatabase;
+  readonly connector: Connector;
+  readonly ownTls: () => OwnTls | null;
+  readonly troubles: () => readonly Trouble[];
+}
+
+/** What a replica needs of the engine. */
+export interface ReplicaThreads {
+  /** Stops the threads that have state, calls `between`, and starts them again. */
+  restart(between: (left: Leftovers | null) => void): Promise<void>;
+  /** Loads the code for a restart that may come soon. */
+  prepare(): void;
+  /** Whether they have read their state. */
+  isLoaded(): Promise<boolean>;
+  adopt(left: StateChange): Promise<void>;
+  /** Called when objects or the term have changed. */
+  onChange(): void;
+}
+
+const ASK_MS: Ms = 500;
+const TERM_MS: Ms = 100;
+const FOLLOW_MS: Ms = 2000;
+const CALL_MS: Ms = 5000;
+
+const ROLE_TEXTS = {
+  leader: 'this replica is the leader',
+  interim: 'this replica reaches neither the database nor a leader, and notifies from what it last read',
+  standby: 'this replica is a standby',
+};
+
+/** One of the processes that share a database: see DESIGN.md. It runs in the main thread. */
+export class Replica {
+  readonly objects: Objects;
+  readonly gateway: ReturnType<typeof createGateway>;
+  /** What other replicas may call, by name. */
+  readonly calls = new Map<string, (body: unknown) => unknown>();
+  readonly #id = randomUUID();
+  readonly #options: ReplicaOptions;
+  readonly #database: SharedDatabase;
+  readonly #lastRead: LastRead;
+  readonly #terms = new Terms();
+  readonly #election: ReturnType<typeof createElection>;
+  readonly #peers: ReturnType<typeof createPeers>;
+  readonly #key: () => string;
+  readonly #closed = new AbortController();
+  #electing: Promise<void> = Promise.resolve();
+  #isLoaded = false;
+
+  constructor(options: ReplicaOptions) {
+    this.#options = options;
+    this.#database = options.openDatabase(this.#id);
+    this.#lastRead = openLastRead(options.folder);
+    this.#election = createElection(this.#id, this.#database, () => this.#permit());
+    this.objects = new Objects(options.folder, this.#lastRead.objects.get(), async (edits) => {
+      if (edits.length > 0) await this.#database.commitObjects(this.term.fence, edits);
+    });
+    const keys = this.objects.collection({ name: 'replica_key', schema: z.string(), idOf: () => 'key' });
+    this.#key = () => this.objects.ensure(keys, () => randomBytes(32).toString('base64url'));
+    const proofFor = (url: string): string => createHmac('sha256', this.#key()).update(url).digest('hex');
+    this.#peers = createPeers(this.#self(), createPeerClient(options.connector, options.ownTls, proofFor));
+    this.gateway = createGateway({
+      isLeading: () => this.isLeading(),
+      upstream: this.#peers.upstream,
+      isProof: (header) =>
+        /^[\da-f]{64}$/.test(header) &&
+        timingSafeEqual(Buffer.from(header), Buffer.from(proofFor(options.url))),
+      calls: this.calls,
+    });
+    this.calls.set('status', () => ({
+      ...statementOf(this.#election.state(), processMs()),
+      troubles:
+        this.term.role === 'standby'
+          ? options.troubles().filter(({ kind }) => kind !== 'database' && kind !== 'replica')
+          : [],
+    }));
+  }
+
+  get term(): Term {
+    return this.#terms.current;
+  }
+
+  /** Whether it has the leader's part, with or without the database. */
+  isLeading(): boolean {
+    return this.term.role !== 'standby' && this.#election.state().role !== 'standby';
+  }
+
+  /** Whether this replica notifies now. */
+  isActing(): boolean {
+    return standingBy(this.term.permit) !== 'quiet';
+  }
+
+  /** Finds its first role, before any thread starts. It doesn't wait for a database that is away. */
+  async start(): Promise<void> {
+    await this.#election.turn();
+    this.#electing = repeat(ASK_MS, this.#closed.signal, this.#election.turn);
+    await this.#follow().catch(() => undefined); // the election reports it
+    await this.#changeTerm(async (between) => between(null)).catch(() => undefined); // `run` tries again
+    if (this.term.role === 'standby') console.info(ROLE_TEXTS.standby);
+    this.#key();
+  }
+
+  /** Follows the election until the signal aborts. The lease is renewed until `close`. */
+  run(threads: ReplicaThreads, signal: AbortSignal): void {
+    // Only replicas can call it, and they could write the same rows to the database.
+    this.calls.set('adopt', (body) => {
+      if (!this.isActing()) throw refusal('not-ready', 'this replica doesn’t lead');
+      return threads.adopt(deserialize(Buffer.from(z.string().parse(body), 'base64')));
+    });
+    const loop = (ms: Ms, work: () => Promise<void>): void =>
+      void repeat(ms, signal, () =>
+        work().catch((cause: unknown) => console.debug(`replica: ${messageOf(cause)}`)),
+      );
+    loop(ASK_MS, async () => {
+      const askedAt = processMs();
+      const peers = await this.#peers.ask(this.#lastRead.members.get());
+      this.#election.step({ kind: 'peers', askedAt, peers });
+      if (this.isActing()) this.#peers.report(this.#election.state().hasDatabase);
+      else if (peers.every(({ isSole }) => !isSole)) threads.prepare();
+    });
+    loop(TERM_MS, async () => {
+      if (this.#terms.has(this.#election.office())) return;
+      this.#election.step({ kind: 'unloaded' });
+      await this.#changeTerm(threads.restart);
+      threads.onChange();
+    });
+    loop(ASK_MS, () => this.#checkThreads(threads));
+    loop(FOLLOW_MS, async () => {
+      if (await this.#follow()) threads.onChange();
+    });
+  }
+
+  /** Calls one of the leader's `calls`. @throws Error if there is none, or it doesn't answer */
+  async callLeader(name: string, body: unknown): Promise<unknown> {
+    const leader = this.#peers.upstream();
+    if (leader === null) throw new Error('no leader answers');
+    return leader.client.call(leader.to, name, body, CALL_MS);
+  }
+
+  /** As the leader sees them, itself first. */
+  list(): ReplicaDto[] {
+    const { name, url, version } = this.#self();
+    return [
+      {
+        name,
+        url,
+        version,
+        role: 'leader',
+        state: this.#election.state().hasDatabase ? 'ok' : 'no-database',
+      },
+      ...this.#peers
+        .list()
+        .map(({ id: _id, certificate: _certificate, ...peer }) => ({ ...peer, role: 'standby' as const })),
+    ];
+  }
+
+  /** Forgets the silent replicas of a name. @returns whether there was one */
+  async remove(name: string): Promise<boolean> {
+    const gone = this.#peers.list().filter((peer) => peer.name === name && peer.state === 'silent');
+    for (const member of gone) await this.#database.remove(member);
+    await this.#follow();
+    await this.#peers.ask(this.#lastRead.members.get());
+    return gone.length > 0;
+  }
+
+  /** Releases the lease, so that a standby takes over at once. The threads must have stopped. */
+  async close(): Promise<void> {
+    this.#closed.abort();
+    await this.#electing;
+    this.#election.step({ kind: 'denied' });
+    await this.#database.close();
+  }
+
+  #self(): Member {
+    const { name, url, ownTls } = this.#options;
+    return { id: this.#id, name, url, version: VERSION, certificate: fingerprintOf(ownTls()) };
+  }
+
+  #permit(): void {
+    this.#terms.permit(this.#election.office(), this.#election.state());
+  }
+
+  /** Reads the other replicas and the objects. @returns whether objects in use have changed */
+  async #follow(): Promise<boolean> {
+    if (!this.#election.state().hasDatabase) return false;
+    this.#lastRead.members.set(await this.#database.meet(this.#self()));
+    const { term } = this;
+    const rows = term.role === 'leader' ? this.objects.stored() : await this.#database.loadObjects();
+    this.#lastRead.objects.set(rows);
+    return term.role === 'standby' && term === this.term && this.objects.reload(rows);
+  }
+
+  async #changeTerm(restart: ReplicaThreads['restart']): Promise<void> {
+    const office = this.#election.office();
+    if (this.#terms.has(office)) return;
+    // Read under the lease, so no other replica changes them any more.
+    const rows = office.role === 'leader' ? await this.#database.loadObjects() : null;
+    await restart((left) => {
+      if (rows !== null && this.#terms.continuesIn(office)) this.objects.rewrite(rows);
+      else if (rows !== null) this.objects.reload(rows);
+      this.#terms.begin(office, left, this.#election.ledUntil());
+      this.#isLoaded = false;
+      this.#permit();
+    });
+    console.info(ROLE_TEXTS[office.role]);
+  }
+
+  /** A leader whose threads can't read the database would notify nobody. */
+  async #checkThreads(threads: ReplicaThreads): Promise<void> {
+    const { term } = this;
+    if (!this.#isLoaded || !this.#election.state().hasDatabase) {
+      const isLoaded = await threads.isLoaded();
+      if (term !== this.term) return;
+      this.#isLoaded = isLoaded;
+      if (isLoaded) this.#terms.loaded();
+      else this.#election.step({ kind: 'unloaded' });
+    }
+    await this.#terms.handOver((change) =>
+      term.role === 'standby'
+        ? this.callLeader('adopt', serialize(change).toString('base64'))
+        : threads.adopt(change),
+    );
+  }
+}

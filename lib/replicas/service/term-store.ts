@@ -1,0 +1,68 @@
+import type { Duty } from '#lib/alerting/duty.ts';
+import type { NewEvent } from '#lib/model/event.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { StateLogOptions } from '#lib/storage/state-log.ts';
+import { REFUSALS } from '#lib/storage/state/state-store.ts';
+import type { StateChange } from '#lib/storage/state/state-store.ts';
+
+import { processMs, standingBy } from './permit.ts';
+import { createTermJournal } from './term-journal.ts';
+import type { Term } from './term.ts';
+
+export interface TermStoreOptions {
+  readonly term: Term;
+  readonly commit: StateLogOptions['commit'];
+  /** Lets events take effect without being stored. */
+  readonly project: (events: readonly NewEvent[]) => void;
+  readonly isAhead: () => boolean;
+}
+
+const codeOf = (cause: unknown): unknown =>
+  cause instanceof Error && 'code' in cause ? cause.code : undefined;
+
+/** What becomes of the changes of thread `data` in a term, and whether it may notify. */
+export const createTermStore = ({ term, commit, project, isAhead }: TermStoreOptions) => {
+  const journal = createTermJournal(processMs);
+  let isFenced = false;
+  const duty: Duty = {
+    isStandby: term.role === 'standby',
+    standing: () => {
+      const standing = standingBy(term.permit);
+      if (standing !== 'sole') return standing;
+      if (isFenced) return 'quiet';
+      return isAhead() ? 'unsure' : 'sole';
+    },
+  };
+  const inMemory: StateLogOptions['commit'] = async (change, until) => {
+    if (until !== null) throw refusal('unavailable', 'the database can’t be reached');
+    project(change.events ?? []);
+    if (term.role === 'interim') journal.skipped(change);
+  };
+  const fenced: StateLogOptions['commit'] = async (change, until) => {
+    isFenced = await commit(change, until).then(
+      () => false,
+      (cause: unknown) => {
+        isFenced = codeOf(cause) === 'fenced';
+        throw cause;
+      },
+    );
+    journal.stored(change);
+  };
+  return {
+    duty,
+    commit: term.role === 'leader' ? fenced : inMemory,
+    leftovers: journal.leftovers,
+    /** Stores what earlier terms have left. @throws if the database is away */
+    replay: async (store: (change: StateChange) => Promise<unknown>): Promise<void> => {
+      for (const change of term.role === 'leader' ? term.replay : [])
+        try {
+          await store(change);
+          return;
+        } catch (cause) {
+          if (!REFUSALS.has(codeOf(cause))) throw cause;
+          console.error(`quorate: changes from before the takeover were not stored: ${messageOf(cause)}`);
+        }
+    },
+  };
+};

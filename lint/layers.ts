@@ -19,7 +19,9 @@ export const LAYERS: readonly Layer[] = [
   ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
   ...effectful('ingest'),
   ...pure('traces', 'logs', 'dashboards'),
-  ...effectful('data-folder', 'status', 'embeds', 'settings', 'targets', 'engine', 'view', 'pages'),
+  ...effectful('data-folder', 'status', 'embeds'),
+  ...pure('sites'),
+  ...effectful('settings', 'targets', 'engine', 'view', 'pages'),
 ];
 
 /** Where a feature has its routes, configuration keys, connections, loops and files. */

@@ -79,6 +79,10 @@ keys:
   listen_push.kafka.*.brokers: Addresses of brokers.
   listen_push.kafka.*.topics: Topics with spans or log lines.
   listen_push.kafka.*.group: The consumer group.
+  hub: Makes this instance a [site](../sites.md) that reports to another Quorate. It needs the site’s token in `authorization`.
+  hub.url: The address of the hub’s pages.
+  hub.headers: Headers of each request.
+  hub.remote_timeout: How long a report may take.
   forward: '[Servers](../other-stores.md) that also get the received spans and log lines.'
   forward.traces: Those for traces.
   forward.traces.*.url: Where it receives them.
@@ -236,6 +240,9 @@ series:
   quorate_rule_group_last_evaluation_timestamp_seconds: When a `rule_group` was last evaluated.
   quorate_rule_group_last_duration_seconds: How long that took.
   quorate_rule_group_last_failed_rules: How many of its rules failed.
+  quorate_site_up: 1 while its state is known.
+  quorate_site_silent: 1 once it hasn’t reported its state for 30 s, or for 10 minutes after it was added.
+  quorate_site_duplicated: 1 while several instances report with its token.
   quorate_watchdog_state: 1 for the current `state` of a `watchdog`, else 0.
   quorate_watchdog_last_ping_timestamp_seconds: When a `watchdog` got its last ping.
   quorate_ceph_health_status: Ceph’s health; 0 is OK, 1 a warning, 2 an error.

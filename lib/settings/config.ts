@@ -5,6 +5,7 @@ import type { EmbedBlocks } from '#lib/embeds/config/config.ts';
 import type { IngestBlocks } from '#lib/ingest/config/config.ts';
 import type { LogStorageConfig } from '#lib/logs/config/storage.ts';
 import type { SampleStorageConfig } from '#lib/metrics/config/storage.ts';
+import type { HubConfig } from '#lib/sites/config/keys.ts';
 import type { TraceStorageConfig } from '#lib/traces/config/storage.ts';
 
 /** The parsed configuration, with defaults and durations in milliseconds. Plain data, so it can cross threads. */
@@ -15,5 +16,6 @@ export interface Config extends AlertsConfig, NodesConfig, IngestBlocks, EmbedBl
     readonly traces: TraceStorageConfig;
     readonly logs: LogStorageConfig;
   };
+  readonly hub: HubConfig | null;
   readonly auth: AuthConfig;
 }

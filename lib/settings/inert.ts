@@ -77,6 +77,7 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   'remote_read.*': ['chunked_read_limit', ...HTTP_INERT],
   'alerting.alertmanagers.*': [...FOREIGN_SD, 'sigv4', ...HTTP_INERT],
   'heartbeats.*.pull': HTTP_INERT,
+  hub: HTTP_INERT,
   'forward.traces.*': HTTP_INERT,
   'forward.logs.*': HTTP_INERT,
   'read_from.traces.*': HTTP_INERT,

@@ -21,6 +21,7 @@ import { globalKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorage } from '#lib/metrics/config/storage.ts';
 import { basePathMismatch } from '#lib/model/base-path.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
+import { hubConfig } from '#lib/sites/config/keys.ts';
 import { traceStorage } from '#lib/traces/config/storage.ts';
 
 import { hostsOf } from './addresses.ts';
@@ -73,6 +74,7 @@ const assemble = (
       logs: logStorage(root.storage?.logs),
     },
     unblockedAddresses: root.unblocked_addresses ?? [],
+    hub: hubConfig(root.hub, reading),
     auth: authConfig(root.auth, access),
     self: {
       externalUrl,

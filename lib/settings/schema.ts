@@ -12,6 +12,7 @@ import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
+import { hubKeys } from '#lib/sites/config/keys.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
 export const rootKeys = z.strictObject({
@@ -35,6 +36,7 @@ export const rootKeys = z.strictObject({
       }),
     )
     .nullish(),
+  hub: hubKeys.nullish(),
   auth: authKeys.nullish(),
   self: z
     .strictObject({

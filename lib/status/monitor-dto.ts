@@ -59,7 +59,7 @@ const canaryDto = ({ at, deliveredAt, stuck }: CanaryStatus, now: Ms): StatusDto
 
 export const statusDto = (
   { at, isReady, monitor, data, troubles = [] }: Health,
-  engine: Pick<StatusServices, 'config' | 'threads' | 'demo' | 'monitorName' | 'version'>,
+  engine: Pick<StatusServices, 'config' | 'threads' | 'demo' | 'isHub' | 'monitorName' | 'version'>,
   lang: Lang,
 ): StatusDto => {
   const config = engine.config();
@@ -93,6 +93,7 @@ export const statusDto = (
         : Math.max(config.retention.samplesMs, ...config.retention.thinnedMs),
     demo: engine.demo.describe() !== null,
     configured: config.configured,
+    isHub: engine.isHub(),
     embed: { allowedOrigins: [...config.allowedOrigins], externalUrl: config.externalUrl },
     version: engine.version,
   };

@@ -83,6 +83,8 @@ export const StatusSchema = z.object({
   retentionMs: z.number().nullable(),
   demo: z.boolean(),
   configured: z.boolean(),
+  /** Whether sites were added that report here. */
+  isHub: z.boolean(),
   /** The settings that determine where panels can be embedded. */
   embed: z.object({ allowedOrigins: z.array(z.string()), externalUrl: z.string().nullable() }),
   version: z.string(),

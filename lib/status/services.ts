@@ -17,6 +17,7 @@ export interface StatusServices
   readonly telemetry: Remote<{ isReady(): boolean }>;
   readonly threads: () => ThreadStatus[];
   readonly metrics: () => Promise<string>;
+  readonly isHub: () => boolean;
   readonly demo: DemoControl;
   /** Blocks a thread's event loop. Only present if `QUORATE_TEST_COMMANDS=1`. */
   readonly stall?: (thread: string, ms: number) => Promise<void>;

@@ -91,6 +91,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'get /api/audit',
     'post /api/embed-sites',
     'delete /api/embed-sites/{site}',
+    'post /api/sites',
+    'post /api/sites/{name}/token',
+    'delete /api/sites/{name}',
     'post /api/backup',
     'put /api/restore/file',
     'post /api/restore',
@@ -102,6 +105,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
       `put /api/v1/admin/tsdb/${name}`,
     ]),
   ],
+  site: ['post /api/site-reports'],
   loopback: [
     'post /api/demo',
     'delete /api/demo',

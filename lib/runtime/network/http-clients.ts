@@ -10,7 +10,11 @@ import { proxyFor } from './proxy.ts';
 
 type KeepAlive = Pick<
   Client.Options,
-  'keepAliveTimeout' | 'keepAliveMaxTimeout' | 'maxResponseSize' | 'connectTimeout'
+  | 'keepAliveTimeout'
+  | 'keepAliveMaxTimeout'
+  | 'keepAliveTimeoutThreshold'
+  | 'maxResponseSize'
+  | 'connectTimeout'
 >;
 
 /** As many as Go's HTTP client follows. */

@@ -1,0 +1,99 @@
+import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
+import { readIncidents } from '#lib/incidents/api/incidents.ts';
+import { message } from '#lib/messages/message.ts';
+import { renderText } from '#lib/messages/render.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { clusterRowDto } from '#lib/status/dto.ts';
+import { whyUnhealthy } from '#lib/status/health.ts';
+import { readStatus, sortClusters } from '#lib/status/read.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { live } from '#lib/status/services.ts';
+
+import { NO_COUNTS } from '../ranking.ts';
+import { baseUrlOf, LISTED, shortened } from '../report.ts';
+import type { Item, Summary } from '../report.ts';
+
+/** A summary whose ages are still to be computed from times on this machine's clock. */
+export type OwnSummary = (ageOf: (since: Ms) => Ms) => Summary;
+
+const translated = (text: Text): Item['text'] => ({
+  en: shortened(renderText(text, 'en')),
+  zh: shortened(renderText(text, 'zh')),
+});
+
+/** Headlines have no durations, so they stay the same while nothing happens. */
+const textOf = ({ name, verdict: { level, headline, diagnosis } }: ClusterRowDto): Item['text'] => {
+  if (level !== 'healthy') return translated(headline);
+  return diagnosis === null ? { en: '' } : translated(message('headline.attention', { name }));
+};
+
+/** What this instance knows; null: its detection or alerting doesn't work. @throws if a thread doesn't respond */
+export const readOwnSummary = async (): Promise<OwnSummary | null> => {
+  const engine = live();
+  const now = alertSnapshot(engine, null);
+  const [status, state, firing, open] = await Promise.all([
+    readStatus({ lang: 'en' }),
+    now.state(),
+    now.alerts({
+      ids: null,
+      cluster: null,
+      incident: null,
+      states: ['firing'],
+      filter: '',
+      externalLabels: {},
+      limit: LISTED.alerts,
+      whole: 0,
+    }),
+    readIncidents({
+      lang: 'en',
+      at: null,
+      state: ['open'],
+      cluster: null,
+      q: null,
+      limit: Infinity,
+      cursor: null,
+    }),
+  ]);
+  if (whyUnhealthy(status, Infinity) !== null || status.monitor.isolated !== null) return null;
+  const { critical, warning, pending, suppressed } = firing.counts;
+  const counts = {
+    ...structuredClone(NO_COUNTS),
+    alerts: { critical, warning, pending, suppressed },
+    incidents: open.counts.open,
+  };
+  for (const cluster of state.clusters.values()) counts.clusters[cluster.status.level] += 1;
+  for (const node of state.nodes.values()) counts.nodes[node.status.state] += 1;
+  const clusters = sortClusters(state)
+    .slice(0, LISTED.clusters)
+    .map((cluster) => clusterRowDto(cluster, { ...state, places: [], strips: new Map() }, 'en'));
+  const incidents = open.incidents
+    .toSorted((a, b) => Number(b.severity === 'critical') - Number(a.severity === 'critical'))
+    .slice(0, LISTED.incidents);
+  return (ageOf) => ({
+    version: engine.version,
+    url: baseUrlOf(engine.externalUrl()),
+    counts,
+    clusters: clusters.map((cluster) => ({
+      id: shortened(cluster.id),
+      name: shortened(cluster.name),
+      level: cluster.verdict.level,
+      text: textOf(cluster),
+      ageMs: ageOf(Date.parse(cluster.verdict.since)),
+    })),
+    alerts: firing.alerts.map(({ status: { id, rule, severity, annotations, firedAt, since } }) => ({
+      id: shortened(id),
+      name: shortened(rule),
+      severity,
+      text: { en: shortened(annotations.summary ?? '') },
+      ageMs: ageOf(firedAt ?? since),
+    })),
+    incidents: incidents.map(({ id, severity, title, since }) => ({
+      id,
+      name: `#${id}`,
+      severity,
+      text: translated(title),
+      ageMs: ageOf(Date.parse(since)),
+    })),
+  });
+};

@@ -32,6 +32,7 @@ import type { Config } from '#lib/settings/config.ts';
 import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
 import { configStatusOf } from '#lib/settings/status.ts';
+import { openSites } from '#lib/sites/service/sites.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
@@ -158,6 +159,7 @@ export const startEngine = async (
     config: () => current(),
     discovered: () => configManager.discovered(),
     start: START,
+    sites: () => sites.review(),
     senderCheck: {
       refusalOf: (authorization) => senderRefusal(accounts.authenticate({ session: null, authorization })),
     },
@@ -204,6 +206,14 @@ export const startEngine = async (
   const accounts = openAccounts(objects, systemClock.wall, () =>
     accountSettings(configManager.current(), START),
   );
+  const sites = openSites({
+    objects,
+    tokens: accounts.reporters,
+    config: () => configManager.current().hub,
+    connector,
+    clock: systemClock,
+    isActive: () => true,
+  });
   const logLink = createAnnouncement(accounts, LISTEN);
   const announce = (externalUrl: string | null): void => atAnyLevel(() => logLink(externalUrl));
   const sample = createSampleHost({
@@ -260,6 +270,7 @@ export const startEngine = async (
   const restart = Promise.withResolvers<void>();
   setEngine({
     ...services,
+    ...sites.services,
     ruleSandbox,
     threads: threads.status,
     troubles: dataFolder.troubles,
@@ -287,6 +298,7 @@ export const startEngine = async (
   });
 
   announce(first.config.self.externalUrl);
+  void sites.run(stopping.signal);
 
   return {
     started: threads.startTelemetry(),

@@ -9,6 +9,7 @@ applyFlags();
 runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
   createData(options, {
     clock: systemClock,
+    sites: () => main().sites(),
     troubles: () => main().troubles(),
     flushKeys: () => main().flushKeys(),
     random: Math.random,

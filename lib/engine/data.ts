@@ -40,6 +40,8 @@ import type { ScrapingOptions } from '#lib/metrics/service/scraping.ts';
 import { createScrapingService } from '#lib/metrics/service/scraping-service.ts';
 import { guarded } from '#lib/runtime/services.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
+import { runSiteSeries } from '#lib/sites/service/site-series.ts';
+import type { SiteFlags } from '#lib/sites/service/site-series.ts';
 import { serveSeries } from '#lib/traces/service/span-series.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 
@@ -62,6 +64,7 @@ export interface DataOptions {
 
 /** What the main thread serves to `data`. */
 export interface MainForData {
+  sites(): readonly SiteFlags[];
   troubles(): readonly Trouble[];
   /** Rejects unless the keys are stored. */
   flushKeys(): Promise<void>;
@@ -88,6 +91,7 @@ const createStore = ({ wall }: Clock, limits: () => Config['storage']): Samples 
 interface Surroundings {
   readonly clock: Clock;
   readonly random: () => number;
+  readonly sites: () => Promise<readonly SiteFlags[]>;
   readonly troubles: () => Promise<readonly Trouble[]>;
   readonly flushKeys: MainForData['flushKeys'];
   /** Whether the event loop of the main thread has run since the last call. */
@@ -275,13 +279,18 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         appender: samples.appender(TROUBLE_SERIES),
         receivers: alerting.receivers.list,
       };
+      const sites = runSiteSeries(own, samples, signal);
       await Promise.all([
         measured,
+        sites.ended,
         scraping.loop.run(signal),
         remotes.run(signal),
         watch.run(signal),
         runSelfAlerts(own, signal),
-        alerting.run(watch.firstSeries(signal), signal),
+        alerting.run(
+          watch.firstSeries(signal).then(() => sites.first),
+          signal,
+        ),
         storage.keepUp(() => {
           void incidents.evaluate();
           return scraping.storeEvents(storage.append);

@@ -13,6 +13,7 @@ import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
+import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
@@ -23,6 +24,7 @@ import type { RemoteServices } from './services.ts';
 export interface Engine
   extends
     EmbedServices,
+    SiteServices,
     StatusServices,
     DataFolderServices,
     TargetServices,

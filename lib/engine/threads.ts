@@ -38,6 +38,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly config: () => Config;
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
+  readonly sites: MainForData['sites'];
   readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
   readonly signal: AbortSignal;
 }
@@ -93,6 +94,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     },
   };
   const forData: MainForData = {
+    sites: options.sites,
     troubles: () => options.dataFolder.troubles.list(),
     flushKeys: () => objects.flush(),
   };

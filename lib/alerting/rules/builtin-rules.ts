@@ -7,6 +7,7 @@ import { TESTS, testFileOf } from './builtin-tests.ts';
 import { CERTIFICATE_RULES } from './certificate-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
+import { SITE_RULES } from './site-rules.ts';
 
 /** The rules that every installation starts with. */
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
@@ -226,6 +227,7 @@ export const builtinRules = groupOf(
     ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
     ...OWN_RULES,
     ...CERTIFICATE_RULES,
+    ...SITE_RULES,
   ],
   5000,
 );

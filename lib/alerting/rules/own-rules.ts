@@ -36,6 +36,12 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (thread) => `Quorate’s ${thread} keeps crashing.`,
     advice: 'Failures may be reported late or not at all. Check Quorate’s output and its memory limit.',
   },
+  hub: {
+    name: 'HubUnreachable',
+    severity: 'warning',
+    summary: (hub) => `Quorate can’t report to its hub ${hub}.`,
+    advice: 'This site still detects failures and notifies, but the hub shows it as unknown.',
+  },
   limit: {
     name: 'MonitorLimitReached',
     severity: 'warning',

@@ -123,6 +123,8 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/users': { body: { name: 'y', role: 'viewer' } },
   'put /api/users/{user}': { body: { role: 'viewer' } },
   'post /api/tokens': { body: { name: 'y', scope: 'read', days: null } },
+  'post /api/sites': { body: { name: 'y' } },
+  'post /api/site-reports': { body: { instance: 'x', sequence: 1, digest: null } },
   'post /api/views': { body: { name: 'x', href: '/nodes' } },
   'post /api/dashboards': { body: { name: 'x' } },
   'put /api/dashboards/{dashboard}': { body: { name: 'x' } },
@@ -154,7 +156,7 @@ interface Sent {
 }
 
 /** Sends a valid request to a route, except for what is given. */
-const send = ({ method, path, successor, body, form }: Route, sent: Sent = {}): Promise<Response> => {
+const send = ({ method, path, successor, body, form, access }: Route, sent: Sent = {}): Promise<Response> => {
   const needed = NEEDED[`${method} ${successor ?? path}`] ?? NEEDED[path] ?? {};
   const query = sent.query ?? needed.query ?? '';
   const address = path
@@ -168,7 +170,12 @@ const send = ({ method, path, successor, body, form }: Route, sent: Sent = {}): 
   return fetch(`${origin}${address}${form === true ? '' : `?${query}`}`, {
     method: method.toUpperCase(),
     redirect: 'manual',
-    headers: { 'content-type': type, 'if-match': '"1"', ...sent.headers },
+    headers: {
+      'content-type': type,
+      'if-match': '"1"',
+      ...(access === 'site' || access === 'observer' ? { authorization: access } : {}),
+      ...sent.headers,
+    },
     ...(body !== undefined || form === true || needed.body !== undefined ? { body: text } : {}),
   });
 };

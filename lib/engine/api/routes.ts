@@ -39,6 +39,7 @@ import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { siteRoutes } from '#lib/sites/api/routes.ts';
 import { demoRoutes } from '#lib/status/demo-routes.ts';
 import { processRoutes } from '#lib/status/process-routes.ts';
 import { statusRoutes } from '#lib/status/prometheus-routes.ts';
@@ -79,6 +80,7 @@ const pageRoutes = [
   ...ruleSourceRoutes,
   ...objectiveRoutes,
   ...embedRoutes,
+  ...siteRoutes,
   ...dashboardRoutes,
   ...accountRoutes,
   ...passkeyRoutes,

@@ -423,7 +423,8 @@ export const engine: Engine = {
   audit: { record: () => undefined, read: async () => [change], close: async () => undefined },
   accounts: {
     settings: () => ({ isRequired: true, isAnonymousReader: false, tokens: [] }),
-    authenticate: () => ({
+    authenticate: ({ authorization }) => ({
+      ...(authorization === 'site' || authorization === 'observer' ? { reportsAs: authorization } : {}),
       kind: 'user',
       name: 'x',
       permissions: ['read', 'ingest', 'write', 'administer'],
@@ -434,6 +435,14 @@ export const engine: Engine = {
     }),
     ended: () => new AbortController().signal,
     ownToken: '',
+    reporters: {
+      list: () => [],
+      get: () => undefined,
+      holderOf: () => undefined,
+      create: async () => 'x',
+      replace: async () => 'x',
+      revoke: async () => undefined,
+    },
     users: {
       list: () => [user],
       external: async () => user,
@@ -462,6 +471,13 @@ export const engine: Engine = {
       logIn: async () => user,
     },
     tokens: { list: () => [token], create: async () => ({ token, secret: 'x' }), revoke: async () => undefined },
+  },
+  isHub: () => false,
+  uplink: () => null,
+  hub: {
+    list: () => [],
+    get: (name) => ({ name, state: 'new', url: null, ageMs: null, summary: null, heldMs: 0, isOverdue: false, isDuplicated: false }),
+    hear: (site) => ({ site, needsSummary: false }),
   },
   savedViews: {
     list: () => [savedView],

@@ -189,6 +189,13 @@ groups:
         annotations:
           summary: Quorate’s {{ $labels.subject }} keeps crashing.
           description: "Failures may be reported late or not at all. Check Quorate’s output and its memory limit. Details: {{ $labels.reason }}"
+      - alert: HubUnreachable
+        expr: quorate_monitor_trouble{kind="hub"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t report to its hub {{ $labels.subject }}.
+          description: "This site still detects failures and notifies, but the hub shows it as unknown. Details: {{ $labels.reason }}"
       - alert: MonitorLimitReached
         expr: quorate_monitor_trouble{kind="limit"} == 1
         labels:
@@ -211,3 +218,17 @@ groups:
         annotations:
           summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} has less than 14 days left.
           description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
+      - alert: SiteSilent
+        expr: quorate_site_silent == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The site {{ $labels.site }} doesn’t report its state.
+          description: Its Quorate is down, stalled or cut off, or has no valid token. Failures there may go unnoticed.
+      - alert: SiteDuplicated
+        expr: quorate_site_duplicated == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Several instances report as the site {{ $labels.site }}.
+          description: Its state is unknown while this lasts. Give each site a token of its own.

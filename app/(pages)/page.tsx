@@ -8,7 +8,8 @@ export const metadata = { title: 'Overview' };
 export default async function OverviewPage({ searchParams }: PageProps<'/'>) {
   const { lang } = await readPreferences();
   const first = await readFirst(lang);
-  if (first !== null && !first.status.configured) return <FirstStart systems={systemNames()} />;
+  if (first !== null && !first.status.configured && !first.status.isHub)
+    return <FirstStart systems={systemNames()} />;
   const { at } = await searchParams;
   const time = typeof at === 'string' ? at : null;
   return <Overview firstServices={{ at: time, read: await readFirstServices(time) }} />;

@@ -4,9 +4,11 @@ import { Count, StateCount } from '#components/marks/state.tsx';
 import { useAlertCounts } from '#components/shell/alert-counts.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
+import type { Level, NodeState } from '#lib/model/clusters/node.ts';
+import type { SitesDto } from '#lib/sites/api/schema.ts';
 
 export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
-const LEVELS = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'] as const;
+export const LEVELS_WORST_FIRST = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'] as const;
 const ALERTS = ['critical', 'warning', 'pending', 'suppressed'] as const;
 
 const Total = ({ id, word, children }: { id: string; word: string; children: React.ReactNode }) => (
@@ -23,24 +25,28 @@ const Line = ({ term, children }: { term: string; children: React.ReactNode }) =
 );
 
 /** How many clusters, nodes and alerts are in each state. Zeros are left out. */
-export const Totals = () => {
+export const Totals = ({ ofSites }: { ofSites?: SitesDto['counts'] | undefined }) => {
   const t = useTranslations();
   const { clusters, nodes } = useSnapshot();
   const alerts = useAlertCounts();
   const byLevel = Object.groupBy(clusters, ({ verdict }) => verdict.level);
   const byState = Object.groupBy(nodes.values(), ({ state }) => state);
+  const inLevel = (level: Level): number => (byLevel[level]?.length ?? 0) + (ofSites?.clusters[level] ?? 0);
+  const inState = (state: NodeState): number => (byState[state]?.length ?? 0) + (ofSites?.nodes[state] ?? 0);
+  const alertsOf = (word: (typeof ALERTS)[number]): number =>
+    (alerts?.[word] ?? 0) + (ofSites?.alerts[word] ?? 0);
   return (
     <dl className="grid w-84 grid-cols-[auto_1fr] gap-x-4 gap-y-1 pt-1.5 text-12 whitespace-nowrap text-ink-3 max-xl:hidden">
       <Line term={t('ui.clusters')}>
-        {LEVELS.map(
+        {LEVELS_WORST_FIRST.map(
           (level) =>
-            byLevel[level] && (
+            inLevel(level) > 0 && (
               <Total key={level} id={level} word={t(`ui.level.${level}`)}>
                 <Count
                   glyph={LEVEL_GLYPH[level]}
                   ink={LEVEL_INK[level]}
                   word={t(`ui.level.${level}`)}
-                  count={byLevel[level].length}
+                  count={inLevel(level)}
                 />
               </Total>
             ),
@@ -49,9 +55,9 @@ export const Totals = () => {
       <Line term={t('ui.nodes')}>
         {STATES_WORST_FIRST.map(
           (state) =>
-            byState[state] && (
+            inState(state) > 0 && (
               <Total key={state} id={state} word={t(`ui.state.${state}`)}>
-                <StateCount state={state} count={byState[state].length} />
+                <StateCount state={state} count={inState(state)} />
               </Total>
             ),
         )}
@@ -60,13 +66,13 @@ export const Totals = () => {
         {ALERTS.map(
           (word) =>
             alerts !== null &&
-            alerts[word] > 0 && (
+            alertsOf(word) > 0 && (
               <Total key={word} id={word} word={t(`alerts.${word}`)}>
-                <AlertCount word={word} count={alerts[word]} />
+                <AlertCount word={word} count={alertsOf(word)} />
               </Total>
             ),
         )}
-        {ALERTS.every((word) => alerts?.[word] === 0) && t('ui.no-warnings')}
+        {alerts !== null && ALERTS.every((word) => alertsOf(word) === 0) && t('ui.no-warnings')}
       </Line>
     </dl>
   );

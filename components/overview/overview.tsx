@@ -5,14 +5,10 @@ import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { Headline, Lead } from '#components/shell/headline.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { IncidentLink } from '#components/incidents/news.tsx';
-import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
-import { useTroubleText } from '#components/services/service-text.ts';
 import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -24,14 +20,14 @@ import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 import { address } from '#lib/view/api.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
-import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';
 import { ClusterTable } from './cluster-table.tsx';
 import { Totals } from './counts.tsx';
 import { EventList } from './event-list.tsx';
-import { largestFleet, sizeOf, useHeadline, worstFirst } from './headline.ts';
+import { largestFleet, sizeOf, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
+import { Verdict } from './verdict.tsx';
 
 // Most installations need only one of the two.
 const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection, {
@@ -42,42 +38,9 @@ const ClusterPicture = dynamic(
   { loading: () => <div className="skeleton h-56" /> },
 );
 
-/** The page's summary sentence. Problems with services come first if all clusters are healthy. */
-const Verdict = ({
-  clusters,
-  services,
-}: {
-  clusters: readonly ClusterRowDto[];
-  services: InfrastructureDto | undefined;
-}) => {
-  const t = useTranslations();
-  const headline = useHeadline(clusters);
-  const { at } = useSnapshot();
-  const troubleText = useTroubleText();
-  const incident = openIncidentOf(useIncidents(), worstFirst(clusters)[0]?.id);
-  if (headline === null)
-    return at === null ? (
-      <div className="skeleton h-14 grow basis-110" />
-    ) : (
-      <Headline className="min-w-0 grow basis-110">{t('ui.heading.nothing')}</Headline>
-    );
-  const { level, sentence, lede } = headline;
-  const trouble = services === undefined ? null : troubleText(services, 1);
-  const ofServices = level === 'healthy' ? (trouble?.headline ?? null) : null;
-  return (
-    <Lead
-      glyph={LEVEL_GLYPH[ofServices === null ? level : 'degraded']}
-      headline={ofServices ?? sentence}
-      className="min-w-0 grow basis-110"
-    >
-      <p className="lede col-start-2 mt-1" data-testid="lede">
-        {ofServices === null ? `${lede} ${trouble?.detail ?? ''}` : `${trouble?.detail} ${sentence} ${lede}`}{' '}
-        {services !== undefined && services.counts.unknown > 0 && t('services.some-unread', services.counts)}{' '}
-        {incident !== undefined && <IncidentLink id={incident.id} />}
-      </p>
-    </Lead>
-  );
-};
+const HubOverview = dynamic(async () => (await import('#components/sites/hub-overview.tsx')).HubOverview, {
+  loading: () => <div className="skeleton mb-6 h-56" />,
+});
 
 const Topology = ({ cluster: { id, name } }: { cluster: ClusterRowDto }) => {
   const t = useTranslations();
@@ -181,7 +144,9 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
   const fleet = isDrawn ? largestFleet(clusters) : (worst ?? null);
   const isFleetAlone = fleet?.protocol === 'none' && clusters.length === 1;
-  const configured = status?.configured ?? true;
+  const table = !isFleetAlone && clusters.length > 0 && <ClusterTable clusters={sorted} />;
+  const isHub = status?.isHub === true;
+  const configured = isHub || (status?.configured ?? true);
   // The sample cluster was stopped, or the configuration is now empty. The first start has its own page.
   useEffect(() => {
     if (!configured) router.refresh();
@@ -194,15 +159,23 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         <ReceiverNotice className="wide relative -mt-4 h-4 truncate text-12 text-ink-3" />
       )}
       <Notices status={status} />
-      <div className="mt-1.5 mb-5 flex items-start gap-x-6">
-        <Verdict clusters={clusters} services={services} />
-        {!isFleetAlone && clusters.length > 0 && <Totals />}
-        <span className="wide">
-          <EmbedButton panel="overview" />
-        </span>
-      </div>
-      {clusters.length === 0 && <Nothing />}
-      {!isFleetAlone && clusters.length > 0 && <ClusterTable clusters={sorted} />}
+      {isHub ? (
+        <HubOverview clusters={clusters} services={services}>
+          {table}
+        </HubOverview>
+      ) : (
+        <>
+          <div className="mt-1.5 mb-5 flex items-start gap-x-6">
+            <Verdict clusters={clusters} services={services} />
+            {!isFleetAlone && clusters.length > 0 && <Totals />}
+            <span className="wide">
+              <EmbedButton panel="overview" />
+            </span>
+          </div>
+          {clusters.length === 0 && <Nothing />}
+          {table}
+        </>
+      )}
       {isDrawn ? (
         <div className="mb-6 grid gap-x-8 gap-y-6 lg:grid-cols-2">
           <Topology cluster={worst} />
@@ -212,7 +185,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
           </div>
         </div>
       ) : (
-        <Timeline />
+        (!isHub || clusters.length > 0) && <Timeline />
       )}
       {isDrawn && <WorstHeadings clusters={clusters} />}
       {fleet !== null && <FleetSection key={fleet.id} cluster={fleet} isAlone={isFleetAlone} />}

@@ -1,4 +1,5 @@
 import { InstancesHead } from '#components/settings/instances-head.tsx';
+import { SiteSettings } from '#components/sites/site-settings.tsx';
 
 export const metadata = { title: 'Instances' };
 
@@ -11,7 +12,7 @@ export default function InstancesPage() {
 
       {/* Observers */}
 
-      {/* Sites */}
+      <SiteSettings />
     </>
   );
 }

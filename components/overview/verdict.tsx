@@ -1,0 +1,51 @@
+import { IncidentLink } from '#components/incidents/news.tsx';
+import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
+import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { useTroubleText } from '#components/services/service-text.ts';
+import { Headline, Lead } from '#components/shell/headline.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useTranslations } from '#components/translations.tsx';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
+
+import { useHeadline, worstFirst } from './headline.ts';
+
+/** The page's summary sentence. Problems with services come first if all clusters are healthy. */
+export const Verdict = ({
+  clusters,
+  services,
+  more,
+}: {
+  clusters: readonly ClusterRowDto[];
+  services: InfrastructureDto | undefined;
+  /** Ends the text below it. */
+  more?: string;
+}) => {
+  const t = useTranslations();
+  const headline = useHeadline(clusters);
+  const { at } = useSnapshot();
+  const troubleText = useTroubleText();
+  const incident = openIncidentOf(useIncidents(), worstFirst(clusters)[0]?.id);
+  if (headline === null)
+    return at === null ? (
+      <div className="skeleton h-14 grow basis-110" />
+    ) : (
+      <Headline className="min-w-0 grow basis-110">{t('ui.heading.nothing')}</Headline>
+    );
+  const { level, sentence, lede } = headline;
+  const trouble = services === undefined ? null : troubleText(services, 1);
+  const ofServices = level === 'healthy' ? (trouble?.headline ?? null) : null;
+  return (
+    <Lead
+      glyph={LEVEL_GLYPH[ofServices === null ? level : 'degraded']}
+      headline={ofServices ?? sentence}
+      className="min-w-0 grow basis-110"
+    >
+      <p className="lede col-start-2 mt-1" data-testid="lede">
+        {ofServices === null ? `${lede} ${trouble?.detail ?? ''}` : `${trouble?.detail} ${sentence} ${lede}`}{' '}
+        {services !== undefined && services.counts.unknown > 0 && t('services.some-unread', services.counts)}{' '}
+        {incident !== undefined && <IncidentLink id={incident.id} />} {more}
+      </p>
+    </Lead>
+  );
+};

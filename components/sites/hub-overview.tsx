@@ -1,0 +1,112 @@
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { LEVELS_WORST_FIRST, Totals } from '#components/overview/counts.tsx';
+import { useHeadline } from '#components/overview/headline.ts';
+import { Verdict } from '#components/overview/verdict.tsx';
+import { useTroubleText } from '#components/services/service-text.ts';
+import { Lead } from '#components/shell/headline.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useBetween, useTranslations } from '#components/translations.tsx';
+import type { Level } from '#lib/model/clusters/node.ts';
+import type { SitesDto } from '#lib/sites/api/schema.ts';
+
+import { sumOf, useSiteText } from './marks.tsx';
+import { SiteItems } from './site-items.tsx';
+import { SiteSection } from './site-section.tsx';
+import { SiteTable } from './site-table.tsx';
+import { useSites } from './use-sites.ts';
+
+type Own = Pick<React.ComponentProps<typeof Verdict>, 'clusters' | 'services'>;
+
+/** @param data absent: it couldn't be read */
+const useSitesHeadline = (data: SitesDto | undefined): { level: Level; sentence: string; lede: string[] } => {
+  const t = useTranslations();
+  const textOf = useSiteText();
+  if (data?.worst == null) return { level: 'unknown', sentence: t('sites.unread'), lede: [] };
+  const { worst, counts } = data;
+  const { healthy, unknown } = counts.sites;
+  const total = sumOf(counts.sites);
+  const troubled = total - healthy - unknown;
+  if (healthy < total)
+    return {
+      level: worst.level,
+      sentence: t('sites.headline', { site: worst.name, text: textOf(worst) }),
+      lede: [
+        ...(troubled > 0 && total > 1 ? [t('sites.troubled', { count: troubled, total })] : []),
+        ...(unknown > 0 ? [t('sites.unknown', { count: unknown })] : []),
+      ],
+    };
+  const { critical } = counts.alerts;
+  if (critical > 0)
+    return { level: 'degraded', sentence: t('sites.critical', { count: critical }), lede: [] };
+  if (counts.incidents > 0)
+    return { level: 'degraded', sentence: t('sites.open', { count: counts.incidents }), lede: [] };
+  return { level: 'healthy', sentence: t('sites.healthy', { count: total }), lede: [] };
+};
+
+/** The worse of the sites and of what the hub monitors itself makes the headline. The other follows it. */
+const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undefined }) => {
+  const t = useTranslations();
+  const between = useBetween();
+  const own = useHeadline(clusters);
+  const troubleText = useTroubleText();
+  const { level, sentence, lede } = useSitesHeadline(data);
+  const ofServices = services === undefined ? null : (troubleText(services, 1)?.headline ?? null);
+  const isOwnFirst =
+    level === 'healthy'
+      ? ofServices !== null ||
+        clusters.some(({ verdict }) => verdict.level !== 'healthy' || verdict.diagnosis !== null)
+      : LEVELS_WORST_FIRST.indexOf(own?.level ?? 'healthy') <= LEVELS_WORST_FIRST.indexOf(level);
+  if (own !== null && isOwnFirst)
+    return <Verdict clusters={clusters} services={services} more={[sentence, ...lede].join(between)} />;
+  const here = [own?.sentence ?? [], ofServices ?? []].flat().join(between);
+  return (
+    <Lead glyph={LEVEL_GLYPH[level]} headline={sentence} className="min-w-0 grow basis-110">
+      <p className="lede col-start-2 mt-1" data-testid="lede">
+        {[...lede, ...(here === '' ? [] : [t('sites.here', { text: here })])].join(between)}
+      </p>
+    </Lead>
+  );
+};
+
+/** The top of a hub's Overview. The children are its own clusters. */
+export const HubOverview = ({ children, ...own }: Own & { children: React.ReactNode }) => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  const list = useSites();
+  const { data, error } = list;
+  const isLoading = data === undefined && error === undefined;
+  return (
+    <>
+      <div className="mt-1.5 mb-5 flex items-start gap-x-6">
+        {isPast && <Verdict {...own} />}
+        {!isPast &&
+          (isLoading ? <div className="skeleton h-16 grow" /> : <HubVerdict data={data} {...own} />)}
+        {(isPast || data !== undefined) && <Totals ofSites={data?.counts} />}
+        {own.clusters.length > 0 && (
+          <span className="wide">
+            <EmbedButton panel="overview" />
+          </span>
+        )}
+      </div>
+      {children}
+      <SiteSection list={list}>{data !== undefined && <SiteTable sites={data.sites} />}</SiteSection>
+      {data !== undefined && (
+        <div className="grid gap-x-8 xl:grid-cols-2">
+          <SiteItems
+            title={t('sites.incidents')}
+            items={data.incidents}
+            omitted={data.counts.incidents - data.incidents.length}
+            namesSites
+          />
+          <SiteItems
+            title={t('sites.alerts')}
+            items={data.alerts}
+            omitted={data.counts.alerts.critical + data.counts.alerts.warning - data.alerts.length}
+            namesSites
+          />
+        </div>
+      )}
+    </>
+  );
+};

@@ -52,6 +52,7 @@ const ITEMS: Readonly<Record<string, readonly [body: object, fields: string]>> =
     { name: 'shop', indicator: { kind: 'targets', job: 'shop' }, targetPercent: 99, windowMs: 604_800_000 },
     'objectives name targetPercent windowMs',
   ],
+  sites: [{ name: 'oslo' }, 'sites name state'],
   views: [{ name: 'Down', href: '/nodes?state=down' }, 'views id name href'],
   senders: [{ name: 'checkout', node: 'kv-2' }, 'aliases name node'],
 };

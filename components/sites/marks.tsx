@@ -14,9 +14,12 @@ export const SiteLink = ({ url, children }: { url: string | null; children: stri
     </a>
   );
 
+/** In milliseconds. Ages aren't known more precisely. */
+export const wholeSeconds = (ms: number): number => Math.max(1, Math.round(ms / 1000)) * 1000;
+
 export const Age = ({ ms }: { ms: number | null }) => {
   const t = useTranslations();
-  return ms === null ? '–' : t('ui.age', { ageMs: Math.max(1, Math.round(ms / 1000)) * 1000 });
+  return ms === null ? '–' : t('ui.age', { ageMs: wholeSeconds(ms) });
 };
 
 /** The most important sentence about a site. */

@@ -4,9 +4,9 @@ import { LevelMark } from '#components/marks/state.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SiteItemDto } from '#lib/sites/api/schema.ts';
 
-import { Age, SiteLink } from './marks.tsx';
+import { SiteLink, wholeSeconds } from './marks.tsx';
 
-/** Clusters, alerts or incidents of sites, each with the time at which its state began. */
+/** Clusters, alerts or incidents of sites, each with the age of its state. */
 export const SiteItems = ({
   title,
   items,
@@ -21,11 +21,11 @@ export const SiteItems = ({
   const t = useTranslations();
   if (items.length === 0) return null;
   return (
-    <section className="mb-6 min-w-0">
+    <section className="@container mb-6 min-w-0">
       <SectionHead title={title} />
       <ul>
         {items.map((item, i) => (
-          <li key={i} className="flex items-start gap-x-3 border-b border-line py-1.5 max-sm:flex-wrap">
+          <li key={i} className="flex items-start gap-x-3 border-b border-line py-1.5 @max-md:flex-wrap">
             <span className="flex w-24 shrink-0">
               {'level' in item ? (
                 <LevelMark level={item.level} />
@@ -33,12 +33,12 @@ export const SiteItems = ({
                 <AlertMark alert={{ state: 'firing', severity: item.severity }} />
               )}
             </span>
-            <span className="min-w-0 wrap-anywhere max-sm:order-last max-sm:w-full">
+            <span className="min-w-0 wrap-anywhere @max-md:order-last @max-md:w-full">
               {namesSites && <b className="font-strong">{item.site} · </b>}
               <SiteLink url={item.url}>{item.name}</SiteLink> <span className="text-ink-2">{item.text}</span>
             </span>
             <span className="ml-auto whitespace-nowrap text-ink-2">
-              <Age ms={item.ageMs} />
+              {t('sites.lasting', { spanMs: wholeSeconds(item.ageMs) })}
             </span>
           </li>
         ))}

@@ -74,6 +74,9 @@ heartbeats:
   - name: beats
     pull: { path: "/alive?token=${secret('probe-token')}" }
     static_configs: [{ targets: ["${echo.address}"], labels: { node: beat } }]
+hub:
+  url: "http://${echo.address}/?key=${secret('hub-query')}"
+  authorization: { credentials: "${secret('hub-token')}" }
 watchdogs: [{ name: job, period: 1h, token: "${secret('ping-token')}" }]
 notify:
   route: { receiver: file, group_wait: 0s, group_interval: 1s }
@@ -218,6 +221,7 @@ test('no route, event, metric or log line shows a secret, now, at a past time or
   });
   const objective = { name: 'beats', indicator: { kind: 'nodes', cluster: 'beats' }, targetPercent: 99 };
   await read(z.unknown(), 'POST /api/objectives', { body: objective });
+  await read(z.unknown(), 'POST /api/sites', { body: { name: 'instance' } });
   const objects = { rule: rule.id, silence, dashboard: created.id };
   const failing = await eventually('every receiver failed, and every target', async () => {
     const { receivers } = await read(ReceiversSchema, 'GET /api/receivers');

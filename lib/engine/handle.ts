@@ -14,6 +14,7 @@ import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
+import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
@@ -24,6 +25,7 @@ import type { RemoteServices } from './services.ts';
 export interface Engine
   extends
     EmbedServices,
+    SiteServices,
     StatusServices,
     DataFolderServices,
     TargetServices,

@@ -10,6 +10,7 @@ export const TROUBLE_KINDS = [
   'replica',
   'disk-low',
   'limit',
+  'hub',
 ] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 

@@ -13,6 +13,7 @@ import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
+import { hubKeys } from '#lib/sites/config/keys.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
 export const rootKeys = z.strictObject({
@@ -36,6 +37,7 @@ export const rootKeys = z.strictObject({
       }),
     )
     .nullish(),
+  hub: hubKeys.nullish(),
   auth: authKeys.nullish(),
   self: z
     .strictObject({

@@ -1,5 +1,6 @@
 import { InstancesHead } from '#components/settings/instances-head.tsx';
 import { Replicas } from '#components/settings/replicas.tsx';
+import { SiteSettings } from '#components/sites/site-settings.tsx';
 
 export const metadata = { title: 'Instances' };
 
@@ -12,7 +13,7 @@ export default function InstancesPage() {
 
       {/* Observers */}
 
-      {/* Sites */}
+      <SiteSettings />
     </>
   );
 }

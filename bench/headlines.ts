@@ -70,7 +70,10 @@ const CASES: readonly Case[] = [
   {
     name: 'monitor-cut-from-one',
     inject: ({ a }) => [{ kind: 'partition', node: a, peer: 'monitor', direction: 'both' }],
-    says: ({ a }) => new RegExp(`reach ${a}.* other members can|reach ${a}, but its peers can`),
+    says: ({ a }) =>
+      new RegExp(
+        `reach ${a}.* other members (?:or observers )?can|reach ${a}, but its peers or observers can`,
+      ),
   },
   {
     name: 'monitor-cut-from-all',

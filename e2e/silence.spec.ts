@@ -25,7 +25,7 @@ test('a stopped member is down within max_silence; one that only the monitor can
   const from = new Date();
   await sample.fault({ kind: 'partition', node: unreachable, peer: 'monitor', direction: 'both' });
   await sample.fault({ kind: 'stop', node: stopped });
-  await expect(other.getByTestId('verdict')).toContainText('but its peers can');
+  await expect(other.getByTestId('verdict')).toContainText('but its peers or observers can');
   await expect(page.getByTestId('verdict')).toContainText('is down');
   const down = await node(stopped);
   expect(down.certainty.kind).toBe('inferred');
@@ -38,7 +38,7 @@ test('a stopped member is down within max_silence; one that only the monitor can
   });
   expect((await sample.kv()).quorum?.margin.optimistic, 'four of five are alive').toBe(1);
   await openPage(other, `${sample.url}/topology?cluster=kv&node=${unreachable}`);
-  await expect(other.getByTestId('side-panel')).toContainText('but its peers can');
+  await expect(other.getByTestId('side-panel')).toContainText('but its peers or observers can');
 
   await sample.healAll();
   await sample.healthy();

@@ -5,6 +5,7 @@ export const TROUBLE_KINDS = [
   'disk-failing',
   'thread',
   'receiver',
+  'observer',
   'damage',
   'disk-low',
   'limit',

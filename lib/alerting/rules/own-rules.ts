@@ -42,6 +42,12 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (hub) => `Quorate can’t report to its hub ${hub}.`,
     advice: 'This site still detects failures and notifies, but the hub shows it as unknown.',
   },
+  observer: {
+    name: 'ObserverSilent',
+    severity: 'critical',
+    summary: (observer) => `The observer ${observer} is silent.`,
+    advice: 'Targets that only it reaches are unknown, and failures there go unnoticed.',
+  },
   limit: {
     name: 'MonitorLimitReached',
     severity: 'warning',

@@ -80,8 +80,8 @@ const CASES: readonly (readonly [
     as('suspect'),
     as('suspect', ['withheld']),
     'node.flag warning',
-    'This monitor can’t reach kv-1, but its peers can. The problem is between this monitor and the node.',
-    '本监控无法连接 kv-1，但其他成员可以：问题出在本监控到该节点的网络。',
+    'This monitor can’t reach kv-1, but its peers or observers can. The problem is between this monitor and the node.',
+    '本监控无法连接 kv-1，但其他成员或观测点可以：问题出在本监控到该节点的网络。',
   ],
   [
     as('suspect'),

@@ -28,6 +28,7 @@ export const RUNBOOKS = [
   'SiteSilent',
   'SiteDuplicated',
   'HubUnreachable',
+  'ObserverSilent',
   'WatchdogMissed',
   'WatchdogFailed',
   'WatchdogUnconfirmed',

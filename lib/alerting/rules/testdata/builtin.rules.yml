@@ -196,6 +196,13 @@ groups:
         annotations:
           summary: Quorate can’t report to its hub {{ $labels.subject }}.
           description: "This site still detects failures and notifies, but the hub shows it as unknown. Details: {{ $labels.reason }}"
+      - alert: ObserverSilent
+        expr: quorate_monitor_trouble{kind="observer"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The observer {{ $labels.subject }} is silent.
+          description: "Targets that only it reaches are unknown, and failures there go unnoticed. Details: {{ $labels.reason }}"
       - alert: MonitorLimitReached
         expr: quorate_monitor_trouble{kind="limit"} == 1
         labels:

@@ -53,6 +53,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     options: SERVER_OPTIONS,
     run: async (_args, options) => (await import('./serve.ts')).serve(options),
   },
+  observe: {
+    usage: { '--url URL': 'Probe the targets that an instance assigns to this observer, and report to it.' },
+    options: ['url', 'token-file', 'http.config.file', 'allow-http'],
+    run: async (_args, options) => (await import('./observe.ts')).observe(options),
+  },
   doctor: {
     usage: {
       '': 'Check configuration, disk, limits, targets, clock and receivers, without notifying anybody. The exit code is 1 if a check fails.',

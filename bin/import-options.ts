@@ -60,7 +60,7 @@ const invalid = (problems: readonly ConfigProblem[]): Error =>
   new Error(problems.map(problemText).join('\n'));
 
 /** Reads the file that promtool takes for the same option. */
-const accessIn = (file: string): Access => {
+export const accessIn = (file: string): Access => {
   const parsed = parseConfig(decodeText(readFileSync(file)), file);
   if (!parsed.ok) throw invalid(parsed.problems);
   const reading = createReading(parsed, file, (report) => createAccessReader(file, report));

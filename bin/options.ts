@@ -85,6 +85,15 @@ export const OPTIONS = {
     value: 'URL',
     about: `The running instance, by default \`${DEFAULT_URL}\`. If it has accounts, set \`QUORATE_TOKEN\` to an API token.`,
   },
+  'token-file': {
+    type: 'string',
+    value: 'FILE',
+    about: 'The observer’s token, in place of `QUORATE_TOKEN`.',
+  },
+  'allow-http': {
+    type: 'boolean',
+    about: 'Report to another machine without TLS, which exposes the targets’ secrets.',
+  },
   from: { type: 'string', value: 'URL', about: 'The Prometheus to copy from.' },
   start: {
     type: 'string',
@@ -105,7 +114,7 @@ export const OPTIONS = {
   'http.config.file': {
     type: 'string',
     value: 'FILE',
-    about: 'Credentials and TLS settings for Prometheus, as for promtool.',
+    about: 'TLS settings, proxy and credentials for the other server, as for promtool.',
   },
   version: { type: 'boolean', about: 'Show the version and the commit.' },
   help: { type: 'boolean', short: 'h', about: 'Show the commands and options.' },

@@ -17,7 +17,7 @@ export const LAYERS: readonly Layer[] = [
   ...pure('events', 'metrics', 'query', 'consensus'),
   ...effectful('probes'),
   ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
-  ...effectful('ingest'),
+  ...effectful('ingest', 'observers'),
   ...pure('traces', 'logs', 'dashboards'),
   ...effectful('data-folder', 'status', 'embeds'),
   ...pure('sites'),

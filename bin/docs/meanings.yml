@@ -13,6 +13,8 @@ keys:
   clusters.*.name: Its ID in addresses and labels, 1 to 63 of `a-z0-9._-`.
   clusters.*.system: What runs there; `auto` detects it. See [Systems](../systems/README.md).
   clusters.*.scheme: With `https`, connections use TLS.
+  clusters.*.observers: The [observers](../observers.md) that probe it, too.
+  clusters.*.via: The observer that probes it instead of this instance.
   clusters.*.election_timeout: The cluster’s election timeout, if it isn’t the usual one of its system. A missing leader or a stalled commit counts after twice this time.
   clusters.*.seeds: Some members as `host:port`. Quorate finds the others and follows changes.
   clusters.*.members: All members, to set names, zones and hosts yourself.
@@ -22,6 +24,8 @@ keys:
   clusters.*.members.*.host: Its machine, for the same purpose.
   heartbeats: Jobs of plain nodes. Give each at most one of `pull` (the default), `tcp` and `push`.
   heartbeats.*.name: Its ID, like that of a cluster. No cluster may have the same.
+  heartbeats.*.observers: The [observers](../observers.md) that probe it, too.
+  heartbeats.*.via: The observer that probes it instead of this instance.
   heartbeats.*.interval: The time between probes.
   heartbeats.*.timeout: How long a probe may take; by default the interval, but at least 1s.
   heartbeats.*.pull: Probe by an [HTTP request](../heartbeats.md#http-checks).

@@ -5,6 +5,8 @@ import type { Text } from '#lib/model/text.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Hearing } from './witnesses.ts';
+
 /** Types of the monitor's live state: status from the event reducer, and current measurements. */
 
 /** Status and suspicion of a node, as read by rules, panels and replay. */
@@ -72,6 +74,8 @@ export const recordOf = ({ at, outcome, rttMs, error, accepted }: ProbeAnswer): 
 
 /** What the node page shows besides the node's status. */
 export interface NodeDetail {
+  /** All who probe it. Absent: only this monitor. */
+  readonly observers?: readonly Hearing[];
   readonly at: Ms;
   readonly phi: number | null;
   readonly suspectLimit: number;

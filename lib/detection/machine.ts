@@ -14,6 +14,7 @@ import type { SeriesReading } from './from-series/readings.ts';
 import type { Found } from './plan.ts';
 import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';
 import type { MonitorState } from './state.ts';
+import type { Testimony } from './witnesses.ts';
 
 /**
  * The interface of a monitor to the process that runs it: a pure state machine, like etcd's raft. Timestamped
@@ -44,6 +45,10 @@ export type Input =
       readonly heartbeats: readonly ArrivedHeartbeat[];
       readonly jobs: readonly string[];
     }
+  /** An observer has reported. */
+  | { readonly kind: 'witnessed'; readonly testimony: Testimony }
+  /** Observers report here from now on, as after a takeover. */
+  | { readonly kind: 'listening' }
   /** Machine readings from exporters. They replace all previous ones. */
   | { readonly kind: 'measured'; readonly machines: readonly MachineReading[] }
   /** What stored series say about clusters. */

@@ -26,7 +26,18 @@ export interface DefaultCanaries {
   readonly ownHosts: readonly string[];
 }
 
-export interface ClusterConfig {
+/** From where a cluster or job is probed. */
+export interface Vantage {
+  /** The observers that probe it besides this monitor. */
+  readonly observers?: readonly string[];
+  /** The observer that probes it instead of this monitor. */
+  readonly via?: string;
+}
+
+export const observersOf = ({ observers = [], via }: Vantage): readonly string[] =>
+  via === undefined ? observers : [via];
+
+export interface ClusterConfig extends Vantage {
   readonly name: string;
   /** An adapter's id, or `auto` to detect the system. */
   readonly system: string;
@@ -51,7 +62,7 @@ export type PullConfig =
     }
   | { readonly kind: 'tcp' };
 
-export interface HeartbeatJob {
+export interface HeartbeatJob extends Vantage {
   readonly name: string;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;

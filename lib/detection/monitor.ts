@@ -23,6 +23,7 @@ import { createPushes } from './nodes/pushes.ts';
 import { createNodeRegistry } from './nodes/node-registry.ts';
 import { createSymptoms } from './nodes/symptoms.ts';
 import { createVersions } from './versions.ts';
+import { createWitnesses } from './witnesses.ts';
 
 const EVALUATION_MS = 100;
 const FULL_EVALUATION_MS = 1000;
@@ -58,7 +59,8 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const { nodes, groups } = registry;
   const failures = createFailures(name, output, nodes);
   const isolation = createIsolation(output, health, nodes);
-  const parts = { output, failures, registry, health, isolation, derivedMetrics, versions };
+  const witnesses = createWitnesses();
+  const parts = { witnesses, output, failures, registry, health, isolation, derivedMetrics, versions };
   const nodeEvaluator = createNodeEvaluator(parts);
   const clusterEvaluator = createClusterEvaluator(parts);
   const memberReports = createMemberReports(output, registry);
@@ -75,7 +77,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     const plan = planning.next(groups);
     if (config === null || plan === null) return;
     registry.sync(fromSeries.addTo(plan), config.detection, at);
-    probes = new Map(plan.probes.map((probe) => [probe.key, probe]));
+    probes = new Map([...plan.probes, ...(plan.relayed ?? [])].map((probe) => [probe.key, probe]));
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
     isolation.follow(plan);
@@ -87,6 +89,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
 
   const tick = ({ loopCounters, wasIdle, isBehind }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
     const slept = health.tick(loopCounters, at, wasIdle, isBehind);
+    if (slept) witnesses.stalled(at.mono);
     if (planning.config() === null || slept) return; // read pending responses from the sockets first
     follow(at);
     const isFull = at.mono - fullyEvaluatedAt >= FULL_EVALUATION_MS;
@@ -95,7 +98,8 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
-    if (at.mono - evaluatedAt >= EVALUATION_MS) {
+    // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
+    if (witnesses.hasChanged(at.mono) || at.mono - evaluatedAt >= EVALUATION_MS) {
       evaluatedAt = at.mono;
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull);
@@ -130,7 +134,8 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered(answer), at.mono);
     planning.read(spec, answer);
     if (entry === undefined) return;
-    if (isAnswered(answer)) isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
+    if (isAnswered(answer) && entry.runtime.plan.via === undefined)
+      isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
     if (answer.expiries !== entry.expiries && spec.endpoint === 'liveness') entry.expiries = answer.expiries;
     if (memberReports.take(entry, spec, answer)) planning.outdate();
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
@@ -146,6 +151,11 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return nodeEvaluator.reset(probes.get(input.key)?.node ?? null);
       case 'heartbeats':
         return hear(input, at);
+      case 'witnessed':
+        witnesses.take(input.testimony, at.mono);
+        return follow(at);
+      case 'listening':
+        return witnesses.excuse(at.mono);
       case 'measured':
         return machines.take(input.machines, at.mono);
       case 'series':
@@ -161,6 +171,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return planning.outdate();
       case 'configured':
         planning.configure(input.config, input.discovered);
+        witnesses.assign(input.config, at.mono);
         pushes.keep(new Set(input.config.heartbeats.flatMap((job) => (job.push === null ? [] : job.name))));
         return follow(at);
       case 'found':
@@ -201,6 +212,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       lastRead: memberReports.last,
       projection: output.projection,
       versions,
+      witnesses,
       snapshotInstant: output.snapshotInstant,
       stallSeconds: health.stallSeconds,
       evaluations: nodeEvaluator.count,

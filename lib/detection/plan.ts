@@ -34,6 +34,8 @@ export interface NodePlan {
   readonly liveness: string | null;
   /** Its state is no series, so that the built-in rules leave it out. Absent: false. */
   readonly isSecondary?: boolean;
+  /** The observer that probes it instead of this monitor. */
+  readonly via?: string;
 }
 
 /**
@@ -41,7 +43,10 @@ export interface NodePlan {
  * any host, so a pushed heartbeat proves nothing outside that job.
  */
 export const provesHostOf = (node: NodePlan, other: NodePlan): boolean =>
-  other.host === node.host && other.id !== node.id && (other.liveness !== null || other.pool === node.pool);
+  other.host === node.host &&
+  other.via === node.via &&
+  other.id !== node.id &&
+  (other.liveness !== null || other.pool === node.pool);
 
 /** Result of contacting the addresses of a cluster: its system, its members, and errors by address. */
 export interface Found {
@@ -81,6 +86,8 @@ export interface Plan {
   readonly nodes: ReadonlyMap<NodeId, NodePlan>;
   readonly clusters: ReadonlyMap<string, ClusterPlan>;
   readonly probes: readonly ProbeSpec[];
+  /** The probes that observers send instead. Absent: none. */
+  readonly relayed?: readonly ProbeSpec[];
 }
 
 const place = (zone: string | null | undefined, host: string | null | undefined): Labels => ({
@@ -242,6 +249,7 @@ const planCluster = (
       host: member.host ?? (member.at === null ? member.address : hostOf(member.at)),
       address: member.at,
       pool: cluster.name,
+      ...(cluster.via === undefined ? {} : { via: cluster.via }),
       etaMs: live?.intervalMs ?? CONNECT.intervalMs,
       liveness: live?.key ?? null,
     });
@@ -287,6 +295,7 @@ const planTarget = (
     host: labels.host ?? hostOf(address),
     address,
     pool: job.name,
+    ...(job.via === undefined ? {} : { via: job.via }),
     etaMs: job.pull === null ? (job.push?.intervalMs ?? job.intervalMs) : job.intervalMs,
     liveness: job.pull === null ? null : key,
     ...(isSecondary ? { isSecondary } : {}),
@@ -342,8 +351,8 @@ const canaryProbe = (address: HostPort): ProbeSpec => ({
 const canariesOf = ({ self, defaultCanaries }: MonitorConfig, nodes: Plan['nodes']): readonly HostPort[] => {
   if (self.canary !== null || defaultCanaries === undefined) return self.canary ?? [];
   // Nothing tells where a node that pushes runs.
-  const isRemote = ({ address, liveness }: NodePlan): boolean => {
-    if (address === null || liveness === null || isLocal(address)) return false;
+  const isRemote = ({ address, liveness, via }: NodePlan): boolean => {
+    if (via !== undefined || address === null || liveness === null || isLocal(address)) return false;
     const host = URL.parse(`http://${address}`)?.hostname.replaceAll(/[[\]]/g, '') ?? '';
     return !host.endsWith('.localhost') && !defaultCanaries.ownHosts.includes(host);
   };
@@ -400,5 +409,11 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
       members: [...members.values()],
     });
   }
-  return { nodes, clusters, probes: [...canariesOf(config, nodes).map(canaryProbe), ...probes] };
+  const elsewhere = new Set(
+    [...config.clusters, ...config.heartbeats].flatMap(({ name, via }) => (via === undefined ? [] : name)),
+  );
+  const { own = [], relayed = [] } = Object.groupBy(probes, ({ job }) =>
+    elsewhere.has(job) ? 'relayed' : 'own',
+  );
+  return { nodes, clusters, probes: [...canariesOf(config, nodes).map(canaryProbe), ...own], relayed };
 };

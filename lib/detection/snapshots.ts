@@ -7,6 +7,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 import type { HeartbeatTarget, LiveChanges, LiveCluster, NodeDetail } from './live.ts';
 import type { NodeRuntime } from './nodes/node-runtime.ts';
 import type { MonitorState } from './state.ts';
+import { isAlive } from './witnesses.ts';
 import { judgedNodeOf, silentSince } from './nodes/monitored-node.ts';
 
 const mostSuspectOf = ({ nodes, due }: MonitorState, group: Group, at: Ms): LiveCluster['mostSuspect'] => {
@@ -65,7 +66,18 @@ export const changesSince = (state: MonitorState, version: number, now: Instant)
 /** Everything known about one node; null: it isn't monitored. */
 export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDetail | null => {
   const entry = state.nodes.get(id);
-  return entry === undefined ? null : entry.runtime.detail(at.mono, at.wall, entry.withheld);
+  if (entry === undefined) return null;
+  const { runtime, decision } = entry;
+  const detail = runtime.detail(at.mono, at.wall, entry.withheld);
+  const others = state.witnesses.hearings(runtime.plan, at.mono);
+  if (others.length === 0) return detail;
+  const own = {
+    monitor: state.name,
+    phi: detail.phi,
+    silentMs: detail.silentMs,
+    hears: isAlive(decision.state),
+  };
+  return { ...detail, observers: runtime.plan.via === undefined ? [own, ...others] : others };
 };
 
 /** A page of a cluster's replication groups; null: it has none. */

@@ -10,6 +10,7 @@ import type { MonitorConfig } from './monitor-config.ts';
 import type { DueNodes } from './nodes/due-nodes.ts';
 import type { ProbeRecord } from './live.ts';
 import type { Versions } from './versions.ts';
+import type { Witnesses } from './witnesses.ts';
 import type { MonitoredNode } from './nodes/monitored-node.ts';
 
 /** The state of a monitor, for reads. */
@@ -29,6 +30,7 @@ export interface MonitorState {
   /** The last result of an endpoint that isn't a liveness probe. */
   readonly lastRead: (key: string) => ProbeRecord | undefined;
   readonly projection: () => Projection;
+  readonly witnesses: Pick<Witnesses, 'fresh' | 'linkOf' | 'hearings'>;
   readonly versions: Versions;
   /** Timestamp of a snapshot served now: not earlier than the last event. */
   readonly snapshotInstant: (wall: Ms) => Ms;

@@ -21,6 +21,7 @@ import { hasQuietTrouble } from './quiet-trouble.ts';
 import { rank } from './ranking.ts';
 import type { Ranking } from './ranking.ts';
 import type { Snapshot } from './snapshot.ts';
+import { witnessedSnapshots } from './witnessed.ts';
 
 /** Evaluation interval. A cause is reported once two consecutive evaluations find it. */
 const EVERY_MS = 2000;
@@ -28,7 +29,7 @@ const EVERY_MS = 2000;
  * Members diagnosed per evaluation, so that the thread that receives heartbeats isn't blocked. Larger groups aren't
  * diagnosed: their incidents report a shared host, rack or zone instead.
  */
-const MAX_MEMBERS = 60;
+export const MAX_MEMBERS = 60;
 
 /** Faults of the monitor itself. They are reported once, not for every cluster. */
 const OWN: readonly CauseKind[] = ['monitor-network', 'monitor-stall'];
@@ -69,20 +70,23 @@ const reportable = (
       !isMissing &&
       !isGuess(cause, statuses) &&
       !OWN.includes(cause.kind) &&
-      !(SILENCING.includes(cause.kind) && cause.subjects.some((node) => heard.has(node))),
+      !(
+        SILENCING.includes(cause.kind) &&
+        cause.subjects.some((node) => heard.has(node) || statuses.get(node)?.flags.includes('withheld'))
+      ),
   );
 };
 
 const statusOf = (
   diagnosis: Diagnosis,
-  snapshot: Snapshot,
+  snapshots: readonly Snapshot[],
   cluster: ClusterStatus,
   nameOf: HeadlineInput['nameOf'],
 ): DiagnosisStatus | null => {
   if (diagnosis.length === 0) return null;
   const { news, next } = headlineOf({
     diagnosis,
-    scope: scopeOf([snapshot]),
+    scope: scopeOf(snapshots),
     cluster: cluster.name,
     impacts: [],
     nameOf,
@@ -164,13 +168,14 @@ export const createDiagnoser = (state: MonitorState) => {
     const { memory, snapshot } = observe(patient.memory, observation, at.wall);
     patient.memory = memory;
     if (!isAffordable) return [];
-    const { diagnosis, ended } = diagnose(patient.diagnosis, [snapshot], at.wall);
+    const snapshots = [snapshot, ...witnessedSnapshots(state, snapshot, at.mono)];
+    const { diagnosis, ended } = diagnose(patient.diagnosis, snapshots, at.wall);
     patient.diagnosis = diagnosis;
     if (snapshot.monitor.canaryAnswers === false) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
     const { nodes } = state.projection();
     const findings = reportable(patient, snapshot, nodes);
-    const now = withFailingChecks(statusOf(findings, snapshot, cluster, nameOf), cluster, nodes);
+    const now = withFailingChecks(statusOf(findings, snapshots, cluster, nameOf), cluster, nodes);
     const [first] = now?.news ?? [];
     if (now === null || first === undefined) {
       // Keep the reported diagnosis while another cause awaits confirmation.
@@ -182,11 +187,11 @@ export const createDiagnoser = (state: MonitorState) => {
     patient.isReported = true;
     const isSame = before !== null && keyOf(before) === keyOf(now);
     if (isSame && snapshot.nodes.every(({ symptoms }) => symptoms.length === 0)) return [];
-    const atoms = gather([snapshot]);
+    const atoms = gather(snapshots);
     const quoted = quotedIn(atoms);
     if (isSame && quoted.isSubsetOf(patient.quoted)) return [];
     patient.quoted = isSame ? quoted.union(patient.quoted) : quoted;
-    const ranking = rank(scopeOf([snapshot]), atoms, findings);
+    const ranking = rank(scopeOf(snapshots), atoms, findings);
     const title = isSame ? strongestQuote(ranking, nameOf) : first;
     return title === null ? [] : [draftOf(cluster.id, title, now, ranking)];
   };

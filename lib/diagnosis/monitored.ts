@@ -98,6 +98,7 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
     const { id, members, adapter, electionTimeoutMs } = group.plan;
     const { members: indexes, peers, commit } = group.numbers();
     const status = group.status();
+    const via = nodes.get(members[0]?.node ?? '')?.runtime.plan.via;
     const heard = new Set(peers.filter(({ up }) => up === true).map(({ to }) => to));
     return {
       monitor: {
@@ -105,7 +106,8 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
         host: null,
         rack: null,
         zone: null,
-        canaryAnswers: isolatedSince === null,
+        canaryAnswers:
+          isolatedSince === null && (via === undefined || state.witnesses.linkOf(via, at) === 'current'),
         isDelayed,
       },
       id,

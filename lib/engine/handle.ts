@@ -12,6 +12,7 @@ import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
+import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
@@ -28,6 +29,7 @@ export interface Engine
     StatusServices,
     DataFolderServices,
     TargetServices,
+    ObserverServices,
     DashboardServices,
     LogServices,
     TraceServices,

@@ -12,6 +12,7 @@ import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
+import type { ObserversService } from '#lib/observers/service/observers.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
@@ -42,6 +43,7 @@ export interface DataServices extends Pick<Alerting, 'rules' | 'alerts' | 'recei
 }
 export interface WatchServices {
   readonly detection: DetectionService;
+  readonly observers: ObserversService;
   readonly watch: WatchControl;
 }
 export interface HistoryServices {
@@ -84,6 +86,7 @@ export const connectServices = (
   admin: serviceOf('admin', threads.data),
   data: serviceOf('data', threads.data),
   detection: serviceOf('detection', threads.watch),
+  observers: serviceOf('observers', threads.watch),
   watch: serviceOf('watch', threads.watch),
   history: serviceOf('history', threads.history),
   telemetry: serviceOf('telemetry', threads.telemetry),

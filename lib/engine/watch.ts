@@ -19,6 +19,7 @@ import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Clock, Instant } from '#lib/model/time.ts';
+import { createObservers } from '#lib/observers/service/observers.ts';
 import { sleepSync } from '#lib/runtime/clock.ts';
 import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
@@ -33,6 +34,8 @@ export interface WatchOptions {
   readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
   readonly loopCounters: SharedArrayBuffer;
+  /** It runs without the other threads, and keeps nothing. Absent: false. */
+  readonly isObserver?: boolean;
 }
 
 /** Threads whose stalls count as the monitor's own. */
@@ -87,6 +90,7 @@ export const createWatch = (
   proberOf: typeof createProber = createProber,
   outbox = createOutbox(options.boot),
 ) => {
+  const { isObserver = false } = options;
   let config = options.config;
   let discovered = new Map(options.found);
   let keptAt = clock.mono();
@@ -116,7 +120,7 @@ export const createWatch = (
     const effects = monitor.step(input, at);
     for (const { node, cluster, cause } of effects.failures)
       console.error(`quorate: checking ${node ?? cluster ?? 'all nodes'} failed:`, cause);
-    outbox.add(effects.events, effects.series);
+    if (!isObserver) outbox.add(effects.events, effects.series);
     if (effects.probes !== null) probes.sync(effects.probes);
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
@@ -135,6 +139,7 @@ export const createWatch = (
     afterReads: (work) => void setImmediate(contain, null, work),
     sleep: sleepSync,
     onAnswer: (key, answer, index) => {
+      observers.note(key, answer);
       metrics.probe(answer.outcome, answer.rttMs);
       step({ kind: 'answer', key, index, answer }, { wall: answer.at, mono: answer.monoAt });
     },
@@ -151,7 +156,14 @@ export const createWatch = (
     keptAt = clock.mono();
     return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
-  const plan = (): void => void step({ kind: 'configured', config, discovered });
+  const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
+    learned: () => void (startup.hasPast() && keepLearned()),
+    assigned: (assigned) => control.configure({ ...config, ...assigned }, []),
+  });
+  const plan = (): void => {
+    observers.configure(config, discovered);
+    step({ kind: 'configured', config, discovered });
+  };
   const startup = createStartup({
     clock,
     restore: (past) => {
@@ -168,11 +180,13 @@ export const createWatch = (
 
   const turn = (wasIdle: boolean): void => {
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
-    const [began, loopCounters] = [now(), countsOf(options.loopCounters)];
+    const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
     step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
     startup.planWhenReady();
-    for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
+    observers.review(began.mono);
+    if (!isObserver)
+      for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
     if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
@@ -183,7 +197,10 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
-    acceptSize: (cluster, actor) => void step({ kind: 'size-accepted', cluster, actor }),
+    acceptSize: (cluster, actor) => {
+      observers.resize(cluster);
+      step({ kind: 'size-accepted', cluster, actor });
+    },
     push: async (heartbeats, jobs) => {
       if (!startup.isPlanned()) await startup.firstPlan(heartbeats.length);
       const { rejected } = step({ kind: 'heartbeats', heartbeats, jobs });
@@ -215,13 +232,13 @@ export const createWatch = (
     ]);
   };
   return {
-    services: { detection, watch: control },
+    services: { detection, watch: control, observers: observers.service },
     attach: (peer: ThreadName, port: MessagePort) =>
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
         seeds.sync(config);
-        const wait = setTimeout(() => startup.begin(null), RESTORE_WAIT_MS);
+        const wait = setTimeout(() => startup.begin(null), isObserver ? 0 : RESTORE_WAIT_MS);
         ticks.start();
         const end = (): void => {
           clearTimeout(wait);

@@ -307,7 +307,7 @@ export const nodeDto = (
       explain: textDto(detail.explain, lang),
       limitedBy: textOrNull(detail.limitedBy, lang),
     },
-    observers: [{ monitor, phi: detail.phi, silentMs: detail.silentMs }],
+    observers: detail.observers?.slice() ?? [{ monitor, phi: detail.phi, silentMs: detail.silentMs }],
     incarnation: { id: node.status.incarnation.id, startedAt: isoOrNull(node.status.incarnation.startedAt) },
     lastProbe: last === undefined ? null : { ...probeDto(last), error: visibleOrNull(last.error) },
     recent: detail.recent.map(probeDto),

@@ -365,7 +365,13 @@ export const NodeSchema = NodeRowSchema.extend({
     limitedBy: TextSchema.nullable(),
   }),
   observers: z.array(
-    z.object({ monitor: z.string(), phi: z.number().nullable(), silentMs: z.number().nullable() }),
+    z.object({
+      monitor: z.string(),
+      phi: z.number().nullable(),
+      silentMs: z.number().nullable(),
+      /** Only if the node has observers; null: this one doesn’t say. */
+      hears: z.boolean().nullable().optional(),
+    }),
   ),
   incarnation: z.object({ id: z.string().nullable(), startedAt: instant.nullable() }),
   lastProbe: probe.extend({ error: z.string().nullable() }).nullable(),

@@ -34,6 +34,8 @@ export const addedTarget = z.object({
   ...checkSettings.shape,
   intervalMs: z.number().optional(),
   zone: z.string().optional(),
+  observers: z.array(z.string()).optional(),
+  via: z.string().optional(),
   isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
@@ -53,6 +55,8 @@ export type TargetEdit = {
       | 'credentials'
       | 'intervalMs'
       | 'zone'
+      | 'observers'
+      | 'via'
       | 'isPaused'
       | keyof typeof checkSettings.shape
   ]?: AddedTarget[K] | undefined;
@@ -72,6 +76,11 @@ const UNREAD =
   'its list of targets can’t be read, so the last one is used; check that it runs, and its credentials';
 /** Stands for the file in the problems of a configuration. */
 const SOURCE = 'added targets';
+
+const vantageOf = ({ observers = [], via = '' }: Pick<AddedTarget, 'observers' | 'via'>): object => ({
+  ...(observers.length === 0 ? {} : { observers }),
+  ...(via === '' ? {} : { via }),
+});
 
 /** The targets in the format of `quorate.yml`. */
 const asFile = (targets: readonly AddedTarget[]): object => {
@@ -98,6 +107,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
       return {
         name,
         system: first.kind,
+        ...vantageOf(first),
         ...settingsOf(first.credentials),
         scheme: first.scheme,
         ...(system !== null && listsMembers(system)
@@ -119,6 +129,7 @@ const asFile = (targets: readonly AddedTarget[]): object => {
     heartbeats: named(({ kind }) => kind === 'heartbeat' || kind === 'tcp').map(({ name, first }) => ({
       name,
       interval: `${first.intervalMs ?? 1000}ms`,
+      ...vantageOf(first),
       ...(first.kind === 'tcp'
         ? { tcp: {} }
         : {
@@ -174,6 +185,7 @@ const sameKindAndPlace = (a: Omit<AddedTarget, 'id' | 'addedAt'>, b: AddedTarget
   a.kind === b.kind &&
   a.scheme === b.scheme &&
   a.path === b.path &&
+  isDeepStrictEqual(vantageOf(a), vantageOf(b)) &&
   a.intervalMs === b.intervalMs &&
   isDeepStrictEqual(pullSettingsOf(a), pullSettingsOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
@@ -192,6 +204,8 @@ const refuseUnusedSettings = (target: Omit<AddedTarget, 'id' | 'addedAt'>): void
     throw new TargetRejected('certificates need TLS; begin the address with https://');
   if ((target.intervalMs ?? target.zone) !== undefined && !['heartbeat', 'tcp', 'exporter'].includes(kind))
     throw new TargetRejected('only checks and metrics endpoints take an interval and a zone');
+  if (['exporter', 'prometheus'].includes(kind) && Object.keys(vantageOf(target)).length > 0)
+    throw new TargetRejected('observers don’t scrape metrics; only clusters and checks take them');
   if (kind !== 'heartbeat' && Object.values(pullSettingsOf(target)).some((value) => value !== undefined))
     throw new TargetRejected('only an HTTP check takes a method and conditions');
 };
@@ -218,6 +232,8 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     ...mergedCheck(known, edit),
     intervalMs: edit.intervalMs ?? known.intervalMs,
     zone: edit.zone ?? known.zone,
+    observers: edit.observers ?? known.observers,
+    via: edit.via ?? known.via,
     isPaused,
   };
 };
@@ -263,8 +279,10 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
     add: objects.transaction((target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
-      const { intervalMs = stored.all().find(({ name }) => name === target.name)?.intervalMs } = target;
+      const sibling = stored.all().find(({ name }) => name === target.name);
+      const { intervalMs = sibling?.intervalMs } = target;
       const added = {
+        ...vantageOf(sibling ?? {}),
         ...target,
         ...(intervalMs === undefined ? {} : { intervalMs }),
         id: randomUUID().slice(0, 8),
@@ -276,7 +294,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       return added;
     }),
     /**
-     * Changes a target. Its credentials, interval and conditions also apply to the others of its name.
+     * Changes a target. Its credentials, interval, observers and conditions also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -285,14 +303,14 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         const before = stored.all().find((target) => target.id === id);
         if (before === undefined) return null;
         const after = edited(before, edit);
-        const { name, credentials, intervalMs } = after;
+        const { name, credentials, intervalMs, observers, via } = after;
         const next = stored
           .all()
           .map((each) =>
             each === before
               ? after
               : each.name === name && name === before.name
-                ? { ...each, credentials, intervalMs, ...mergedCheck(each, edit) }
+                ? { ...each, credentials, intervalMs, observers, via, ...mergedCheck(each, edit) }
                 : each,
           );
         refuse(

@@ -94,6 +94,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'post /api/sites',
     'post /api/sites/{name}/token',
     'delete /api/sites/{name}',
+    'post /api/observers',
+    'post /api/observers/{name}/token',
+    'delete /api/observers/{name}',
     'post /api/backup',
     'put /api/restore/file',
     'post /api/restore',
@@ -106,6 +109,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     ]),
   ],
   site: ['post /api/site-reports'],
+  observer: ['post /api/observer-reports'],
   loopback: [
     'post /api/demo',
     'delete /api/demo',

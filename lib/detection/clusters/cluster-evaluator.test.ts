@@ -14,6 +14,7 @@ import { planOf } from '../plan.ts';
 import { createPools } from '../suspicion/pools.ts';
 import { createNodeRegistry } from '../nodes/node-registry.ts';
 import { createVersions } from '../versions.ts';
+import { createWitnesses } from '../witnesses.ts';
 
 const CONFIG = `clusters:
   - name: kv

@@ -10,7 +10,7 @@ import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
 
 /** Evaluates groups from member statements and node states, and emits what changed. */
 export const createClusterEvaluator = (options: EvaluatorOptions) => {
-  const { output, failures, registry, health, isolation, derivedMetrics, versions } = options;
+  const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list last published for each group. */
   const followed = new WeakMap<Group, readonly MemberSeen[]>();
 
@@ -77,6 +77,14 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     return drafts.some((draft) => draft.kind === 'leader.elected');
   };
 
+  /** Whether nothing new can be known of a group for now. */
+  const isPaused = ({ plan }: Group, at: Instant): boolean => {
+    const node = registry.nodes.get(plan.members[0]?.node ?? '')?.runtime.plan;
+    return node?.via === undefined || node.pool !== plan.id
+      ? isolation.holds()
+      : witnesses.linkOf(node.via, at.mono) === 'late';
+  };
+
   return {
     /** Stops expecting the missing or dropped members of a cluster, if it has any. */
     acceptSize: (cluster: string, actor: string | null): void => {
@@ -101,7 +109,6 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
      * @returns whether any has a new leader
      */
     round: (at: Instant, isFull: boolean): boolean => {
-      if (isolation.holds()) return false;
       if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return false;
       hasBegun = registry.groups.size > 0;
       const isSettling = health.isSettling(at.mono);
@@ -111,6 +118,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
           registry.changed.delete(group); // replaced by a group with other members
           continue;
         }
+        if (isPaused(group, at)) continue;
         // After a stall, member statements are stale. Plain groups don't depend on them.
         if ((isSettling && group.plan.adapter !== null) || !group.isReady(at.mono)) continue;
         // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.

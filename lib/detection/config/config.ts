@@ -12,7 +12,7 @@ import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
-import type { HeartbeatJob, MonitorConfig } from '../monitor-config.ts';
+import type { HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
 import { pullConfig, pullKeys } from './pull-keys.ts';
@@ -59,6 +59,19 @@ const seedProblems = (
     report('seeds', `members of ${system} list nobody; give members, or a system of ${LISTING.join(', ')}`);
 };
 
+const vantageOf = (
+  { observers = [], via, push }: Pick<NonNullable<Root['heartbeats']>[number], 'observers' | 'via' | 'push'>,
+  path: readonly [string, number],
+  { problems, places }: Reading,
+): Vantage => {
+  if (via === undefined && observers.length === 0) return {};
+  if (push !== undefined)
+    problems.push(places([...path, 'push'], 'observers take no pushed heartbeats; remove observers and via'));
+  if (via === undefined) return { observers };
+  if (observers.length > 0) problems.push(places([...path, 'via'], 'give observers or via, not both'));
+  return { via };
+};
+
 const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
   (root.clusters ?? []).map((cluster, index) => {
     const { problems, places, access } = reading;
@@ -80,6 +93,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
     });
     return {
       name: cluster.name,
+      ...vantageOf(cluster, ['clusters', index], reading),
       system: cluster.system,
       scheme: cluster.scheme,
       access: access.read(cluster, ['clusters', index]),
@@ -124,6 +138,7 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
       );
     return {
       name: job.name,
+      ...vantageOf(job, ['heartbeats', index], reading),
       intervalMs: job.interval,
       timeoutMs: job.timeout ?? Math.max(job.interval, 1000),
       pull:

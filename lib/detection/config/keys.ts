@@ -16,6 +16,9 @@ const clusterId = z
   .string()
   .regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, 'a name is 1–63 of a–z 0–9 . _ - and begins with a letter or digit');
 
+const observer = z.string().min(1);
+const vantageKeys = { observers: z.array(observer).optional(), via: observer.optional() };
+
 const clusterKeys = z.strictObject({
   name: clusterId,
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
@@ -25,6 +28,7 @@ const clusterKeys = z.strictObject({
   ...discoveryKeys,
   relabel_configs: relabelList,
   ...accessKeys,
+  ...vantageKeys,
   members: z
     .array(
       z.strictObject({
@@ -57,6 +61,7 @@ const heartbeatKeys = z.strictObject({
     })
     .optional(),
   ...sources,
+  ...vantageKeys,
 });
 
 export const detectionKeys = z.strictObject({

@@ -20,6 +20,8 @@ import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
 import { isUnprovenSeed, isUnreadable } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
+import type { Witnesses } from '../witnesses.ts';
+import type { Decision } from './verdict.ts';
 import { heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
@@ -48,6 +50,7 @@ export interface EvaluatorOptions {
   readonly isolation: Isolation;
   readonly derivedMetrics: DerivedMetrics;
   readonly versions: Versions;
+  readonly witnesses: Witnesses;
 }
 
 const MIN_SERIES_INTERVAL_MS = 1000;
@@ -118,7 +121,7 @@ const postpone = (due: DueNodes, entry: MonitoredNode): void => {
     (entry.peakHistory ?? 0) === 0 &&
     (entry.seriesPhi ?? 0) < SILENCE_STANDS_OUT_PHI;
   const { etaMs } = runtime.plan;
-  if (heardAt === null) due.include(entry);
+  if (heardAt === null || runtime.plan.via !== undefined) due.include(entry);
   else due.postpone(entry, heardAt, etaMs, isShown ? Math.min(etaMs, runtime.unsuspectedMs()) : 0);
 };
 
@@ -135,8 +138,36 @@ const defer = (
   return true;
 };
 
+/** The verdict on a node that an observer probes instead of us; null: we probe it. */
+const adopt = (
+  { witnesses }: EvaluatorOptions,
+  { runtime, decision }: MonitoredNode,
+  at: Ms,
+): Decision | null => {
+  if (runtime.plan.via === undefined) return null;
+  const sighting = witnesses.relayed(runtime.plan.via, runtime.plan, at);
+  return sighting === null ? decision : runtime.adopt(sighting);
+};
+
+const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decision => {
+  const { registry, health, isolation, witnesses } = options;
+  const { runtime } = entry;
+  const isSilent = runtime.isSilent(at);
+  const witnessed = isSilent ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
+  // While no node is heard, keep the last reports of the peers.
+  if (!isolation.holds()) {
+    const refuses = runtime.last()?.outcome === 'refused';
+    entry.withheld =
+      witnessed === 'heard' ||
+      (isSilent &&
+        entry.groups.some((group) => group.peersHear(runtime.plan.id, at, runtime.unheardMs(at), refuses)));
+  }
+  const holds = witnessed === 'pending' || health.holds(at) || isolation.holds();
+  return runtime.evaluate(at, entry.withheld, holds, isUnreadable(entry, registry.nodes, at));
+};
+
 export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator => {
-  const { output, failures, registry, health, isolation, derivedMetrics, versions } = options;
+  const { output, failures, registry, health, witnesses, derivedMetrics, versions } = options;
   let lastHistory = 0;
   let evaluations = 0;
 
@@ -144,22 +175,12 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const at = now.mono;
     const { runtime } = entry;
     const { id } = runtime.plan;
+    // First, since a verdict that an observer has made brings its φ along.
+    const adopted = adopt(options, entry, at);
     const level = runtime.phi(at);
     entry.peakPhi = level === null ? entry.peakPhi : Math.max(entry.peakPhi ?? 0, level);
-    // While no node is heard, keep the last reports of the peers.
-    if (!isolation.holds()) {
-      const refuses = runtime.last()?.outcome === 'refused';
-      entry.withheld =
-        runtime.isSilent(at) &&
-        entry.groups.some((group) => group.peersHear(id, now.mono, runtime.unheardMs(at), refuses));
-    }
     const before = entry.decision;
-    const decision = runtime.evaluate(
-      at,
-      entry.withheld,
-      health.holds(at) || isolation.holds(),
-      isUnreadable(entry, registry.nodes, at),
-    );
+    const decision = adopted ?? decide(options, entry, at);
     evaluations += 1;
     entry.decision = decision;
     entry.isCalm =
@@ -214,10 +235,15 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const wasDown = entry.decision.state === 'down';
     entry.resets = answer.outcome === 'reset' ? entry.resets + 1 : 0;
     const isSeed = isUnprovenSeed(entry, registry.nodes);
-    const proved = entry.runtime.failed(answer, !isSeed && hostAnswers(registry, entry, answer.monoAt));
+    const witnessed = witnesses.verdictOn(entry.runtime.plan, entry.runtime.lastHeard(), at.mono);
+    const proved = entry.runtime.failed(
+      answer,
+      !isSeed && hostAnswers(registry, entry, answer.monoAt),
+      witnessed !== null,
+    );
     if (answer.outcome === 'reset' && !wasDown && entry.resets <= CONFIRM_RESETS)
       output.request(spec.key, 10, true);
-    else if (answer.outcome === 'refused' && !proved && !wasDown && !isSeed)
+    else if (answer.outcome === 'refused' && !proved && !wasDown && !isSeed && witnessed !== 'heard')
       output.request(spec.key, CONFIRM_MS, true);
     if (proved) evaluate(entry, at);
   };
@@ -243,7 +269,8 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const at = now.mono;
     const { runtime } = entry;
     const silent = runtime.silenceMs(at);
-    const isOnTime = entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
+    const isOnTime =
+      runtime.plan.via === undefined && entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
     if (isOnTime && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);

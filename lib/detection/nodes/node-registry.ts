@@ -212,7 +212,8 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       due = new DueNodes([...nodes.values()]);
       inPlanOrder = plan.probes.map((spec) => ({ spec, entry: nodes.get(spec.node) }));
       deferral = new Deferral(inPlanOrder, due);
-      byProbe = new Map(inPlanOrder.map((probed) => [probed.spec.key, probed]));
+      const relayed = (plan.relayed ?? []).map((spec) => ({ spec, entry: nodes.get(spec.node) }));
+      byProbe = new Map([...inPlanOrder, ...relayed].map((probed) => [probed.spec.key, probed]));
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
       for (const group of groups.values()) {

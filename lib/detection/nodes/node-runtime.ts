@@ -16,6 +16,7 @@ import type { NodePlan } from '../plan.ts';
 import { ProbeLog } from './probe-log.ts';
 import { createSuspicion } from '../suspicion/suspicion.ts';
 import type { Suspicion } from '../suspicion/suspicion.ts';
+import type { Sighting } from '../witnesses.ts';
 import type { Trace } from './trace.ts';
 import { createVerdict } from './verdict.ts';
 import type { Decision, Verdict } from './verdict.ts';
@@ -84,6 +85,8 @@ export class NodeRuntime {
   #failed: FailedChecks | null = null;
   /** Stands until the next probe or heartbeat. */
   #restoredFailure: CheckFailure | undefined;
+  /** What the observer that probes it instead of us has said last. */
+  #adopted: Sighting | null = null;
 
   constructor({ plan, detection, pool, restored, silence, history, now }: RuntimeOptions) {
     this.plan = plan;
@@ -159,11 +162,21 @@ export class NodeRuntime {
     this.#evidence.reset();
   }
 
-  /** @returns whether the outcome proves that the process is gone */
-  failed(answer: ProbeAnswer, hostAnswers: boolean): boolean {
+  /** Takes the verdict of the observer that probes it instead of us. */
+  adopt(sighting: Sighting): Decision {
+    this.#adopted = sighting;
+    this.#state = sighting.decision.state;
+    return sighting.decision;
+  }
+
+  /**
+   * @param isWitnessed an observer may still hear it: a firewall resets and refuses connections, too
+   * @returns whether the outcome proves that the process is gone
+   */
+  failed(answer: ProbeAnswer, hostAnswers: boolean, isWitnessed = false): boolean {
     this.#isSteady = false;
     this.#failed = withFailedCheck(this.#failed, answer);
-    if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers)) return false;
+    if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers) || isWitnessed) return false;
     this.#isCrashed = true;
     this.#verdict.crashed(answer.monoAt);
     return true;
@@ -206,11 +219,13 @@ export class NodeRuntime {
 
   /** Null: never heard. */
   silenceMs(at: Ms): Ms | null {
+    if (this.plan.via !== undefined) return this.#adopted?.silentMs ?? null;
     return Number.isNaN(this.#lastHeard) ? null : this.#silence(this.#lastHeard, at, this.plan);
   }
 
   /** Null: never heard. */
   phi(at: Ms): number | null {
+    if (this.plan.via !== undefined) return this.#adopted?.phi ?? null;
     if (this.#isCrashed) return CRASHED_PHI;
     const silent = this.silenceMs(at);
     return silent === null ? null : Math.min(CRASHED_PHI, this.#detector.phi(silent));
@@ -298,6 +313,7 @@ export class NodeRuntime {
   }
 
   #failure(at: Ms): CheckFailure | undefined {
+    if (this.#adopted !== null) return this.#adopted.decision.failure;
     if (this.#failed === null)
       return this.#restoredFailure ?? (this.#isFailing(at) ? NO_HEARTBEAT : undefined);
     const { failure, sign } = this.#failed;

@@ -53,8 +53,10 @@ const areAllDown = (nodes: NodeRegistry['nodes'], hasRemote: boolean): boolean =
 export const createIsolation = (
   output: Output,
   health: SelfMonitoring,
-  nodes: NodeRegistry['nodes'],
+  all: NodeRegistry['nodes'],
 ): Isolation => {
+  /** Those that an observer probes for us say nothing about our network. */
+  let nodes = all;
   const canaries = createCanaryCheck(output);
   /**
    * Whether any node runs on another machine. Local nodes respond without a network, so they count only if there
@@ -127,6 +129,7 @@ export const createIsolation = (
   return {
     follow: (plan) => {
       canaries.follow(plan);
+      nodes = new Map(all.entries().filter(([, { runtime }]) => runtime.plan.via === undefined));
       hasRemote = nodes.values().some(({ isLocal }) => !isLocal);
       isProbing = nodes.values().some(({ isLocal, runtime }) => !isLocal && runtime.plan.liveness !== null);
       // Nodes that were alive before our restart count as heard at startup.

@@ -149,6 +149,7 @@ export const createSelfMonitoring = (output: Output) => {
       const zones = new Set<string>();
       let silent = 0;
       for (const { runtime, decision } of late) {
+        if (runtime.plan.via !== undefined) continue;
         const quiet = runtime.silenceMs(at);
         if (quiet === null || decision.state === 'down' || decision.flags.includes('withheld')) continue;
         if (quiet <= 2 * runtime.plan.etaMs || quiet >= 4 * runtime.plan.etaMs) continue;

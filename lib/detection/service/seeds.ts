@@ -23,7 +23,7 @@ import { withKnown, withUnlisted } from './member-lists.ts';
 import { querySeed, requestByProbe } from './query-seed.ts';
 import type { RequestEndpoint, SeedAnswer } from './query-seed.ts';
 
-const foundShape = z.object({
+export const foundShape = z.object({
   system: z.string().nullable(),
   members: z
     .array(
@@ -35,6 +35,7 @@ const foundShape = z.object({
       }),
     )
     .max(MAX_LISTED)
+    .readonly()
     .nullable(),
   errors: z.record(z.string(), z.string()),
 });
@@ -59,7 +60,11 @@ export interface Seeds {
   ): boolean;
   /** Discovered systems and members survive our own restart. */
   restore(saved: Readonly<Record<string, string>>): void;
-  save(): Readonly<Record<string, string>>;
+  save(clusters?: readonly string[]): Readonly<Record<string, string>>;
+  /** What is known of some clusters. */
+  found(clusters: readonly string[]): Record<string, Found>;
+  /** Takes what an observer has found of a cluster that only it reaches. @returns whether there is something new to save */
+  adopt(cluster: string, found: Found): boolean;
   close(): void;
 }
 
@@ -202,6 +207,13 @@ const locate = async (
 const isSameCluster = (a: ClusterConfig, b: ClusterConfig | undefined): boolean =>
   a.system === b?.system && a.seeds.some((seed) => b.seeds.includes(seed));
 
+/** @returns whether it wasn't saved before */
+const markSaved = (entry: Open): boolean => {
+  const isNew = !entry.isSaved;
+  entry.isSaved = true;
+  return isNew;
+};
+
 export const createSeeds = (options: SeedsOptions): Seeds => {
   const { clock, onFound, onForeignMember, after = afterTimeout } = options;
   const open = new Map<string, Open>();
@@ -312,7 +324,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
           addresses: createMemberAddresses(cluster.scheme, (member, error) =>
             onForeignMember(name, member, error),
           ),
-          wasContacted: false,
+          wasContacted: cluster.via !== undefined,
           followedAt: -Infinity,
           isSaved: false,
           cancel: null,
@@ -320,13 +332,13 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
         };
         open.set(name, entry);
         if (entry.found !== null) onFound(name, entry.found);
-        begin(entry);
+        if (cluster.via === undefined) begin(entry);
       }
     },
     isReady: () => [...open.values()].every((entry) => entry.wasContacted),
     follow: (name, members, missing = [], dropped = []) => {
       const entry = open.get(name);
-      if (entry?.found?.members == null) return false;
+      if (entry?.found?.members == null || entry.cluster.via !== undefined) return false;
       entry.followedAt = clock.mono();
       const known = entry.found.members;
       const isMissing = ({ address }: (typeof known)[number]): boolean => missing.includes(address ?? '');
@@ -342,9 +354,7 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
         ...entry.found,
         members: withUnlisted(listed(entry, adapter, members, dropped), known, isMissing),
       });
-      const isNew = !entry.isSaved;
-      entry.isSaved = true;
-      return isNew;
+      return markSaved(entry);
     },
     restore: (texts) => {
       saved = new Map(
@@ -366,10 +376,24 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
         );
       }
     },
-    save: () =>
+    found: (names) =>
       Object.fromEntries(
         [...open].flatMap(([name, { found }]) =>
-          found?.members == null ? [] : [[`${SAVED}${name}`, JSON.stringify(found)]],
+          found !== null && names.includes(name) ? [[name, found]] : [],
+        ),
+      ),
+    adopt: (name, found) => {
+      const entry = open.get(name);
+      if (entry === undefined || (found.members === null && entry.found?.members != null)) return false;
+      put(entry, found);
+      return markSaved(entry) && found.members !== null;
+    },
+    save: (names) =>
+      Object.fromEntries(
+        [...open].flatMap(([name, { found }]) =>
+          found?.members == null || names?.includes(name) === false
+            ? []
+            : [[`${SAVED}${name}`, JSON.stringify(found)]],
         ),
       ),
     close: () => {

@@ -125,6 +125,10 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/tokens': { body: { name: 'y', scope: 'read', days: null } },
   'post /api/sites': { body: { name: 'y' } },
   'post /api/site-reports': { body: { instance: 'x', sequence: 1, digest: null } },
+  'post /api/observers': { body: { name: 'y' } },
+  'post /api/observer-reports': {
+    body: { ticket: null, version: null, isDelayed: false, nodes: [], found: {}, answers: [] },
+  },
   'post /api/views': { body: { name: 'x', href: '/nodes' } },
   'post /api/dashboards': { body: { name: 'x' } },
   'put /api/dashboards/{dashboard}': { body: { name: 'x' } },

@@ -35,6 +35,7 @@ import { writeRoute } from '#lib/metrics/api/write.ts';
 import { adminRoutes } from '#lib/query/api/admin.ts';
 import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
 import { metadataRoutes } from '#lib/query/api/metadata.ts';
+import { observerRoutes } from '#lib/observers/api/routes.ts';
 import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
@@ -79,6 +80,7 @@ const pageRoutes = [
   ...ruleRoutes,
   ...ruleSourceRoutes,
   ...objectiveRoutes,
+  ...observerRoutes,
   ...embedRoutes,
   ...siteRoutes,
   ...dashboardRoutes,

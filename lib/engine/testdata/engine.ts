@@ -479,6 +479,11 @@ export const engine: Engine = {
     get: (name) => ({ name, state: 'new', url: null, ageMs: null, summary: null, heldMs: 0, isOverdue: false, isDuplicated: false }),
     hear: (site) => ({ site, needsSummary: false }),
   },
+  observers: {
+    list: async () => [],
+    hearings: async () => [],
+    hear: async () => ({ ticket: { boot: 'x', at: 0 }, version: 'x', assignment: null, diagnosed: [], resized: [] }),
+  },
   savedViews: {
     list: () => [savedView],
     save: async () => savedView,

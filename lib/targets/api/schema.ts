@@ -67,6 +67,10 @@ export const WatchRequestSchema = z.object({
   /** These two are for checks and metrics endpoints. An empty zone means none. */
   intervalMs: z.int().min(1000).max(60_000).optional(),
   zone: z.string().trim().max(100).optional(),
+  /** The observers that probe it, too. */
+  observers: z.array(z.string().min(1).max(100)).max(100).optional(),
+  /** The observer that probes it instead of this instance; empty: none. */
+  via: z.string().max(100).optional(),
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 

@@ -69,10 +69,12 @@ const addedTargetDto = ({
   error = null,
   credentials = {},
   isPaused = false,
+  observers,
   ...target
 }: ShownAddedTarget): AddedTargetDto => ({
   ...target,
   isPaused,
+  ...(observers === undefined ? {} : { observers: [...observers] }),
   hasCredentials: Object.keys(credentials).length > 0,
   system: systemName(target.kind),
   path: maskQuery(target.path),

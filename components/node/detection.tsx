@@ -13,6 +13,8 @@ import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { PhiChart } from './phi-chart.tsx';
 
+import { Hears } from './hears.tsx';
+
 const IntervalChart = dynamic(() => import('./interval-chart.tsx'), {
   ssr: false,
   loading: () => <div className="skeleton h-56" />,
@@ -80,7 +82,14 @@ const Evidence = ({ node }: { node: NodeDto }) => {
           <tbody>
             {node.observers.map((observer) => (
               <tr key={observer.monitor}>
-                <td>{observer.monitor}</td>
+                <td>
+                  {observer.monitor}
+                  {observer.hears !== undefined && (
+                    <span className="ml-2">
+                      <Hears hears={observer.hears} />
+                    </span>
+                  )}
+                </td>
                 <td className="num">{phiText(observer.phi)}</td>
                 <td className="num">{spanOrUnknown(observer.silentMs, lang)}</td>
               </tr>

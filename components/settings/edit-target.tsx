@@ -11,6 +11,8 @@ import { CheckFields } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { VantageField } from './vantage-field.tsx';
+import type { Vantage } from './vantage-field.tsx';
 
 export const EditTarget = ({
   target,
@@ -25,6 +27,7 @@ export const EditTarget = ({
   const [check, setCheck] = useState<Check>({});
   const [intervalMs, setIntervalMs] = useState(target.intervalMs);
   const [zone, setZone] = useState(target.zone);
+  const [vantage, setVantage] = useState<Vantage>({});
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
@@ -35,7 +38,7 @@ export const EditTarget = ({
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, scheme, address, path, intervalMs, zone, ...check, credentials },
+      body: { name, scheme, address, path, intervalMs, zone, ...check, ...vantage, credentials },
     });
     onSaved();
   });
@@ -70,6 +73,7 @@ export const EditTarget = ({
           </Field>
         </div>
       )}
+      <VantageField kind={target.kind} value={{ ...target, ...vantage }} onChange={setVantage} />
       {target.kind === 'heartbeat' && (
         <CheckFields
           value={{ ...target, ...check }}

@@ -1,9 +1,32 @@
 import { Marked } from '#components/marks/glyphs.tsx';
+import { Hears } from '#components/node/hears.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
+import { useRead } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
+import { address } from '#lib/view/api.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
+
+const REFRESH_MS = 2000;
+
+const ObserverRows = ({ cluster, ids }: { cluster: string; ids: readonly string[] }) => {
+  const t = useTranslations();
+  const { data, error } = useRead(address('/api/observer-reports', { cluster }), REFRESH_MS);
+  const hearings = error === undefined ? (data?.hearings ?? []) : [];
+  return [...new Set(hearings.map(({ observer }) => observer))].map((name) => (
+    <tr key={name} data-observer={name}>
+      <th scope="row">{t('observers.row', { name })}</th>
+      {ids.map((id) => (
+        <td key={id} className="num">
+          <Hears
+            hears={hearings.find(({ observer, node }) => observer === name && node === id)?.hears ?? null}
+          />
+        </td>
+      ))}
+    </tr>
+  ));
+};
 
 /** Which members hear each other. Each row is a listener. */
 export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
@@ -65,6 +88,7 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
               })}
             </tr>
           ))}
+          {!isPast && <ObserverRows cluster={cluster.id} ids={ids} />}
         </tbody>
       </table>
     </div>

@@ -1,4 +1,5 @@
 import { InstancesHead } from '#components/settings/instances-head.tsx';
+import { Observers } from '#components/settings/observers.tsx';
 import { SiteSettings } from '#components/sites/site-settings.tsx';
 
 export const metadata = { title: 'Instances' };
@@ -10,7 +11,7 @@ export default function InstancesPage() {
 
       {/* Replicas */}
 
-      {/* Observers */}
+      <Observers />
 
       <SiteSettings />
     </>

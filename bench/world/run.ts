@@ -24,6 +24,8 @@ export interface Outcome {
 }
 
 export interface PlayOptions {
+  /** Gives each monitor an observer. */
+  readonly isObserved?: boolean;
   /** When the simulation ends. Doesn't affect what happens before. */
   readonly endMs?: Ms;
   /** Receives the transcript: every fault, every change in what the monitors report, and every false claim. */
@@ -47,10 +49,18 @@ const createCauses = () => {
 };
 
 /** Simulates the world of a seed. The same seed gives the same world, faults and claims. */
-export const play = (seed: number, { endMs = END_MS, write }: PlayOptions = {}): Outcome => {
+export const play = (
+  seed: number,
+  { endMs = END_MS, write, isObserved = false }: PlayOptions = {},
+): Outcome => {
   const random = new Random(seed);
   const scenario = drawScenario(random);
-  const world = new World(scenario, new Random(random.below(2 ** 32)), EPOCH);
+  const world = new World(
+    scenario,
+    new Random(random.below(2 ** 32)),
+    EPOCH,
+    isObserved ? new Random(seed + 2 ** 31) : undefined,
+  );
   const { agenda } = world;
   const causes = createCauses();
   const judges = world.monitors.map(

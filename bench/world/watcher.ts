@@ -14,6 +14,8 @@ import type { Projection } from '#lib/events/projection.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { createObservers } from '#lib/observers/service/observers.ts';
+import type { ObserversService } from '#lib/observers/service/observers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { createProber } from '#lib/systems/service/probers.ts';
 
@@ -51,6 +53,8 @@ export interface Watcher {
   /** Restarts the process with its stored state, which may arrive late. */
   restart(lateMs?: Ms): void;
   acceptSize(cluster: string): void;
+  /** Makes or takes a report, at once or when the process resumes. */
+  exchange(work: (observers: ObserversService) => void): void;
   /** Moves its wall clock by `ms`. */
   jump(ms: Ms): void;
   /** Converts a time on its wall clock to simulation time. Null if the clock was ever changed. */
@@ -101,7 +105,10 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       proberOf: connect(run),
       afterReads: (work) => work(),
       sleep: () => undefined,
-      onAnswer: (key, answer) => step({ kind: 'answer', key, answer }),
+      onAnswer: (key, answer) => {
+        observers.note(key, answer);
+        step({ kind: 'answer', key, answer });
+      },
       onReset: ({ key }) => step({ kind: 'reset', key }),
     });
     const connector = createConnector();
@@ -139,6 +146,12 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       areSeedsReady: seeds.isReady,
       plan: () => step({ kind: 'configured', config, discovered: new Map() }),
     });
+    const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
+      learned: () => undefined,
+      assigned: (assigned) =>
+        step({ kind: 'configured', config: { ...config, ...assigned }, discovered: new Map() }),
+    });
+    observers.configure(config, new Map());
     const diagnoser = createDiagnoser(monitor.state);
     let pulse = 0;
     const tick = (): void => {
@@ -154,7 +167,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     startup.begin(lateMs === 0 ? past : null);
     if (lateMs > 0) agenda.after(lateMs, () => run(() => startup.begin(past)));
     agenda.after(TICK_MS, () => run(tick));
-    return { state: monitor.state, probes, seeds, step };
+    return { state: monitor.state, probes, seeds, step, run, observers };
   };
   let process = start(null);
   return {
@@ -193,6 +206,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       );
     },
     acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),
+    exchange: (work) => process.run(() => work(process.observers.service)),
     jump: (ms) => {
       jumpedMs += ms;
     },

@@ -8,6 +8,7 @@ import { createConnections } from './connection.ts';
 import { createWatcher } from './watcher.ts';
 import type { Watcher } from './watcher.ts';
 import { Network } from './network.ts';
+import { OBSERVER, startObserver } from './observer.ts';
 import { Process } from './process.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -26,7 +27,7 @@ const GATEWAY_ADDRESS = '10.255.0.1';
 
 const addressOf = (i: number): string => `10.0.${Math.floor(i / 250)}.${(i % 250) + 1}`;
 
-const configOf = ({ seats }: Scenario): Config => {
+const configOf = ({ seats }: Scenario, observers: readonly string[]): Config => {
   const entries = seats.map(({ id, zone, host, group }, i) => ({
     id,
     zone,
@@ -42,6 +43,7 @@ const configOf = ({ seats }: Scenario): Config => {
   const loaded = loadConfig(
     JSON.stringify({
       clusters: [...clusters].map(([name, members]) => ({
+        observers,
         name,
         system: members[0]?.group?.protocol,
         members: members.map(({ id, zone, host, at }) => ({ node: id, address: at, zone, host })),
@@ -49,6 +51,7 @@ const configOf = ({ seats }: Scenario): Config => {
       heartbeats: [
         {
           name: 'web',
+          observers,
           interval: '1s',
           pull: { path: '/heartbeat' },
           static_configs: plain.map(({ id, zone, host, at }) => ({
@@ -75,7 +78,8 @@ export class World {
   readonly monitors: readonly Watcher[];
   readonly hostsDown = new Set<string>();
 
-  constructor(scenario: Scenario, random: Random, epoch: Ms) {
+  /** @param observed gives each monitor an observer, and draws its troubles */
+  constructor(scenario: Scenario, random: Random, epoch: Ms, observed?: Random) {
     const { agenda } = this;
     const next = (): number => random.next();
     this.network = new Network(random);
@@ -104,11 +108,11 @@ export class World {
     const gateway = new Process({ id: GATEWAY, host: GATEWAY, zone: '', group: null }, [], around);
     gateway.start();
     at.set(GATEWAY_ADDRESS, gateway);
-    const config = configOf(scenario);
-    this.monitors = scenario.monitors.map((name) =>
+    const config = configOf(scenario, observed === undefined ? [] : [OBSERVER]);
+    const watcher = (name: string, own: Config): Watcher =>
       createWatcher({
         name,
-        config,
+        config: own,
         agenda,
         epoch,
         random: next,
@@ -121,7 +125,21 @@ export class World {
             processAt: (address) => at.get(address),
             isHostUp,
           }),
-      }),
-    );
+      });
+    this.monitors = scenario.monitors.map((name) => watcher(name, config));
+    if (observed === undefined) return;
+    for (const monitor of this.monitors) {
+      const observer = watcher(`${OBSERVER} of ${monitor.name}`, { ...config, clusters: [], heartbeats: [] });
+      const isLinked = (): boolean => !network.isCut(monitor.name, GATEWAY);
+      startObserver({
+        agenda,
+        network,
+        random: observed,
+        monitor,
+        observer,
+        isLinked,
+        nodes: [...processes.keys()],
+      });
+    }
   }
 }

@@ -32,8 +32,8 @@ const setUp = async (t: TestContext) => {
     world,
     site,
     tokens: () => running.tokens,
-    report: (given: Partial<Report> = {}): boolean =>
-      running.hub.hear('edge', {
+    report: (given: Partial<Report> = {}, name = 'edge'): boolean =>
+      running.hub.hear(name, {
         instance: 'a',
         sequence: (sequence += 1),
         digest: 'd',
@@ -89,6 +89,20 @@ test('the time in which the hub was stopped, a standby or frozen makes a site un
   report();
   world.ms += 600_000;
   assert.deepEqual([after(20), after(10)], ['silent unknown', 'silent unknown alerts']);
+});
+
+test('a hub that is still taking its sites back after a start doesn’t alert about the rest', async (t) => {
+  const { report, after, restart, tokens } = await setUp(t);
+  for (const name of 'abcdef') await tokens().create('site', name, 'me');
+  for (const name of ['edge', ...'abcdef']) report({}, name);
+  after(1);
+  await restart();
+  for (const name of 'abcdef') {
+    report({}, name);
+    assert.equal(after(10), 'awaited unknown');
+  }
+  report({}, 'a');
+  assert.equal(after(30), 'silent unknown alerts');
 });
 
 test('a site that never reports alerts, and one that is added again starts anew', async (t) => {

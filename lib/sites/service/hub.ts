@@ -26,6 +26,8 @@ const contactRecord = z.object({
 
 /** The hub reads its clock at least every two seconds, unless it stands still. */
 const LONGEST_STEP_MS: Ms = 3000;
+/** After a start, all sites connect at once. While they keep arriving, the others may be waiting behind them. */
+const ARRIVAL_MS: Ms = 10_000;
 
 /** A site that is added again under its former name starts anew. */
 const idOf = ({ name, createdAt }: Reporter): string => `${name}/${createdAt}`;
@@ -43,10 +45,11 @@ export const openHub = ({ objects, tokens, clock, isActive }: HubOptions) => {
   const records = objects.collection({ name: 'site_contact', schema: contactRecord, idOf: ({ id }) => id });
   const contacts = new Map<string, Contact>();
   let last: Moment = { wall: clock.wall(), mono: clock.mono(), listened: 0 };
+  let catchingUpUntil: Ms = 0;
 
   const moment = (): Moment => {
     const mono = clock.mono();
-    const stepMs = isActive() ? Math.min(mono - last.mono, LONGEST_STEP_MS) : 0;
+    const stepMs = isActive() && mono > catchingUpUntil ? Math.min(mono - last.mono, LONGEST_STEP_MS) : 0;
     last = { wall: clock.wall(), mono, listened: last.listened + stepMs };
     return last;
   };
@@ -96,7 +99,11 @@ export const openHub = ({ objects, tokens, clock, isActive }: HubOptions) => {
     /** @throws with code `not-found` */
     hear: (name: string, report: Report): Receipt => {
       const now = moment();
-      return { site: name, needsSummary: contactOf(existing(name), now).hear(report, now) };
+      const site = existing(name);
+      const wasAwaited = siteOf(site, now).state === 'awaited';
+      const needsSummary = contactOf(site, now).hear(report, now);
+      if (wasAwaited && siteOf(site, now).state === 'current') catchingUpUntil = now.mono + ARRIVAL_MS;
+      return { site: name, needsSummary };
     },
     /** Stores what has changed, and returns what the rules need. Call it every two seconds. */
     review: (): SiteFlags[] => {

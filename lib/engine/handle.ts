@@ -13,6 +13,7 @@ import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { ReplicaServices } from '#lib/replicas/api/services.ts';
+import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
@@ -30,6 +31,7 @@ export interface Engine
     DataFolderServices,
     TargetServices,
     ReplicaServices,
+    ObserverServices,
     DashboardServices,
     LogServices,
     TraceServices,

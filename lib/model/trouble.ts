@@ -6,6 +6,7 @@ export const TROUBLE_KINDS = [
   'database',
   'thread',
   'receiver',
+  'observer',
   'damage',
   'replica',
   'disk-low',

@@ -345,7 +345,7 @@ export const engine: Engine = {
     heal: async () => undefined,
     healAll: async () => undefined,
   },
-  telemetry: { isReady: async () => true, configure: async () => undefined },
+  telemetry: { isReady: async () => true, setAliases: async () => undefined, configure: async () => undefined },
   traces: { ...traces, unread: async () => [] },
   tracingApis: { ...createTracingApis(traces), otlpTraces: async () => new TextEncoder().encode('{}') },
   traceViews: createTraceViews(traces, { nodeOf: () => null }),
@@ -478,6 +478,11 @@ export const engine: Engine = {
     list: () => [],
     get: (name) => ({ name, state: 'new', url: null, ageMs: null, summary: null, heldMs: 0, isOverdue: false, isDuplicated: false }),
     hear: (site) => ({ site, needsSummary: false }),
+  },
+  observers: {
+    list: async () => [],
+    hearings: async () => [],
+    hear: async () => ({ ticket: { boot: 'x', at: 0 }, version: 'x', assignment: null, diagnosed: [], resized: [] }),
   },
   savedViews: {
     list: () => [savedView],
@@ -647,6 +652,8 @@ export const engine: Engine = {
     snapshot: async () => '20260131T120000Z-0123456789abcdef',
   },
   data: {
+    leftovers: async () => ({ unstored: {}, recent: {} }),
+    adopt: async () => undefined,
     status: async () => ({
       ready: true,
       waitingFor: null,

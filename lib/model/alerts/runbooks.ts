@@ -30,6 +30,7 @@ export const RUNBOOKS = [
   'SiteSilent',
   'SiteDuplicated',
   'HubUnreachable',
+  'ObserverSilent',
   'WatchdogMissed',
   'WatchdogFailed',
   'WatchdogUnconfirmed',

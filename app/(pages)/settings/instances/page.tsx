@@ -1,5 +1,6 @@
 import { InstancesHead } from '#components/settings/instances-head.tsx';
 import { Replicas } from '#components/settings/replicas.tsx';
+import { Observers } from '#components/settings/observers.tsx';
 import { SiteSettings } from '#components/sites/site-settings.tsx';
 
 export const metadata = { title: 'Instances' };
@@ -11,7 +12,7 @@ export default function InstancesPage() {
 
       <Replicas />
 
-      {/* Observers */}
+      <Observers />
 
       <SiteSettings />
     </>

@@ -136,6 +136,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     monitor,
     boot: life(),
     config: watched(),
+    isStandby: options.term()?.role === 'standby',
     found: discovered().heartbeats,
     loopCounters,
   });

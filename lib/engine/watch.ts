@@ -36,6 +36,8 @@ export interface WatchOptions {
   readonly loopCounters: SharedArrayBuffer;
   /** It runs without the other threads, and keeps nothing. Absent: false. */
   readonly isObserver?: boolean;
+  /** Observers report to another replica. Absent: false. */
+  readonly isStandby?: boolean;
 }
 
 /** Threads whose stalls count as the monitor's own. */
@@ -160,6 +162,7 @@ export const createWatch = (
     learned: () => void (startup.hasPast() && keepLearned()),
     assigned: (assigned) => control.configure({ ...config, ...assigned }, []),
   });
+  observers.service.listen(options.isStandby !== true);
   const plan = (): void => {
     observers.configure(config, discovered);
     step({ kind: 'configured', config, discovered });

@@ -6,6 +6,7 @@ import type { IngestBlocks } from '#lib/ingest/config/config.ts';
 import type { LogStorageConfig } from '#lib/logs/config/storage.ts';
 import type { SampleStorageConfig } from '#lib/metrics/config/storage.ts';
 import type { HubConfig } from '#lib/sites/config/keys.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import type { TraceStorageConfig } from '#lib/traces/config/storage.ts';
 
 /** The parsed configuration, with defaults and durations in milliseconds. Plain data, so it can cross threads. */
@@ -17,5 +18,7 @@ export interface Config extends AlertsConfig, NodesConfig, IngestBlocks, EmbedBl
     readonly logs: LogStorageConfig;
   };
   readonly hub: HubConfig | null;
+  /** `storage.postgres`. It has secrets, while `storage` is shown. */
+  readonly postgres: PostgresSettings | null;
   readonly auth: AuthConfig;
 }

@@ -22,6 +22,7 @@ import { sampleStorage } from '#lib/metrics/config/storage.ts';
 import { basePathMismatch } from '#lib/model/base-path.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubConfig } from '#lib/sites/config/keys.ts';
+import { readPostgres } from '#lib/storage/postgres/config.ts';
 import { traceStorage } from '#lib/traces/config/storage.ts';
 
 import { hostsOf } from './addresses.ts';
@@ -73,6 +74,7 @@ const assemble = (
       traces: traceStorage(root.storage?.traces),
       logs: logStorage(root.storage?.logs),
     },
+    postgres: readPostgres(root.storage?.postgres, root.unblocked_addresses ?? [], reading),
     unblockedAddresses: root.unblocked_addresses ?? [],
     hub: hubConfig(root.hub, reading),
     auth: authConfig(root.auth, access),

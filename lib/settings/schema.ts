@@ -14,6 +14,7 @@ import { flag } from '#lib/model/yaml/scalar.ts';
 import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubKeys } from '#lib/sites/config/keys.ts';
+import { postgresKeys } from '#lib/storage/postgres/config.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
 export const rootKeys = z.strictObject({
@@ -26,6 +27,7 @@ export const rootKeys = z.strictObject({
     .strictObject({
       path: z.string().min(1).optional(),
       ...sampleStorageKeys.shape,
+      postgres: postgresKeys.optional(),
       traces: traceStorageKeys.optional(),
       logs: logStorageKeys.optional(),
     })

@@ -1,5 +1,6 @@
-import { Objects, openObjects } from '#lib/storage/objects.ts';
-import type { FenceOf } from '#lib/storage/postgres/fence.ts';
+import type { Replica, ReplicaOptions } from '#lib/replicas/service/replica.ts';
+import { openObjects } from '#lib/storage/objects.ts';
+import type { Objects } from '#lib/storage/objects.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import type { AuditStore } from '#lib/storage/state/object-store.ts';
 import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
@@ -8,20 +9,22 @@ import { SqliteAudit } from '#lib/storage/state/sqlite-audit.ts';
 export interface MainStores {
   readonly objects: Objects;
   readonly audit: AuditStore;
-  /** Closes the store of the objects. */
+  /** With PostgreSQL, a process is a replica, even if it is the only one. */
+  readonly replica?: Replica;
+  /** Closes the store of the objects, and releases the lease. */
   close(): Promise<void>;
 }
 
 /**
- * Opens them in the data folder, or in PostgreSQL.
+ * Opens them in the data folder, or in PostgreSQL, which may be away.
  * @param claim is called before each write to the folder, and throws if it must not be written
- * @throws with code `unavailable` while PostgreSQL is away
+ * @throws Error if waiting for the database wouldn't help
  */
 export const openMainStores = async (
   folder: string,
   postgres: PostgresSettings | null,
   claim: () => void,
-  fence?: FenceOf,
+  asReplica: () => Omit<ReplicaOptions, 'folder' | 'postgres' | 'assertUsable'>,
 ): Promise<MainStores> => {
   if (postgres === null)
     return {
@@ -30,12 +33,9 @@ export const openMainStores = async (
       close: async () => undefined,
     };
   const { assertStateNotLeftBehind } = await import('./left-behind.ts');
-  await assertStateNotLeftBehind(folder, postgres);
-  const { openPostgresAudit, openPostgresObjects } = await import('#lib/storage/postgres/objects.ts');
-  const store = openPostgresObjects(postgres, fence);
-  return {
-    objects: new Objects(folder, await store.load(), store.commit),
-    audit: openPostgresAudit(postgres, fence),
-    close: store.close,
-  };
+  const replicas = await import('#lib/replicas/service/replica.ts');
+  const assertUsable = (): Promise<void> => assertStateNotLeftBehind(folder, postgres);
+  const replica = new replicas.Replica({ ...asReplica(), folder, postgres, assertUsable });
+  await replica.start();
+  return { objects: replica.objects, audit: replica.audit, replica, close: () => replica.close() };
 };

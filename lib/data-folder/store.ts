@@ -26,7 +26,7 @@ export interface StoreOptions {
   readonly isSuspect?: boolean;
   /** Has the state instead of `state.db`. */
   readonly postgres?: PostgresSettings | null;
-  /** Of all writes to PostgreSQL. */
+  /** Of all writes to PostgreSQL; without one, they are refused. */
   readonly fence?: Fence | null;
 }
 
@@ -61,10 +61,11 @@ export const createStore = (
   const shared =
     postgres === null
       ? null
-      : import('#lib/storage/postgres/state.ts').then(({ openPostgresWriter }) =>
-          openPostgresWriter(postgres, () => fence),
+      : import('#lib/replicas/storage/term-state.ts').then(({ openTermState }) =>
+          openTermState(folder, postgres, fence),
         );
-  const placed = (local: Places): Places => ({ ...local, state: postgres ?? local.state });
+  let sharedPlace: Places['state'] | undefined;
+  const placed = (local: Places): Places => ({ ...local, state: sharedPlace ?? local.state });
   const write = async <T>(work: (databases: Databases) => T | Promise<T>): Promise<T> => {
     await opened.promise;
     try {
@@ -76,7 +77,7 @@ export const createStore = (
   };
   /** PostgreSQL is written whatever the state of the disk. */
   const writeState = <T>(work: (state: StateWriter) => Promise<T>): Promise<T> =>
-    shared?.then(work) ?? write(({ state }) => work(state));
+    shared?.then(({ writer }) => work(writer)) ?? write(({ state }) => work(state));
   const peer: SampleStorePeer = {
     suspect: async () => keeper.suspect(),
     commit: (change, until) =>
@@ -117,7 +118,11 @@ export const createStore = (
     eraseHistory: (runs) =>
       write(async (databases) =>
         (await eraser()).eraseHistory(
-          { ...databases, places: placed(databases.places), state: (await shared) ?? databases.state },
+          {
+            ...databases,
+            places: placed(databases.places),
+            state: (await shared)?.writer ?? databases.state,
+          },
           runs,
           Date.now(),
         ),
@@ -148,11 +153,13 @@ export const createStore = (
       announce(places);
     },
     run: async (signal) => {
+      sharedPlace = (await shared)?.place;
+      void (await shared)?.follow(signal);
       announce(await keeper.open());
       opened.resolve();
       await repeat(MAINTAIN_MS, signal, async () => announce(await keeper.maintain()));
       await keeper.close();
-      await (await shared)?.close();
+      await (await shared)?.writer.close();
     },
   };
 };

@@ -13,13 +13,13 @@ import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { createBackups } from '#lib/data-folder/backup/backups.ts';
 import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { openMainStores } from '#lib/data-folder/main-stores.ts';
-import { withCanaries } from '#lib/detection/service/canaries.ts';
-import { withScrapedNodes } from '#lib/detection/service/scraped-nodes.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { ownReplicaUrl } from '#lib/replicas/config/replica-url.ts';
+import { observeForLeader } from '#lib/replicas/service/observing.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { compareOpenFiles } from '#lib/runtime/file-reserve.ts';
 import { applyFlags, ownOrigin } from '#lib/runtime/flags.ts';
@@ -43,6 +43,7 @@ import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { eraseSample } from './erase-sample.ts';
 import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
+import { ownTls } from './web-server.ts';
 
 const MAINTAIN_MS = 2000;
 const STOP_ALL_MS = 2500;
@@ -145,17 +146,25 @@ export const startEngine = async (
 ): Promise<RunningEngine> => {
   const dataFolder = openDataFolder(folder, systemClock);
   const { postgres } = first.config;
-  const stores = await openMainStores(folder, postgres, dataFolder.claim);
-  const { objects } = stores;
+  const monitor = first.config.self.name ?? hostname();
+  const connector = createConnector(first.config.unblockedAddresses);
+  const stores = await openMainStores(folder, postgres, dataFolder.claim, () => ({
+    name: monitor,
+    url: ownReplicaUrl(first.config.self.replicaUrl, LISTEN),
+    connector,
+    ownTls,
+    troubles: () => dataFolder.troubles.list(),
+  }));
+  const { objects, replica } = stores;
   const maintenance = setInterval(() => void objects.maintain(), MAINTAIN_MS).unref();
   const stopping = new AbortController();
-  const monitor = first.config.self.name ?? hostname();
   const metrics = createThreadMetrics();
   const threads = createThreads({
     folder,
     dataFolder,
     objects,
     postgres,
+    term: () => replica?.term,
     monitor,
     ownUrl: ownOrigin(LISTEN),
     config: () => current(),
@@ -186,23 +195,21 @@ export const startEngine = async (
     const { heartbeats, scrapes } = configManager.discovered();
     compareOpenFiles(connectionsNeeded(current(), { heartbeats, scrapes }));
     connector.configure(current().unblockedAddresses);
-    services.watch
-      .configure(withScrapedNodes(withCanaries(current()), scrapes), heartbeats)
-      .catch(() => undefined);
+    services.watch.configure(threads.watched(), heartbeats).catch(() => undefined);
     services.data.configure(current(), scrapes).catch(() => undefined);
     services.telemetry.configure(current()).catch(() => undefined);
   };
-  const connector = createConnector(first.config.unblockedAddresses);
+  const onChange = (): void => {
+    configure();
+    announce(configManager.current().self.externalUrl);
+  };
   const configManager = await createConfigManager({
     file,
     first,
     connector,
     signal: stopping.signal,
     now: systemClock.wall,
-    onChange: () => {
-      configure();
-      announce(configManager.current().self.externalUrl);
-    },
+    onChange,
     record,
   });
   const accounts = openAccounts(objects, systemClock.wall, () =>
@@ -214,10 +221,12 @@ export const startEngine = async (
     config: () => configManager.current().hub,
     connector,
     clock: systemClock,
-    isActive: () => true,
+    isActive: () => replica?.isLeading() ?? true,
   });
   const logLink = createAnnouncement(accounts, LISTEN);
-  const announce = (externalUrl: string | null): void => atAnyLevel(() => logLink(externalUrl));
+  const announce = (externalUrl: string | null): void => {
+    if (replica === undefined || replica.term.role === 'leader') atAnyLevel(() => logLink(externalUrl));
+  };
   const sample = createSampleHost({
     folder,
     objects,
@@ -273,6 +282,7 @@ export const startEngine = async (
   setEngine({
     ...services,
     ...sites.services,
+    replica,
     ruleSandbox,
     threads: threads.status,
     troubles: dataFolder.troubles,
@@ -305,6 +315,8 @@ export const startEngine = async (
   });
 
   announce(first.config.self.externalUrl);
+  replica?.run({ ...threads.forReplica, onChange }, stopping.signal);
+  if (replica !== undefined) observeForLeader(replica, monitor, services.observers, stopping.signal);
   void sites.run(stopping.signal);
 
   return {

@@ -7,6 +7,8 @@ import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { createTermStore } from '#lib/replicas/service/term-store.ts';
+import type { Leftovers, Term } from '#lib/replicas/service/term.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
@@ -26,13 +28,14 @@ export interface DataStorageOptions
   extends SampleStorageOptions, Pick<StateLogOptions, 'boot' | 'monitor' | 'signal'> {
   readonly accepted: NonNullable<StateLogOptions['accepted']>;
   readonly refused: NonNullable<StateLogOptions['refused']>;
+  readonly term?: Term | undefined;
   /** Measures how long a write takes. */
   readonly timed: <T>(write: Promise<T>) => Promise<T>;
 }
 
 /** What thread `data` stores through thread `store`: events, state changes and samples. */
 export const createDataStorage = (options: DataStorageOptions) => {
-  const { clock, samples, folder } = options;
+  const { clock, samples, folder, term } = options;
   const suspect = (): void =>
     void store
       .remote()
@@ -59,19 +62,31 @@ export const createDataStorage = (options: DataStorageOptions) => {
 
   const timed = <T>(write: Promise<T>): Promise<T> => options.timed(health.track(write));
   const sampleStorage = createSampleStorage(options, store.remote, timed);
+  const commit: StateLogOptions['commit'] = async (change, until) => {
+    // Write the samples behind an alert before the alert itself. Otherwise, after a restart, the rule would find
+    // no data, resolve the alert and fire it again.
+    if (change.alerts !== undefined) await sampleStorage.commitSamples();
+    await events.commit(() => timed(store.remote().commit(change, until)));
+  };
+  const termStore =
+    term &&
+    createTermStore({
+      term,
+      commit,
+      project: (added) => events.anticipate(added, Promise.resolve(false)),
+      isAhead: (): boolean => log.isAhead(),
+    });
   const log = createStateLog({
     ...options,
     anticipated: (change, isStored) => events.anticipate(change.events ?? [], isStored),
-    commit: async (change, until) => {
-      // Write the samples behind an alert before the alert itself. Otherwise, after a restart, the rule would find
-      // no data, resolve the alert and fire it again.
-      if (change.alerts !== undefined) await sampleStorage.commitSamples();
-      await events.commit(() => timed(store.remote().commit(change, until)));
-    },
+    commit: termStore?.commit ?? commit,
   });
 
   return {
     ...sampleStorage,
+    reader,
+    duty: termStore?.duty,
+    leftovers: (): Leftovers => termStore?.leftovers(log.waiting()) ?? { unstored: {}, recent: {} },
     events,
     log,
     connect: store.connect,
@@ -94,6 +109,7 @@ export const createDataStorage = (options: DataStorageOptions) => {
     } | null> => {
       await Promise.race([opened.promise, untilAborted(signal)]);
       if (signal.aborted) return null;
+      await termStore?.replay((change) => store.remote().commit(change, null));
       await events.recover(reader);
       damagedRecords = samples.open(folder, headPlace, suspect);
       if (damagedRecords > 0) {
@@ -110,7 +126,8 @@ export const createDataStorage = (options: DataStorageOptions) => {
         }),
       );
       recordedSince = first ?? clock.wall();
-      return { reader, lastAliveAt: Math.max(samples.lastAt ?? 0, last ?? 0) || null };
+      // A standby's samples go on while nobody leads.
+      return { reader, lastAliveAt: Math.max(term?.ledUntil ?? samples.lastAt ?? 0, last ?? 0) || null };
     },
     /** @param isReady whether everything that was read is in use */
     status: (isReady: boolean): Omit<DataStatus, 'scrapers' | 'canary'> => {

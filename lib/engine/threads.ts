@@ -90,7 +90,12 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   // A restarted thread creates new events, whose keys must differ from those of its previous run.
   const life = (): string => `${bootId}-${randomUUID().slice(0, 4)}`;
   let isSuspect = false;
-  const storeOptions = (): StoreOptions => ({ folder, isSuspect, postgres: options.postgres });
+  const storeOptions = (): StoreOptions => ({
+    folder,
+    isSuspect,
+    postgres: options.postgres,
+    fence: options.term()?.fence ?? null,
+  });
   const forStore: FolderOwner = {
     claim: async () => options.dataFolder.claim(),
     // They start as they do with the process, so that nothing in their memory refers to what the repair has lost.

@@ -8,7 +8,7 @@ import { json } from 'node:stream/consumers';
 import { test } from 'node:test';
 
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
-import { hasPostgres, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
+import { NO_POSTGRES, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
 
 import { eventually, freePort, startProduct } from '../../e2e/product.ts';
 import type { Product } from '../../e2e/product.ts';
@@ -47,17 +47,18 @@ const startApp = async () => {
   return { port, about, set };
 };
 
-void test('a pair of replicas', { skip: !hasPostgres }, async (t) => {
+void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
   const [postgres, app] = await Promise.all([startPostgres(), startApp()]);
+  const database = await postgres.createDatabase();
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-replicas-'));
   const started: Product[] = [];
   t.after(async () => {
     await Promise.all(started.map((each) => each.stop('SIGKILL')));
-    await postgres.close();
+    postgres.remove();
     rmSync(folder, { recursive: true });
   });
   const start = async (name: string): Promise<Product> => {
-    const config = configOf(name, postgres.url, app.port);
+    const config = configOf(name, database.url, app.port);
     const product = await startProduct({ config, dataDir: path.join(folder, name), isConfigApart: true });
     started.push(product);
     return product;

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { isPostgresFailure } from '#lib/storage/postgres/settings.ts';
 
 import { readStatus } from './read.ts';
 import type { StatusDto } from './schema.ts';
@@ -38,7 +39,8 @@ export const whyUnready = async (): Promise<string | null> => {
   if (waitingFor !== null) return `${waitingFor.what} ${waitingFor.done} of ${waitingFor.total}`;
   if (!ready || threads.some(({ alive }) => !alive)) return 'a thread does not answer';
   const parts = {
-    history: engine.history.lastEventId().then(() => true),
+    // A load balancer must keep a replica that alerts without its database.
+    history: engine.history.lastEventId().then(() => true, isPostgresFailure),
     'traces and logs': engine.telemetry.isReady(),
   };
   const waiting = await Promise.all(

@@ -26,8 +26,8 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
     office: (): Office => ({ role: state.role, fence: state.role === 'leader' ? fence : null }),
     /** See `Term`. */
     ledUntil: (): Ms | null => ledUntil,
-    /** Takes or renews the lease if it may. Never rejects. */
-    turn: async (): Promise<void> => {
+    /** Takes or renews the lease if it may. @returns the error of the database; null: none */
+    turn: async (): Promise<unknown> => {
       const askedAt = processMs();
       try {
         const ageMs =
@@ -36,6 +36,7 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
         fence = mayContend(state, askedAt) ? await database.contend() : null;
         failingSince = null;
         step(fence === null ? { kind: 'denied' } : { kind: 'granted', askedAt });
+        return null;
       } catch (cause) {
         failingSince ??= processMs();
         step({ kind: 'unreachable' });
@@ -43,9 +44,10 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
           reportTrouble({
             kind: 'database',
             subject: database.name,
-            reason: messageOf(cause),
+            reason: messageOf(cause).replace(`${database.name}: `, ''),
             lastsMs: TROUBLE_MS,
           });
+        return cause;
       }
     },
   };

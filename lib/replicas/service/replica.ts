@@ -3,6 +3,7 @@ import { deserialize, serialize } from 'node:v8';
 
 import { z } from 'zod';
 
+import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -11,6 +12,7 @@ import { repeat } from '#lib/runtime/clock.ts';
 import { VERSION } from '#lib/runtime/installation.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { Objects } from '#lib/storage/objects.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 import { createGateway } from '../api/gateway.ts';
@@ -20,6 +22,7 @@ import type { OwnTls } from '../network/peer-client.ts';
 import { statementOf } from '../role.ts';
 import { openLastRead } from '../storage/last-read.ts';
 import type { LastRead, Member } from '../storage/last-read.ts';
+import { openSharedDatabase } from '../storage/shared-database.ts';
 import type { SharedDatabase } from '../storage/shared-database.ts';
 import { createElection } from './election.ts';
 import { createPeers } from './peers.ts';
@@ -32,7 +35,9 @@ export interface ReplicaOptions {
   readonly name: string;
   /** Where the other replicas reach this one. */
   readonly url: string;
-  readonly openDatabase: (id: string) => SharedDatabase;
+  readonly postgres: PostgresSettings;
+  /** Must succeed before the lease is first taken. */
+  readonly assertUsable: () => Promise<void>;
   readonly connector: Connector;
   readonly ownTls: () => OwnTls | null;
   readonly troubles: () => readonly Trouble[];
@@ -65,6 +70,7 @@ const ROLE_TEXTS = {
 /** One of the processes that share a database: see DESIGN.md. It runs in the main thread. */
 export class Replica {
   readonly objects: Objects;
+  readonly audit: SharedDatabase['audit'];
   readonly gateway: ReturnType<typeof createGateway>;
   /** What other replicas may call, by name. */
   readonly calls = new Map<string, (body: unknown) => unknown>();
@@ -82,12 +88,16 @@ export class Replica {
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
-    this.#database = options.openDatabase(this.#id);
+    this.#database = openSharedDatabase(
+      options.postgres,
+      () => this.#self(),
+      () => this.term.fence,
+      options.assertUsable,
+    );
+    this.audit = this.#database.audit;
     this.#lastRead = openLastRead(options.folder);
     this.#election = createElection(this.#id, this.#database, () => this.#permit());
-    this.objects = new Objects(options.folder, this.#lastRead.objects.get(), async (edits) => {
-      if (edits.length > 0) await this.#database.commitObjects(this.term.fence, edits);
-    });
+    this.objects = new Objects(options.folder, this.#lastRead.objects.get(), this.#database.objects.commit);
     const keys = this.objects.collection({ name: 'replica_key', schema: z.string(), idOf: () => 'key' });
     this.#key = () => this.objects.ensure(keys, () => randomBytes(32).toString('base64url'));
     const proofFor = (url: string): string => createHmac('sha256', this.#key()).update(url).digest('hex');
@@ -123,14 +133,17 @@ export class Replica {
     return standingBy(this.term.permit) !== 'quiet';
   }
 
-  /** Finds its first role, before any thread starts. It doesn't wait for a database that is away. */
+  /** Finds its first role, before any thread starts. It doesn't wait for a database that is away. @throws if that is unusable */
   async start(): Promise<void> {
-    await this.#election.turn();
+    const failure = await this.#election.turn();
+    if (failure !== null && codeOf(failure) !== 'unavailable' && codeOf(failure) !== 'deadline')
+      throw failure;
     this.#electing = repeat(ASK_MS, this.#closed.signal, this.#election.turn);
     await this.#follow().catch(() => undefined); // the election reports it
     await this.#changeTerm(async (between) => between(null)).catch(() => undefined); // `run` tries again
     if (this.term.role === 'standby') console.info(ROLE_TEXTS.standby);
     this.#key();
+    await this.objects.maintain();
   }
 
   /** Follows the election until the signal aborts. The lease is renewed until `close`. */
@@ -216,9 +229,9 @@ export class Replica {
   /** Reads the other replicas and the objects. @returns whether objects in use have changed */
   async #follow(): Promise<boolean> {
     if (!this.#election.state().hasDatabase) return false;
-    this.#lastRead.members.set(await this.#database.meet(this.#self()));
+    this.#lastRead.members.set(await this.#database.meet());
     const { term } = this;
-    const rows = term.role === 'leader' ? this.objects.stored() : await this.#database.loadObjects();
+    const rows = term.role === 'leader' ? this.objects.stored() : await this.#database.objects.load();
     this.#lastRead.objects.set(rows);
     return term.role === 'standby' && term === this.term && this.objects.reload(rows);
   }
@@ -227,7 +240,7 @@ export class Replica {
     const office = this.#election.office();
     if (this.#terms.has(office)) return;
     // Read under the lease, so no other replica changes them any more.
-    const rows = office.role === 'leader' ? await this.#database.loadObjects() : null;
+    const rows = office.role === 'leader' ? await this.#database.objects.load() : null;
     await restart((left) => {
       if (rows !== null && this.#terms.continuesIn(office)) this.objects.rewrite(rows);
       else if (rows !== null) this.objects.reload(rows);

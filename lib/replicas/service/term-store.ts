@@ -1,4 +1,5 @@
 import type { Duty } from '#lib/alerting/duty.ts';
+import { codeOf } from '#lib/model/code-of.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
@@ -17,9 +18,6 @@ export interface TermStoreOptions {
   readonly project: (events: readonly NewEvent[]) => void;
   readonly isAhead: () => boolean;
 }
-
-const codeOf = (cause: unknown): unknown =>
-  cause instanceof Error && 'code' in cause ? cause.code : undefined;
 
 /** What becomes of the changes of thread `data` in a term, and whether it may notify. */
 export const createTermStore = ({ term, commit, project, isAhead }: TermStoreOptions) => {

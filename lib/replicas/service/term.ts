@@ -1,5 +1,5 @@
 import type { Ms } from '#lib/model/time.ts';
-import type { Fence } from '#lib/storage/postgres/lease.ts';
+import type { Fence } from '#lib/storage/postgres/fence.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 import type { Role } from '../role.ts';

@@ -56,7 +56,7 @@ const readPresent = async (db: Kysely<Schema>): Promise<Tables> => {
   for (const table of ['alert', 'notification_group', 'ping', 'pool'] as const)
     tables.push([table, await db.selectFrom(table).selectAll().execute()]);
   for (const table of Object.values(VERSION_TABLES)) {
-    const isLatest = sql<boolean>`(id, version) in (select id, max(version) from ${sql.table(table)} group by id)`;
+    const isLatest = sql<boolean>`(id, version) in (select id, max(version) from quorate.${sql.raw(table)} group by id)`;
     tables.push([table, await db.selectFrom(table).selectAll().where(isLatest).execute()]);
   }
   return tables;

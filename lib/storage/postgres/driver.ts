@@ -7,7 +7,7 @@ import { DatabaseError } from 'pg';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { writeFailed } from '#lib/runtime/troubles.ts';
+import { reportTrouble } from '#lib/runtime/troubles.ts';
 
 import type { Session } from './network/session.ts';
 import { connectToPrimary } from './primary.ts';
@@ -140,7 +140,8 @@ export class PrimaryDriver implements Driver {
 
   #failure(code: string, reason: string): Error {
     const name = nameOf(this.#settings);
-    if (this.#options.isReported) writeFailed(name, reason, TROUBLE_MS);
+    if (this.#options.isReported)
+      reportTrouble({ kind: 'database', subject: name, reason, lastsMs: TROUBLE_MS });
     return refusal(code, `${name}: ${reason}`);
   }
 

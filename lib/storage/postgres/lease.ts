@@ -57,7 +57,7 @@ export const openLease = (
   { id, name, url, version }: Replica,
   timeoutMs: Ms = 2000,
 ): Lease => {
-  const { db, close } = openPostgres(settings, { timeoutMs });
+  const { db, close } = openPostgres(settings, { timeoutMs, isReported: false });
   const rows = async <Row>(statement: RawBuilder<Row>): Promise<Row[]> => (await statement.execute(db)).rows;
   return {
     acquire: async (ttlMs) => {

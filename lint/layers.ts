@@ -17,9 +17,11 @@ export const LAYERS: readonly Layer[] = [
   ...pure('events', 'metrics', 'query', 'consensus'),
   ...effectful('probes'),
   ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
-  ...effectful('ingest'),
-  ...pure('traces', 'logs', 'dashboards'),
-  ...effectful('data-folder', 'status', 'embeds', 'settings', 'targets', 'engine', 'view', 'pages'),
+  ...effectful('ingest', 'observers'),
+  ...pure('traces', 'logs', 'dashboards', 'replicas'),
+  ...effectful('data-folder', 'status', 'embeds'),
+  ...pure('sites'),
+  ...effectful('settings', 'targets', 'engine', 'view', 'pages'),
 ];
 
 /** Where a feature has its routes, configuration keys, connections, loops and files. */

@@ -13,6 +13,8 @@ keys:
   clusters.*.name: Its ID in addresses and labels, 1 to 63 of `a-z0-9._-`.
   clusters.*.system: What runs there; `auto` detects it. See [Systems](../systems/README.md).
   clusters.*.scheme: With `https`, connections use TLS.
+  clusters.*.observers: The [observers](../observers.md) that probe it, too.
+  clusters.*.via: The observer that probes it instead of this instance.
   clusters.*.election_timeout: The cluster’s election timeout, if it isn’t the usual one of its system. A missing leader or a stalled commit counts after twice this time.
   clusters.*.seeds: Some members as `host:port`. Quorate finds the others and follows changes.
   clusters.*.members: All members, to set names, zones and hosts yourself.
@@ -22,6 +24,8 @@ keys:
   clusters.*.members.*.host: Its machine, for the same purpose.
   heartbeats: Jobs of plain nodes. Give each at most one of `pull` (the default), `tcp` and `push`.
   heartbeats.*.name: Its ID, like that of a cluster. No cluster may have the same.
+  heartbeats.*.observers: The [observers](../observers.md) that probe it, too.
+  heartbeats.*.via: The observer that probes it instead of this instance.
   heartbeats.*.interval: The time between probes.
   heartbeats.*.timeout: How long a probe may take; by default the interval, but at least 1s.
   heartbeats.*.pull: Probe by an [HTTP request](../heartbeats.md#http-checks).
@@ -83,6 +87,10 @@ keys:
   listen_push.kafka.*.brokers: Addresses of brokers.
   listen_push.kafka.*.topics: Topics with spans or log lines.
   listen_push.kafka.*.group: The consumer group.
+  hub: Makes this instance a [site](../sites.md) that reports to another Quorate. It needs the site’s token in `authorization`.
+  hub.url: The address of the hub’s pages.
+  hub.headers: Headers of each request.
+  hub.remote_timeout: How long a report may take.
   forward: '[Servers](../other-stores.md) that also get the received spans and log lines.'
   forward.traces: Those for traces.
   forward.traces.*.url: Where it receives them.
@@ -240,6 +248,9 @@ series:
   quorate_rule_group_last_evaluation_timestamp_seconds: When a `rule_group` was last evaluated.
   quorate_rule_group_last_duration_seconds: How long that took.
   quorate_rule_group_last_failed_rules: How many of its rules failed.
+  quorate_site_up: 1 while its state is known.
+  quorate_site_silent: 1 once it hasn’t reported its state for 30 s, or for 10 minutes after it was added.
+  quorate_site_duplicated: 1 while several instances report with its token.
   quorate_watchdog_state: 1 for the current `state` of a `watchdog`, else 0.
   quorate_watchdog_last_ping_timestamp_seconds: When a `watchdog` got its last ping.
   quorate_ceph_health_status: Ceph’s health; 0 is OK, 1 a warning, 2 an error.

@@ -12,7 +12,10 @@ import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
+import type { ReplicaServices } from '#lib/replicas/api/services.ts';
+import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
+import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
@@ -23,9 +26,12 @@ import type { RemoteServices } from './services.ts';
 export interface Engine
   extends
     EmbedServices,
+    SiteServices,
     StatusServices,
     DataFolderServices,
     TargetServices,
+    ReplicaServices,
+    ObserverServices,
     DashboardServices,
     LogServices,
     TraceServices,

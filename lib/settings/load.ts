@@ -21,6 +21,7 @@ import { globalKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorage } from '#lib/metrics/config/storage.ts';
 import { basePathMismatch } from '#lib/model/base-path.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
+import { hubConfig } from '#lib/sites/config/keys.ts';
 import { readPostgres } from '#lib/storage/postgres/config.ts';
 import { traceStorage } from '#lib/traces/config/storage.ts';
 
@@ -75,10 +76,12 @@ const assemble = (
     },
     postgres: readPostgres(root.storage?.postgres, root.unblocked_addresses ?? [], reading),
     unblockedAddresses: root.unblocked_addresses ?? [],
+    hub: hubConfig(root.hub, reading),
     auth: authConfig(root.auth, access),
     self: {
       externalUrl,
       name: root.self?.name ?? null,
+      ...(root.self?.replica_url === undefined ? {} : { replicaUrl: root.self.replica_url }),
       canary: root.self?.canary ?? null,
       heartbeat:
         root.self?.heartbeat === undefined

@@ -83,6 +83,8 @@ export const StatusSchema = z.object({
   retentionMs: z.number().nullable(),
   demo: z.boolean(),
   configured: z.boolean(),
+  /** Whether sites were added that report here. */
+  isHub: z.boolean(),
   /** The settings that determine where panels can be embedded. */
   embed: z.object({ allowedOrigins: z.array(z.string()), externalUrl: z.string().nullable() }),
   version: z.string(),
@@ -363,7 +365,13 @@ export const NodeSchema = NodeRowSchema.extend({
     limitedBy: TextSchema.nullable(),
   }),
   observers: z.array(
-    z.object({ monitor: z.string(), phi: z.number().nullable(), silentMs: z.number().nullable() }),
+    z.object({
+      monitor: z.string(),
+      phi: z.number().nullable(),
+      silentMs: z.number().nullable(),
+      /** Only if the node has observers; null: this one doesn’t say. */
+      hears: z.boolean().nullable().optional(),
+    }),
   ),
   incarnation: z.object({ id: z.string().nullable(), startedAt: instant.nullable() }),
   lastProbe: probe.extend({ error: z.string().nullable() }).nullable(),

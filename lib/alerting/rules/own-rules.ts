@@ -23,6 +23,18 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (folder) => `The disk of Quorate’s data folder ${folder} is almost full.`,
     advice: 'Free space, or lower the retention under storage.',
   },
+  database: {
+    name: 'MonitorDatabaseUnreachable',
+    severity: 'critical',
+    summary: (database) => `Quorate can’t use ${database}.`,
+    advice: 'Alerts still go out, but may repeat. Changes are refused until the database is back.',
+  },
+  replica: {
+    name: 'MonitorReplicaMissing',
+    severity: 'warning',
+    summary: (replica) => `Quorate can’t count on its replica ${replica}.`,
+    advice: 'It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances.',
+  },
   damage: {
     name: 'MonitorDataDamaged',
     severity: 'critical',
@@ -35,6 +47,18 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     severity: 'critical',
     summary: (thread) => `Quorate’s ${thread} keeps crashing.`,
     advice: 'Failures may be reported late or not at all. Check Quorate’s output and its memory limit.',
+  },
+  hub: {
+    name: 'HubUnreachable',
+    severity: 'warning',
+    summary: (hub) => `Quorate can’t report to its hub ${hub}.`,
+    advice: 'This site still detects failures and notifies, but the hub shows it as unknown.',
+  },
+  observer: {
+    name: 'ObserverSilent',
+    severity: 'critical',
+    summary: (observer) => `The observer ${observer} is silent.`,
+    advice: 'Targets that only it reaches are unknown, and failures there go unnoticed.',
   },
   limit: {
     name: 'MonitorLimitReached',

@@ -35,10 +35,13 @@ import { writeRoute } from '#lib/metrics/api/write.ts';
 import { adminRoutes } from '#lib/query/api/admin.ts';
 import { graphLinkRoutes } from '#lib/query/api/graph-links.ts';
 import { metadataRoutes } from '#lib/query/api/metadata.ts';
+import { observerRoutes } from '#lib/observers/api/routes.ts';
 import { queryRoutes } from '#lib/query/api/query.ts';
 import { readRoute } from '#lib/query/api/read.ts';
 import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
+import { replicaRoutes } from '#lib/replicas/api/routes.ts';
+import { siteRoutes } from '#lib/sites/api/routes.ts';
 import { demoRoutes } from '#lib/status/demo-routes.ts';
 import { processRoutes } from '#lib/status/process-routes.ts';
 import { statusRoutes } from '#lib/status/prometheus-routes.ts';
@@ -75,10 +78,13 @@ const pageRoutes = [
   ...silenceRoutes,
   ...receiverRoutes,
   ...watchdogRoutes,
+  ...replicaRoutes,
   ...ruleRoutes,
   ...ruleSourceRoutes,
   ...objectiveRoutes,
+  ...observerRoutes,
   ...embedRoutes,
+  ...siteRoutes,
   ...dashboardRoutes,
   ...accountRoutes,
   ...passkeyRoutes,

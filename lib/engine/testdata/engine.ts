@@ -345,7 +345,7 @@ export const engine: Engine = {
     heal: async () => undefined,
     healAll: async () => undefined,
   },
-  telemetry: { isReady: async () => true, configure: async () => undefined },
+  telemetry: { isReady: async () => true, setAliases: async () => undefined, configure: async () => undefined },
   traces: { ...traces, unread: async () => [] },
   tracingApis: { ...createTracingApis(traces), otlpTraces: async () => new TextEncoder().encode('{}') },
   traceViews: createTraceViews(traces, { nodeOf: () => null }),
@@ -423,7 +423,8 @@ export const engine: Engine = {
   audit: { record: () => undefined, read: async () => [change], close: async () => undefined },
   accounts: {
     settings: () => ({ isRequired: true, isAnonymousReader: false, tokens: [] }),
-    authenticate: () => ({
+    authenticate: ({ authorization }) => ({
+      ...(authorization === 'site' || authorization === 'observer' ? { reportsAs: authorization } : {}),
       kind: 'user',
       name: 'x',
       permissions: ['read', 'ingest', 'write', 'administer'],
@@ -434,6 +435,14 @@ export const engine: Engine = {
     }),
     ended: () => new AbortController().signal,
     ownToken: '',
+    reporters: {
+      list: () => [],
+      get: () => undefined,
+      holderOf: () => undefined,
+      create: async () => 'x',
+      replace: async () => 'x',
+      revoke: async () => undefined,
+    },
     users: {
       list: () => [user],
       external: async () => user,
@@ -462,6 +471,18 @@ export const engine: Engine = {
       logIn: async () => user,
     },
     tokens: { list: () => [token], create: async () => ({ token, secret: 'x' }), revoke: async () => undefined },
+  },
+  isHub: () => false,
+  uplink: () => null,
+  hub: {
+    list: () => [],
+    get: (name) => ({ name, state: 'new', url: null, ageMs: null, summary: null, heldMs: 0, isOverdue: false, isDuplicated: false }),
+    hear: (site) => ({ site, needsSummary: false }),
+  },
+  observers: {
+    list: async () => [],
+    hearings: async () => [],
+    hear: async () => ({ ticket: { boot: 'x', at: 0 }, version: 'x', assignment: null, diagnosed: [], resized: [] }),
   },
   savedViews: {
     list: () => [savedView],
@@ -631,6 +652,8 @@ export const engine: Engine = {
     snapshot: async () => '20260131T120000Z-0123456789abcdef',
   },
   data: {
+    leftovers: async () => ({ unstored: {}, recent: {} }),
+    adopt: async () => undefined,
     status: async () => ({
       ready: true,
       waitingFor: null,

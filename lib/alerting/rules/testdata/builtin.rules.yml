@@ -175,6 +175,20 @@ groups:
         annotations:
           summary: The disk of Quorate’s data folder {{ $labels.subject }} is almost full.
           description: "Free space, or lower the retention under storage. Details: {{ $labels.reason }}"
+      - alert: MonitorDatabaseUnreachable
+        expr: quorate_monitor_trouble{kind="database"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t use {{ $labels.subject }}.
+          description: "Alerts still go out, but may repeat. Changes are refused until the database is back. Details: {{ $labels.reason }}"
+      - alert: MonitorReplicaMissing
+        expr: quorate_monitor_trouble{kind="replica"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t count on its replica {{ $labels.subject }}.
+          description: "It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances. Details: {{ $labels.reason }}"
       - alert: MonitorDataDamaged
         expr: quorate_monitor_trouble{kind="damage"} == 1
         labels:
@@ -189,6 +203,20 @@ groups:
         annotations:
           summary: Quorate’s {{ $labels.subject }} keeps crashing.
           description: "Failures may be reported late or not at all. Check Quorate’s output and its memory limit. Details: {{ $labels.reason }}"
+      - alert: HubUnreachable
+        expr: quorate_monitor_trouble{kind="hub"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t report to its hub {{ $labels.subject }}.
+          description: "This site still detects failures and notifies, but the hub shows it as unknown. Details: {{ $labels.reason }}"
+      - alert: ObserverSilent
+        expr: quorate_monitor_trouble{kind="observer"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The observer {{ $labels.subject }} is silent.
+          description: "Targets that only it reaches are unknown, and failures there go unnoticed. Details: {{ $labels.reason }}"
       - alert: MonitorLimitReached
         expr: quorate_monitor_trouble{kind="limit"} == 1
         labels:
@@ -211,3 +239,17 @@ groups:
         annotations:
           summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} has less than 14 days left.
           description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
+      - alert: SiteSilent
+        expr: quorate_site_silent == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The site {{ $labels.site }} doesn’t report its state.
+          description: Its Quorate is down, stalled or cut off, or has no valid token. Failures there may go unnoticed.
+      - alert: SiteDuplicated
+        expr: quorate_site_duplicated == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Several instances report as the site {{ $labels.site }}.
+          description: Its state is unknown while this lasts. Give each site a token of its own.

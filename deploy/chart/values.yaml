@@ -6,6 +6,9 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# More than one need config.storage.postgres, with a password_file from existingSecrets. Unless affinity is set, they run on different nodes.
+replicas: 1
+
 # The content of quorate.yml. By default, self.external_url is the address of the ingress.
 config: {}
 # The texts of more files beside it, such as rules, by name.

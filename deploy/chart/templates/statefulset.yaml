@@ -5,11 +5,24 @@ scheme: {{ .Values.probeScheme }}
 httpHeaders: [{ name: Host, value: localhost }]
 {{- end }}
 {{- $repository := required "image.repository is missing: build deploy/Dockerfile and push it to your registry" .Values.image.repository }}
+{{- $areSeveral := gt (int .Values.replicas) 1 }}
+{{- $env := .Values.env }}
+{{- if (.Values.config.storage).postgres }}
+{{- $address := dict "name" "POD_IP" "valueFrom" (dict "fieldRef" (dict "fieldPath" "status.podIP")) }}
+{{- $url := dict "name" "QUORATE_REPLICA_URL" "value" (printf "%s://$(POD_IP):9320" (lower .Values.probeScheme)) }}
+{{- $env = concat (list $address $url) $env }}
+{{- else if $areSeveral }}
+{{- fail "several replicas need config.storage.postgres" }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "quorate.metadata" . | nindent 2 }}
 spec:
-  replicas: 1 # instances share neither data nor accounts
+  replicas: {{ .Values.replicas }}
+  {{- if $areSeveral }}
+  updateStrategy: { type: RollingUpdate }
+  minReadySeconds: 30 # a new standby collects samples before the next pod stops
+  {{- end }}
   serviceName: {{ include "quorate.name" . }}
   podManagementPolicy: Parallel # so that an upgrade replaces a pod that never became ready
   selector:
@@ -27,6 +40,14 @@ spec:
       {{ $key }}: {{ toJson $value }}
       {{- end }}
       {{- end }}
+      {{- if and $areSeveral (not .Values.affinity) }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "quorate.selector" . | nindent 18 }}
+      {{- end }}
       containers:
         - name: quorate
           image: "{{ $repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
@@ -40,7 +61,7 @@ spec:
             {{- range .Values.extraArgs }}
             - {{ quote . }}
             {{- end }}
-          env: {{ toJson .Values.env }}
+          env: {{ toJson $env }}
           envFrom: {{ toJson .Values.envFrom }}
           ports: [{ name: http, containerPort: 9320 }]
           startupProbe:

@@ -34,6 +34,7 @@ const PROOFS: Readonly<
   headlines: { args: ['bench/headlines.ts'] },
   'full-disk': { args: ['bench/full-disk.ts'] },
   kills: { args: ['bench/kills.ts', '10'] },
+  failover: { args: ['bench/failover.ts'] },
   acknowledged: { args: ['bench/acknowledged.ts', '100'] },
   notifications: { args: ['bench/notifications.ts', '--built'], isMarkdown: true },
   alertmanager: { args: ['bench/alertmanager.ts', '--built'], isMarkdown: true },

@@ -112,6 +112,7 @@ export const startPostgres = async ({ port: wanted, host, standbyOf }: ServerOpt
     const source = `host=127.0.0.1 port=${standbyOf.port} user=postgres`;
     await run('pg_basebackup', '-d', source, '-D', folder, '--write-recovery-conf', '--checkpoint=fast', '--no-sync');
   }
+  for (const copied of globSync(`${folder}/.s.PGSQL.*`)) rmSync(copied); // locks of other servers' sockets
   server.put('pg_hba.conf', 'local all all trust\nhost replication postgres 127.0.0.1/32 trust\nhost all all all scram-sha-256\n');
   appendFileSync(
     path.join(folder, 'postgresql.conf'),

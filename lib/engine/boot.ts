@@ -283,6 +283,7 @@ export const startEngine = async (
     ...services,
     ...sites.services,
     replica,
+    isReplica: replica !== undefined,
     ruleSandbox,
     threads: threads.status,
     troubles: dataFolder.troubles,

@@ -14,6 +14,8 @@ export interface ServerServices {
   readonly configText: () => string;
   readonly reload: () => Promise<void>;
   readonly monitorName: string;
+  /** Whether other processes may serve the same state. */
+  readonly isReplica?: boolean;
   readonly version: string;
   /** Aborted when shutdown starts, which ends all streams. */
   readonly stopping: AbortSignal;

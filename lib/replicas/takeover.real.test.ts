@@ -20,8 +20,9 @@ auth: { accounts: true }
 storage: { postgres: { url: '${database}' } }
 global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
 scrape_configs: [{ job_name: app, static_configs: [{ targets: ['127.0.0.1:${port}'] }] }]
-route: { receiver: hook, group_by: ['...'], group_wait: 0s, group_interval: 1s }
-receivers: [{ name: hook, webhook_configs: [{ url: 'http://127.0.0.1:${port}/hook' }] }]
+notify:
+  route: { receiver: hook, group_by: ['...'], group_wait: 0s, group_interval: 1s }
+  receivers: [{ name: hook, webhook_configs: [{ url: 'http://127.0.0.1:${port}/hook' }] }]
 `;
 
 /** An exporter whose series the test sets, and a webhook for their alerts. */
@@ -96,7 +97,7 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
       await ask(b, '/api/invitations/accept', { secret, name: 'admin', password: 'a long test password' });
       await lists(b, 'a leader ok, b standby ok');
       await ask(b, '/api/rules', { group: 'app', kind: 'record', name: 'part:broken', expr: 'broken' });
-      await ask(b, '/api/rules', { group: 'app', name: 'Broken', expr: 'part:broken == 1' });
+      await ask(b, '/api/rules', { group: 'app', name: 'Broken', expr: 'broken == 1' });
       await ask(b, '/api/silences', silence);
       embed = JSON.parse(await ask(b, '/api/embeds', { panel: 'overview' })).path.replace('?', '/data?');
       await app.set('one', 'firing');

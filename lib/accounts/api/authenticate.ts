@@ -9,6 +9,7 @@ const names = new WeakMap<AccountServices, string>();
 
 /** Browsers send the cookies of one host to all its ports, so each Quorate has a name of its own. */
 export const cookieName = (engine: AccountServices): string => {
+  if (engine.isReplica === true) return 'quorate_replicas'; // they share their sessions, whatever their ports
   const name = names.get(engine) ?? `quorate_${/\d+$/.exec(engine.config().listen)?.[0] ?? ''}`;
   names.set(engine, name);
   return name;

@@ -95,6 +95,12 @@ export const OPTIONS = {
     about: 'Report to another machine without TLS, which exposes the targets’ secrets.',
   },
   from: { type: 'string', value: 'URL', about: 'The Prometheus to copy from.' },
+  to: {
+    type: 'string',
+    value: 'STORE',
+    choices: ['postgres', 'folder'],
+    about: 'Where to copy the state: `postgres` or `folder`.',
+  },
   start: {
     type: 'string',
     value: 'TIME',

@@ -34,3 +34,14 @@ test('the same seed gives the same world, faults and claims', () => {
   };
   assert.deepEqual(transcript(), transcript());
 });
+
+test('an observer prevents false claims that the monitor alone can’t avoid', () => {
+  for (const seed of [3, 14]) {
+    assert.notDeepEqual(play(seed).falseClaims, []);
+    assert.deepEqual(play(seed, { isObserved: true }).falseClaims, []);
+  }
+  const failures = smallSeeds(10).flatMap((seed) =>
+    failuresOf(play(seed, { endMs: END_MS, isObserved: true })),
+  );
+  assert.deepEqual(failures, []);
+});

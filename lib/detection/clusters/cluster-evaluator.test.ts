@@ -48,6 +48,7 @@ const setUp = () => {
   const failures = createFailures('m', output, registry.nodes);
   const isolation = createIsolation(output, health, registry.nodes);
   const clusterEvaluator = createClusterEvaluator({
+    witnesses: createWitnesses(),
     output,
     failures,
     registry,

@@ -1,4 +1,3 @@
-import { within } from '#lib/http/prompt.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
@@ -54,9 +53,14 @@ export const createClient = (base: URL, access: Access, connector: Connector, on
     close,
     /** @throws Error with the reason */
     post: (report: Report): Promise<Receipt> =>
-      within(TIMEOUT_MS, send(report), () => {
-        close();
-        throw new Error(`no answer within ${TIMEOUT_MS / 1000} s`);
+      new Promise((resolve, reject) => {
+        const timer = setTimeout(() => {
+          reject(new Error(`no answer within ${TIMEOUT_MS / 1000} s`));
+          close();
+        }, TIMEOUT_MS);
+        void send(report)
+          .then(resolve, reject)
+          .finally(() => clearTimeout(timer));
       }),
   };
 };

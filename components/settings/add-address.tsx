@@ -16,6 +16,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { AddViaObserver } from './add-via-observer.tsx';
 import { CheckFields } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
@@ -264,6 +265,11 @@ export const WatchAddress = ({
     setAddress(next);
     setEntered(null);
   };
+  const added = (): void => {
+    changeAddress('');
+    setDraft({});
+    onAdded();
+  };
   const seen = useAddressReport(address, credentials);
   const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
   const form = useId();
@@ -302,12 +308,11 @@ export const WatchAddress = ({
           onChange={(change) => setDraft({ ...draft, ...change })}
           credentials={credentials}
           report={{ ...seen.report, found }}
-          onAdded={() => {
-            changeAddress('');
-            setDraft({});
-            onAdded();
-          }}
+          onAdded={added}
         />
+      )}
+      {only === null && seen.report?.found.length === 0 && seen.report.missing === undefined && (
+        <AddViaObserver report={seen.report} typed={address} onAdded={added} />
       )}
       {only === null && entered === null && found.length > 0 && seen.report?.missing === undefined && (
         <Button className="ghost justify-self-start" onClick={() => setEntered({})}>

@@ -133,7 +133,7 @@ export const Observers = () => {
       {error === undefined && data !== undefined && data.observers.length > 0 && (
         <Table
           label={t('observers.title')}
-          columns={['ui.observer', 'observers.targets', ['sites.reported', 'num wide']]}
+          columns={['ui.watch.name', 'observers.targets', ['sites.reported', 'num wide']]}
           action="sites.remove"
         >
           {data.observers.map((observer) => (

@@ -6,6 +6,8 @@ import type { Ms } from '#lib/model/time.ts';
 export interface NodeLiveness {
   readonly state: NodeState;
   readonly withheld: boolean;
+  /** Whether an observer probes it instead of this monitor. Absent: false. */
+  readonly isRelayed?: boolean;
   readonly failure?: CheckFailure | undefined;
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;

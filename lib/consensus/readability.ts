@@ -59,6 +59,19 @@ const quoted = ({ why, members }: ClusterStatus, liveness: LivenessOf): Text | n
     : message('why.failing', { list, nodes, kind: 'answer', error: error.replace(/\.$/, '') });
 };
 
+/** A job behind a silent observer isn't waiting for its first heartbeat. */
+const sentenceOf = (
+  { system, level, name, members, sentence }: ClusterStatus,
+  liveness: LivenessOf,
+): Text => {
+  const [first] = members;
+  if (system !== 'heartbeats' || level !== 'unknown' || first === undefined) return sentence;
+  const { isRelayed = false, failure } = liveness(first.node);
+  return isRelayed && failure !== undefined
+    ? message('verdict.unreadable', { name, error: failure.error })
+    : sentence;
+};
+
 /**
  * Makes a status say why members can't be read or fail their checks. A cluster that can't be read is unknown.
  * @param before the previous result
@@ -83,6 +96,6 @@ export const withReasons = (
           }),
           why: message('why.unreadable', { nodes: unreadable.map(({ node }) => node).join(', ') }),
         }
-      : { ...status, why: quoted(status, liveness) };
+      : { ...status, sentence: sentenceOf(status, liveness), why: quoted(status, liveness) };
   return { ...next, since: before?.level === next.level ? before.since : now };
 };

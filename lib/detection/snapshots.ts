@@ -86,6 +86,11 @@ export const groupsPage = ({ groups }: MonitorState, query: GroupsQuery): Groups
 
 /** All probed endpoints, and all nodes that push. */
 export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
+  // The last result from a silent observer says nothing about now.
+  const isOutdated = (node: NodeId): boolean => {
+    const entry = state.nodes.get(node);
+    return entry?.runtime.plan.via !== undefined && entry.decision.state === 'unknown';
+  };
   const probed = state
     .probes()
     .values()
@@ -96,10 +101,11 @@ export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
       kind: spec.endpoint !== 'liveness' ? 'status' : spec.target.kind === 'http' ? 'http' : 'tcp',
       url: maskQuery(spec.url),
       intervalMs: spec.intervalMs,
-      last:
-        (spec.endpoint === 'liveness'
-          ? state.nodes.get(spec.node)?.runtime.last()
-          : state.lastRead(spec.key)) ?? null,
+      last: isOutdated(spec.node)
+        ? null
+        : ((spec.endpoint === 'liveness'
+            ? state.nodes.get(spec.node)?.runtime.last()
+            : state.lastRead(spec.key)) ?? null),
     }));
   const jobs = state.config()?.heartbeats.flatMap((job) => (job.push === null ? [] : job.name)) ?? [];
   const pushing = state.nodes

@@ -60,7 +60,15 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       const withheld = flags.includes('withheld');
       if (state === 'up') return { state, withheld };
       const since = output.projection().nodes.get(node)?.since;
-      return { state, withheld, since, failure, silentSince: silentSince(entry, at.mono, at.wall) };
+      const isRelayed = entry.runtime.plan.via !== undefined;
+      return {
+        state,
+        withheld,
+        since,
+        isRelayed,
+        failure,
+        silentSince: silentSince(entry, at.mono, at.wall),
+      };
     });
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);

@@ -81,6 +81,7 @@ void test('a target behind an observer is up, and unknown with an alert once the
 
   assert.ok((await send('DELETE /api/observers/oslo')).ok);
   await shows('unknown', 'unknown');
+  assert.match((await read(ClusterSchema, 'GET /api/clusters/far')).verdict.sentence.text, /oslo is silent/);
   await eventually('the alert', async () =>
     (await (await send('GET /api/v1/alerts')).text()).includes('The observer oslo is silent'),
   );

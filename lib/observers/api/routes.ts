@@ -4,6 +4,7 @@ import { reporterRoutes } from '#lib/accounts/api/reporter-routes.ts';
 import { actor } from '#lib/http/principal.ts';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
+import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { ReceiptSchema, ReportSchema } from '../report.ts';
 import { HearingsSchema, ObserversSchema } from './schema.ts';
@@ -15,7 +16,10 @@ export const observerRoutes = [
     answer: ObserversSchema,
     handle: async () => {
       const { observers, accounts } = live();
-      return { observers: await observers.list(accounts.reporters.list('observer').map(({ name }) => name)) };
+      return {
+        observers: await observers.list(accounts.reporters.list('observer').map(({ name }) => name)),
+        systems: SYSTEMS.map(({ id, name }) => ({ id, name })),
+      };
     },
   }),
   ...reporterRoutes('observers'),

@@ -11,7 +11,11 @@ const observer = z.object({
   targets: z.array(z.string()),
 });
 export type ObserverDto = z.infer<typeof observer>;
-export const ObserversSchema = z.object({ observers: z.array(observer) });
+export const ObserversSchema = z.object({
+  observers: z.array(observer),
+  /** The systems that they can probe. */
+  systems: z.array(z.object({ id: z.string(), name: z.string() })),
+});
 
 const hearing = z.object({ observer: z.string(), node: z.string(), hears: z.boolean().nullable() });
 export type HearingDto = z.infer<typeof hearing>;

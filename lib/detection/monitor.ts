@@ -114,6 +114,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
     const isolatedSince = past?.projection.monitor.isolatedSince ?? null;
     if (isolatedSince !== null) isolation.restore(isolatedSince, at);
     fromSeries.restore(past?.pools ?? {});
+    witnesses.restore(past?.pools ?? {});
     pools.restore(past?.pools ?? {});
     pushes.restore(past?.pools ?? {}, at.mono);
   };
@@ -216,7 +217,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       snapshotInstant: output.snapshotInstant,
       stallSeconds: health.stallSeconds,
       evaluations: nodeEvaluator.count,
-      learned: () => ({ ...pools.save(), ...pushes.save(), ...fromSeries.save() }),
+      learned: () => ({ ...pools.save(), ...pushes.save(), ...fromSeries.save(), ...witnesses.save() }),
     },
   };
 };

@@ -49,6 +49,7 @@ const SETTLING_MS: Ms = 2000;
 const LATE_MS: Ms = 1000;
 /** In periods: a node that died has missed one of our probes by then. */
 const MISSED = 1.2;
+const SAVED = 'silent observers';
 
 export const isAlive = (state: NodeState): boolean => state === 'up' || state === 'recovering';
 
@@ -66,6 +67,7 @@ export const createWitnesses = () => {
   let assigned: ReadonlyMap<string, readonly string[]> = new Map();
   let expectedSince: ReadonlyMap<string, Ms> = new Map();
   let links = '';
+  let silent: readonly string[] = [];
 
   const fresh = (at: Ms): Testimony[] =>
     [...contacts.values()].flatMap(({ testimony }) => (at - testimony.madeAt < FRESH_MS ? testimony : []));
@@ -84,7 +86,13 @@ export const createWitnesses = () => {
     hasChanged: (at: Ms): boolean => {
       const before = links;
       links = [...expectedSince.keys()].map((name) => linkOf(name, at)).join();
+      silent = [...expectedSince.keys()].filter((name) => linkOf(name, at) === 'silent');
       return links !== before;
+    },
+    /** An observer that was silent stays so across our restart, and with it its alert. */
+    save: (): Record<string, string> => (expectedSince.size === 0 ? {} : { [SAVED]: silent.join('\n') }),
+    restore: (saved: Readonly<Record<string, string>>): void => {
+      expectedSince = new Map(saved[SAVED]?.split('\n').map((name) => [name, -Infinity]));
     },
     assign: ({ clusters, heartbeats }: MonitorConfig, at: Ms): void => {
       assigned = new Map([...clusters, ...heartbeats].map((each) => [each.name, observersOf(each)]));

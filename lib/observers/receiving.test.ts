@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import type { Input } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
+import { createWitnesses } from '#lib/detection/witnesses.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadSettings } from '#lib/settings/load.ts';
@@ -95,3 +96,17 @@ for (const [name, ticketOf] of Object.entries(TICKETS))
       true,
     );
   });
+
+void test('a silent observer is still silent after our restart', () => {
+  const loaded = loadSettings(
+    { heartbeats: [{ name: 'web', via: 'oslo', static_configs: [{ targets: [ADDRESS] }] }] },
+    'test',
+  );
+  assert.ok(loaded.ok);
+  const [before, after] = [createWitnesses(), createWitnesses()];
+  before.assign(loaded.config, 0);
+  before.hasChanged(11_000);
+  after.restore(before.save());
+  after.assign(loaded.config, 0);
+  assert.deepEqual([before.linkOf('oslo', 0), after.linkOf('oslo', 0)], ['late', 'silent']);
+});

@@ -126,7 +126,10 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
           registry.changed.delete(group); // replaced by a group with other members
           continue;
         }
-        if (isPaused(group, at)) continue;
+        if (isPaused(group, at)) {
+          versions.touch(`c:${group.plan.id}`); // after our restart, pages don't have its last status yet
+          continue;
+        }
         // After a stall, member statements are stale. Plain groups don't depend on them.
         if ((isSettling && group.plan.adapter !== null) || !group.isReady(at.mono)) continue;
         // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.

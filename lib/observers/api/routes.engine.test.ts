@@ -63,7 +63,7 @@ void test('a target behind an observer is up, and unknown with an alert once the
     response.writeHead(answer.status).end(await answer.text());
   });
   const observer = spawn(process.execPath, ['bin/quorate.ts', 'observe', '--url', `http://${api.address}`], {
-    env: { QUORATE_TOKEN: await add('oslo') },
+    env: { NODE_ENV: 'test', QUORATE_TOKEN: await add('oslo') },
     stdio: ['ignore', 'ignore', 'inherit'],
   });
   t.after(() => {

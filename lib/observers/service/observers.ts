@@ -25,6 +25,7 @@ export const createObservers = (
   const { configure, resize, ...receiving } = createReceiving(watching, config, on.learned);
   const { note, ...reporting } = createReporting(watching, on.assigned);
   let isListening = true;
+  let saved = '';
   let reviewedAt = -Infinity;
   const service: ObserversService = {
     ...receiving,
@@ -38,14 +39,16 @@ export const createObservers = (
   const review = (at: Ms): void => {
     if (!isListening || watching.state.config() === null || at - reviewedAt < REVIEW_MS) return;
     reviewedAt = at;
-    for (const { name: subject, isSilent } of receiving.list([]))
-      if (isSilent)
-        reportTrouble({
-          kind: 'observer',
-          subject,
-          reason: 'its reports are missing or late',
-          lastsMs: TROUBLE_MS,
-        });
+    const silent = receiving.list([]).flatMap(({ name, isSilent }) => (isSilent ? name : []));
+    if (silent.join() !== saved) on.learned();
+    saved = silent.join();
+    for (const subject of silent)
+      reportTrouble({
+        kind: 'observer',
+        subject,
+        reason: 'its reports are missing or late',
+        lastsMs: TROUBLE_MS,
+      });
   };
   return { service, configure, resize, note, review };
 };

@@ -30,6 +30,7 @@ const PROOFS: Readonly<
   pushes: { args: ['bench/pushes.ts'], isMarkdown: true },
   'open-files': { args: ['bench/open-files.ts'] },
   busy: { args: ['bench/busy.ts'] },
+  sites: { args: ['--conditions=react-server', 'bench/sites.ts'] },
   addresses: { args: ['bench/addresses.ts'] },
   headlines: { args: ['bench/headlines.ts'] },
   'full-disk': { args: ['bench/full-disk.ts'] },

@@ -10,7 +10,7 @@ import { LEASE_MS } from '../role.ts';
 import type { Member } from './last-read.ts';
 
 /** Replicas with the same name take turns in one row, so each is remembered for a while. */
-const REMEMBERED_MS: Ms = 10_000;
+const REMEMBERED_MS: Ms = 6000;
 
 /** The fingerprint of the certificate is stored as the fragment of the address. */
 const addressOf = ({ url, certificate }: Member): string =>

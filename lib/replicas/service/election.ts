@@ -35,7 +35,10 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
         if (ageMs !== null) ledUntil = Date.now() - ageMs;
         fence = mayContend(state, askedAt) ? await database.contend() : null;
         failingSince = null;
-        step(fence === null ? { kind: 'denied' } : { kind: 'granted', askedAt });
+        // A database that has just started keeps an expired lease for its holder, who may be dead.
+        const isUndecided = state.role === 'interim' && ageMs !== null && ageMs > LEASE_MS;
+        if (fence !== null) step({ kind: 'granted', askedAt });
+        else step({ kind: isUndecided ? 'unreachable' : 'denied' });
         return null;
       } catch (cause) {
         failingSince ??= processMs();

@@ -651,6 +651,7 @@ export const engine: Engine = {
     cleanTombstones: async () => undefined,
     snapshot: async () => '20260131T120000Z-0123456789abcdef',
   },
+  replica: { list: () => [], remove: async () => true, gateway: { respond: () => false, upgrade: () => false } },
   data: {
     leftovers: async () => ({ unstored: {}, recent: {} }),
     adopt: async () => undefined,

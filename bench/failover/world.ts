@@ -144,7 +144,7 @@ notify:
           (lease.name === a.name ? { leader: a, standby: b } : { leader: b, standby: a })
         );
       },
-      60_000,
+      180_000,
     );
   await settled();
   await query(WITNESS);

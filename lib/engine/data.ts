@@ -8,6 +8,7 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 
+import { reachOf } from '#lib/replicas/reach.ts';
 import type { Term } from '#lib/replicas/service/term.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Config } from '#lib/settings/config.ts';
@@ -268,6 +269,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         if (ready) sync();
         void alerting.configure(next).catch(() => undefined); // rejects only during shutdown
       },
+      reach: () => reachOf(scraping.loop.status()),
       ...replicaControl(alerting, storage, stopping.signal),
       metrics: () => {
         scraping.count();

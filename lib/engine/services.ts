@@ -14,6 +14,7 @@ import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
 import type { ObserversService } from '#lib/observers/service/observers.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
+import type { Reach } from '#lib/replicas/reach.ts';
 import type { Leftovers } from '#lib/replicas/service/term.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
@@ -32,6 +33,7 @@ export interface DataControl {
   metrics(): Promise<string>;
   /** For the end of a replica's term. Messages in flight get a moment to arrive. */
   leftovers(): Promise<Leftovers>;
+  reach(): Reach;
   adopt: Alerting['replica']['adopt'];
 }
 

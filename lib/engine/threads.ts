@@ -176,6 +176,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       },
       prepare: prepareWorkers,
       isLoaded: async () => threads.get('data')?.alive() === true && (await services.data.status()).ready,
+      reach: async () => services.data.reach(),
       adopt: (left) => services.data.adopt(left),
     },
     // They start at the same time: each waits for the others where it needs them.

@@ -46,6 +46,8 @@ export type RoleInput =
   /** The database has answered, and the lease isn't ours. */
   | { readonly kind: 'denied' }
   | { readonly kind: 'unreachable' }
+  /** It is about to release the lease, and lets the others go first. */
+  | { readonly kind: 'yielded' }
   /** The threads haven't read their state yet. */
   | { readonly kind: 'unloaded' }
   /** All others that answered. */
@@ -114,6 +116,8 @@ export const stepRole = (state: RoleState, input: RoleInput, now: Ms): RoleState
       return standBy(answered);
     case 'unreachable':
       return { ...state, hasDatabase: false, failedAt: now };
+    case 'yielded':
+      return { ...standBy(state), failedAt: now, ledAt: now };
     case 'unloaded':
       return state.role === 'leader' && !state.hasDatabase && now >= state.soleUntil
         ? { ...state, role: 'interim' }

@@ -654,6 +654,7 @@ export const engine: Engine = {
   replica: { list: () => [], remove: async () => true, gateway: { respond: () => false, upgrade: () => false } },
   data: {
     leftovers: async () => ({ unstored: {}, recent: {} }),
+    reach: async () => ({ up: 0, down: 0, roundMs: 0 }),
     adopt: async () => undefined,
     status: async () => ({
       ready: true,

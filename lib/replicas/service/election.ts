@@ -16,6 +16,7 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
   let fence: Office['fence'] = null;
   let ledUntil: Ms | null = null;
   let failingSince: Ms | null = null;
+  let isYielding = false;
   const step = (input: RoleInput): void => {
     state = stepRole(state, input, processMs());
     onStep();
@@ -26,8 +27,15 @@ export const createElection = (id: string, database: SharedDatabase, onStep: () 
     office: (): Office => ({ role: state.role, fence: state.role === 'leader' ? fence : null }),
     /** See `Term`. */
     ledUntil: (): Ms | null => ledUntil,
+    /** Gives up the lease at the next turn. */
+    stepDown: (): void => void (isYielding = true),
     /** Takes or renews the lease if it may. @returns the error of the database; null: none */
     turn: async (): Promise<unknown> => {
+      if (isYielding) {
+        isYielding = false;
+        step({ kind: 'yielded' });
+        await database.release();
+      }
       const askedAt = processMs();
       try {
         const ageMs =

@@ -20,6 +20,7 @@ const peerStatus = z.object({
   role: z.enum(ROLES),
   isSole: z.boolean(),
   hasDatabase: z.boolean(),
+  reach: z.object({ up: z.number(), down: z.number(), roundMs: z.number() }),
   // A later release may have more kinds.
   troubles: z.array(
     z.object({ kind: z.enum(TROUBLE_KINDS).catch('replica'), subject: z.string(), reason: z.string() }),
@@ -100,6 +101,8 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
     },
     upstream: (): Upstream | null =>
       leader && { client, to: leader.peer.member, signal: leader.ended.signal },
+    /** Of those that could take over. */
+    reaches: () => peers.flatMap((peer) => (stateOf(peer) === 'ok' ? (peer.status?.reach ?? []) : [])),
     list: () => peers.map((peer) => ({ ...peer.member, state: stateOf(peer) })),
     /**
      * Reports what is wrong with them, since a standby has no alerts of its own.

@@ -19,6 +19,8 @@ import { createGateway } from '../api/gateway.ts';
 import type { ReplicaDto } from '../api/schema.ts';
 import { createPeerClient, fingerprintOf } from '../network/peer-client.ts';
 import type { OwnTls } from '../network/peer-client.ts';
+import { createReachCheck, reachOf } from '../reach.ts';
+import type { Reach } from '../reach.ts';
 import { statementOf } from '../role.ts';
 import { openLastRead } from '../storage/last-read.ts';
 import type { LastRead, Member } from '../storage/last-read.ts';
@@ -51,6 +53,7 @@ export interface ReplicaThreads {
   prepare(): void;
   /** Whether they have read their state. */
   isLoaded(): Promise<boolean>;
+  reach(): Promise<Reach>;
   adopt(left: StateChange): Promise<void>;
   /** Called when objects or the term have changed. */
   onChange(): void;
@@ -85,6 +88,7 @@ export class Replica {
   readonly #closed = new AbortController();
   #electing: Promise<void> = Promise.resolve();
   #isLoaded = false;
+  #reach = reachOf([]);
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
@@ -112,6 +116,7 @@ export class Replica {
     });
     this.calls.set('status', () => ({
       ...statementOf(this.#election.state(), processMs()),
+      reach: this.#reach,
       troubles:
         this.term.role === 'standby'
           ? options.troubles().filter(({ kind }) => kind !== 'database' && kind !== 'replica')
@@ -171,6 +176,14 @@ export class Replica {
       threads.onChange();
     });
     loop(ASK_MS, () => this.#checkThreads(threads));
+    const shouldYield = createReachCheck();
+    loop(FOLLOW_MS, async () => {
+      this.#reach = await threads.reach().catch(() => reachOf([]));
+      const standbys = standingBy(this.term.permit) === 'sole' ? this.#peers.reaches() : [];
+      if (!shouldYield(this.#reach, standbys, processMs())) return;
+      console.warn('this replica gives up the lead: most of its scrapes fail, unlike those of a standby');
+      this.#election.stepDown();
+    });
     loop(FOLLOW_MS, async () => {
       if (await this.#follow()) threads.onChange();
     });

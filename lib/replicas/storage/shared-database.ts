@@ -76,6 +76,9 @@ export const openSharedDatabase = (
   const objects = openPostgresObjects(settings, fence);
   let held: Fence | null = null;
   let isUsable = false;
+  const release = async (): Promise<void> => {
+    if (held !== null) await lease.release(held).catch(() => undefined); // it runs out by itself
+  };
   return {
     ...roster,
     name,
@@ -93,8 +96,9 @@ export const openSharedDatabase = (
       if (held === null || !(await lease.renew(held, LEASE_MS))) held = await lease.acquire(LEASE_MS);
       return held;
     },
+    release,
     close: async (): Promise<void> => {
-      if (held !== null) await lease.release(held).catch(() => undefined); // it runs out by itself
+      await release();
       await Promise.all([lease.close(), roster.close(), objects.close()]);
     },
   };

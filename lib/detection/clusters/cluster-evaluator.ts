@@ -86,11 +86,15 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   };
 
   /** Whether nothing new can be known of a group for now. */
-  const isPaused = ({ plan }: Group, at: Instant): boolean => {
+  const isPaused = ({ plan, status }: Group, at: Instant): boolean => {
     const node = registry.nodes.get(plan.members[0]?.node ?? '')?.runtime.plan;
-    return node?.via === undefined || node.pool !== plan.id
-      ? isolation.holds()
-      : witnesses.linkOf(node.via, at.mono) === 'late';
+    if (node?.via === undefined || node.pool !== plan.id) return isolation.holds();
+    const link = witnesses.linkOf(node.via, at.mono);
+    if (link !== 'silent') return link === 'late';
+    // The members' responses from a returning observer count before its verdicts do.
+    return (
+      status()?.level === 'unknown' && witnesses.fresh(at.mono).some(({ observer }) => observer === node.via)
+    );
   };
 
   return {

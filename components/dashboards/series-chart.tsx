@@ -26,7 +26,7 @@ const AXIS_HEIGHT = 24;
 const MAX_SAID = 16;
 
 const widthOf = ({ ticks }: Axis): number =>
-  Math.max(...ticks.map(({ text }) => textWidth(text, 11)), 12) + 12;
+  Math.max(...ticks.map(({ text }) => textWidth(text, 11)), 12) + 18;
 
 const Plot = ({
   axis,

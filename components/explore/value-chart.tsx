@@ -57,7 +57,8 @@ const rangeOf = (edges: readonly { high: Values }[], isStacked: boolean): [numbe
   if (low > high) return [0, 1];
   if (isStacked || (low > 0 && low < high / 2)) low = Math.min(0, low);
   if (high < 0 && high > low / 2) high = 0;
-  return low === high ? [Math.min(0, low), Math.max(0, high) || 1] : [low, high];
+  // Rounding errors would give an axis with equal ticks.
+  return high - low <= Math.abs(high) * 1e-12 ? [Math.min(0, low), Math.max(0, high) || 1] : [low, high];
 };
 
 /** The runs of steps with or without values. */

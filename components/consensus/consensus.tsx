@@ -93,7 +93,7 @@ const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) =
       <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
       <OwnAlerts of={{ cluster: cluster.id }} />
       <Roles {...{ cluster, history, error }} />
-      <div className="my-3.5 grid gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
+      <div className="my-3.5 grid grid-cols-1 gap-10 border-t border-line-2 pt-3 xl:grid-cols-[minmax(0,620px)_minmax(0,1fr)]">
         <LogRulers cluster={cluster} successions={history?.successions ?? []} />
         <Statements cluster={cluster} />
       </div>

@@ -21,6 +21,7 @@ const MIN_WINDOW = 40;
 const MAX_WINDOW = 2000;
 const BREAK = 64;
 const BEHIND_WIDTH = 130;
+const TICK_GAP = 50;
 const MAX_TERMS = 3;
 
 /** An index relative to the commit index, negative if behind. Exact, since the distance is far below 2^53. */
@@ -92,6 +93,8 @@ const LogRow = ({
           : applied === null
             ? t('consensus.log-stopped', { index: grouped(known), time: clock(member.observedAt) })
             : t('consensus.log-slow', { index: grouped(known) });
+    const fits = scale.broken + textWidth(label, 12) <= scale.right + BEHIND_WIDTH / 3;
+    const [labelX, labelY] = fits ? [scale.broken - 2, y] : [0, y + ROW / 2];
     return (
       <g data-log={member.node} data-stopped="true">
         {known !== null && (
@@ -104,19 +107,13 @@ const LogRow = ({
           </>
         )}
         <rect
-          x={scale.left + BREAK - 8}
-          y={y - 9}
+          x={labelX - 6}
+          y={labelY - 9}
           width={textWidth(label, 12) + 12}
           height="18"
           fill="var(--ground)"
         />
-        <text
-          x={scale.left + BREAK - 2}
-          y={y + 4}
-          fontSize="12"
-          fontWeight="600"
-          fill="var(--st-suspect-ink)"
-        >
+        <text x={labelX} y={labelY + 4} fontSize="12" fontWeight="600" fill="var(--st-suspect-ink)">
           {label}
         </text>
       </g>
@@ -306,7 +303,7 @@ const Rulers = ({ cluster, successions, commit, width }: LogProps & { commit: st
         d={`M${scale.left} ${height}H${scale.broken - 8}M${scale.broken + 2} ${height}H${scale.right}`}
         stroke="var(--line-2)"
       />
-      {[scale.windowEntries, half].map((entries) => (
+      {[scale.windowEntries, ...(scale.x(0) - scale.x(-half) > TICK_GAP ? [half] : [])].map((entries) => (
         <text
           key={entries}
           x={scale.x(-entries) + (entries === scale.windowEntries ? 10 : 0)}

@@ -1,3 +1,4 @@
+import { builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
 import type { AlertStatus, IncidentStatus, ProjectionJson } from '#lib/events/projection.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
 import type { NewEvent } from '#lib/model/event.ts';
@@ -9,6 +10,15 @@ import type { Ms } from '#lib/model/time.ts';
 
 /** How long after a stop its last events and samples may be written. */
 const SETTLE_MS: Ms = 60_000;
+
+/** The series that follow from probes. Those of an alert are written before its event, which a stop may prevent. */
+const DERIVED: readonly (readonly Matcher[])[] = [
+  [{ name: '__name__', op: '=~', value: 'quorate_.+' }],
+  [
+    { name: '__name__', op: '=~', value: 'ALERTS|ALERTS_FOR_STATE' },
+    { name: 'alertname', op: '=~', value: builtinRules.rules.map(({ name }) => name).join('|') },
+  ],
+];
 
 /** The time in which a name stood for one node or cluster. */
 interface Life {
@@ -109,9 +119,7 @@ export class SampleOwnership {
     const derived = this.#lives.flatMap((life): Tomb[] => {
       const span = this.#spanOf(life);
       const own = equalTo({ instance: '', cluster: '', [life.label]: life.name });
-      return span === null
-        ? []
-        : [{ ...span, matchers: [{ name: '__name__', op: '=~', value: 'quorate_.+' }, ...own] }];
+      return span === null ? [] : DERIVED.map((matchers) => ({ ...span, matchers: [...matchers, ...own] }));
     });
     return [
       ...scraped,

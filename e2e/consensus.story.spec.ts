@@ -13,13 +13,13 @@ test('the cursor can be moved and pinned by keyboard, and the lanes describe tha
   const lanes = page.getByTestId('role-lanes');
   await lanes.focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByTestId('cursor')).toHaveAttribute('data-pinned', 'false');
+  await expect(lanes.getByTestId('cursor')).toHaveAttribute('data-pinned', 'false');
   const first = await lanes.getAttribute('aria-valuetext');
   expect(first).toMatch(/kv-1 .*kv-5 /);
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('cursor')).toHaveAttribute('data-pinned', 'true');
+  await expect(lanes.getByTestId('cursor')).toHaveAttribute('data-pinned', 'true');
   await page.mouse.move(400, 300);
-  await expect(page.getByTestId('cursor')).toHaveAttribute('data-pinned', 'true');
+  await expect(lanes.getByTestId('cursor')).toHaveAttribute('data-pinned', 'true');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('cursor')).toHaveCount(0);
 

@@ -380,13 +380,13 @@ test('the Embed dialog previews the panel, lists the sites that may frame it, an
 
   await dialog.getByLabel('Theme').selectOption('dark');
   await dialog.getByLabel('Language').selectOption('zh');
-  await expect(dialog.getByTestId('sentence')).toContainText('kv 运行正常');
+  await expect(dialog.getByTestId('sentence')).toContainText('kv 正常');
   await expect(html, 'another look needs no other token').toContainText(token);
   const snippet = await html.innerText();
   allowed.put('/snippet', `<!doctype html><title>Host</title>${snippet}`);
   const host = await page.context().newPage();
   await framedBy(host, `${allowed.crossSite}/snippet`, 1);
-  await expect(framesOf(host)[0]!.getByTestId('sentence')).toContainText('kv 运行正常');
+  await expect(framesOf(host)[0]!.getByTestId('sentence')).toContainText('kv 正常');
 
   await dialog.getByLabel('Range').selectOption('6h');
   await expect(html, 'other content needs another snippet').toHaveCount(0);

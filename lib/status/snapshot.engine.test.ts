@@ -24,6 +24,7 @@ const MEASURED = new Set([
   'mostSuspect',
   'commit',
   'peers',
+  'isLagging',
   'lastIndex',
   'lastKnownIndex',
   'truncation',

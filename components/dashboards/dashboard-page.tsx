@@ -1,7 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { toast } from 'sonner';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
@@ -45,6 +45,9 @@ const NEW_PANEL: Panel = {
   text: '',
 };
 const UNDO = 'removed-panel';
+
+const unusedKey = (entries: readonly Entry[]): string =>
+  String(Math.max(-1, ...entries.map(({ key }) => Number(key))) + 1);
 
 const DeleteButton = ({
   id,
@@ -101,6 +104,17 @@ const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void })
   const isOpen = ({ key, panel }: Entry): boolean => isEditing || (opened[key] ?? panel.isCollapsed !== true);
   const tiles = arrange(entries, view.choices, isOpen, isEditing ? 1 : undefined);
   const save = (next: readonly Entry[]): void => void edits.save({ entries: next }).catch(showFailure);
+  // Undo must keep the edits that were made since the removal.
+  const latest = useRef(edits);
+  useEffect(() => {
+    latest.current = edits;
+  });
+  const putBack = (panel: Panel, place: number): void => {
+    const now = latest.current.entries;
+    latest.current
+      .save({ entries: now.toSpliced(place, 0, { key: unusedKey(now), panel }) })
+      .catch(showFailure);
+  };
   const actionsOf = (tile: Tile): PanelActions => ({
     edit: () => setInEditor(tile),
     toggle: () => setOpened({ ...opened, [tile.key]: !isOpen(tile) }),
@@ -109,14 +123,21 @@ const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void })
       save(entries.filter(({ panel }) => panel !== tile.panel));
       toast(t('dashboards.removed'), {
         id: UNDO,
-        action: { label: t('ui.undo'), onClick: () => save(entries) },
+        action: {
+          label: t('ui.undo'),
+          onClick: () =>
+            putBack(
+              tile.panel,
+              entries.findIndex(({ panel }) => panel === tile.panel),
+            ),
+        },
       });
     },
   });
   /** A panel that somebody else has changed meanwhile is added, so that neither version is lost. */
   const savePanel = async (panel: Panel): Promise<void> => {
     const i = entries.findIndex((entry) => entry.panel === inEditor?.panel);
-    const key = entries[i]?.key ?? String(Math.max(-1, ...entries.map((entry) => Number(entry.key))) + 1);
+    const key = entries[i]?.key ?? unusedKey(entries);
     const section = entries.findLast((entry) => entry.panel.kind === 'section');
     if (i === -1 && section !== undefined) setOpened({ ...opened, [section.key]: true });
     await edits.save({ entries: i === -1 ? [...entries, { key, panel }] : entries.with(i, { key, panel }) });

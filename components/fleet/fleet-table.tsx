@@ -30,7 +30,8 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
       </td>
       <td>
         <span className="flex items-center gap-2">
-          <PhiBar node={node} /><b>{phiText(node.phi)}</b>
+          <PhiBar node={node} />
+          <b>{phiText(node.phi)}</b>
         </span>
       </td>
       <td className="num">

@@ -90,6 +90,8 @@ test('a page of a past time has no live data, and one key returns to now', async
       Date.parse(incident.at),
     );
 
+  await expect(page.getByTestId('map')).toBeVisible();
+  await expect(page.locator('main .skeleton')).toHaveCount(0);
   const shown = await page.getByRole('main').innerText();
   await sample.healAll();
   await sample.healthy();

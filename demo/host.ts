@@ -9,6 +9,7 @@ import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { SampleRun } from '#lib/model/sample-cluster.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
@@ -116,7 +117,7 @@ export const createSampleHost = (options: {
   readonly record: (event: MainEvent) => void;
 }): SampleHost => {
   const dir = path.join(options.folder, 'sample');
-  const runs = openRuns(options.objects);
+  const runs = openRuns(options.objects, systemClock.wall);
   let removing: Promise<string[]> | null = null;
   let cluster: SampleCluster | null = null;
   let starting: Promise<void> | null = null;

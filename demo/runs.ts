@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import type { SampleRun } from '#lib/model/sample-cluster.ts';
+import type { Ms } from '#lib/model/time.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
 import type { SampleConfig } from './supervisor.ts';
@@ -15,12 +16,12 @@ const schema = z.object({
 });
 
 /** When the sample was monitored, so that its data can be found later. A run goes on across restarts with `--demo`. */
-export const openRuns = (objects: Objects) => {
+export const openRuns = (objects: Objects, now: () => Ms) => {
   const runs = objects.collection({ name: 'sample_run', schema, idOf: ({ from }) => String(from) });
   const current = () => runs.all().find(({ to }) => to === null);
   return {
     begin: ({ scrapeTargets }: SampleConfig): void => {
-      const { from = Date.now(), addresses = [] } = current() ?? {};
+      const { from = now(), addresses = [] } = current() ?? {};
       objects.changeNow(() =>
         runs.put({
           from,
@@ -33,7 +34,7 @@ export const openRuns = (objects: Objects) => {
     },
     end: (): void => {
       const run = current();
-      if (run !== undefined) objects.changeNow(() => runs.put({ ...run, to: Date.now() }));
+      if (run !== undefined) objects.changeNow(() => runs.put({ ...run, to: now() }));
     },
     ended: (): SampleRun[] => runs.all().flatMap(({ to, ...run }) => (to === null ? [] : { ...run, to })),
     forget: objects.transaction(() => runs.replace([])),

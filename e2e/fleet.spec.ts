@@ -193,6 +193,13 @@ for (const [theme, lang, width] of [
     expect(errors).toEqual([]);
   });
 
+test('the section of the nodes is in place before any script runs', async ({ browser }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  await page.goto(product.url);
+  await expect(page.getByTestId('fleet')).toBeVisible();
+  await page.close();
+});
+
 test('nothing on the page shifts when the nodes load', async ({ page }) => {
   // A font that arrives late moves text too.
   await page.route('**/*.woff2', (route) => route.abort());

@@ -33,13 +33,11 @@ import { EventList } from './event-list.tsx';
 import { largestFleet, sizeOf, useHeadline, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
 
-// Most installations need only one of the two.
-const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection, {
-  loading: () => <div className="skeleton h-160" />,
-});
+// Most installations need only one of the two. With a `loading` fallback, the server would stream them after the
+// page, and hydration would replace them with the fallback again.
+const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection);
 const ClusterPicture = dynamic(
   async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
-  { loading: () => <div className="skeleton h-56" /> },
 );
 
 /** The page's summary sentence. Problems with services come first if all clusters are healthy. */

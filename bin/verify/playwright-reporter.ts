@@ -1,12 +1,13 @@
-import type { Reporter, TestCase } from '@playwright/test/reporter';
+import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 
-import { record } from './results.ts';
+import { record, recordFailure } from './results.ts';
 
 export default class implements Reporter {
-  onTestEnd(test: TestCase): void {
+  onTestEnd(test: TestCase, { error }: TestResult): void {
     const name = test.titlePath().slice(2).join(': ');
     if (test.outcome() === 'skipped')
       record('skipped', `${name} (${test.annotations[0]?.description ?? 'not run'})`);
-    else record(test.ok() ? 'passed' : 'failed', name);
+    else if (test.ok()) record('passed', name);
+    else recordFailure(name, `line ${error?.location?.line ?? '?'}: ${error?.message ?? ''}`);
   }
 }

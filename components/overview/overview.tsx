@@ -29,13 +29,11 @@ import { largestFleet, sizeOf, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
 import { Verdict } from './verdict.tsx';
 
-// Most installations need only one of the two.
-const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection, {
-  loading: () => <div className="skeleton h-160" />,
-});
+// Most installations need only one of the two. With a `loading` fallback, the server would stream them after the
+// page, and hydration would replace them with the fallback again.
+const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-section.tsx')).FleetSection);
 const ClusterPicture = dynamic(
   async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
-  { loading: () => <div className="skeleton h-56" /> },
 );
 
 const HubOverview = dynamic(async () => (await import('#components/sites/hub-overview.tsx')).HubOverview, {

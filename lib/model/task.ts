@@ -9,6 +9,16 @@ export const runSync = <T>(work: Task<T>): T => {
   }
 };
 
+/** Pauses a task until a promise settles. Only a scheduler can run such a task. */
+export function* waitFor<T>(promise: Promise<T>): Task<T> {
+  const outcomes: PromiseSettledResult<T>[] = [];
+  yield Promise.allSettled([promise]).then((settled) => outcomes.push(...settled));
+  const [outcome] = outcomes;
+  if (outcome === undefined) throw new Error('a task was continued while it waited');
+  if (outcome.status === 'rejected') throw outcome.reason;
+  return outcome.value;
+}
+
 /** A task that is already complete. */
 export function* done<T>(value: T): Task<T> {
   yield* [];

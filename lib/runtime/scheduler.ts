@@ -15,7 +15,7 @@ export interface Scheduler {
   /**
    * Runs a task to its end. The task that has used the least time for its kind runs first, so that a short one is
    * done soon beside long ones ("least attained service"). One of ten turns goes to the task that has waited longest,
-   * so that every task makes progress.
+   * so that every task makes progress. A task that yields a promise gets no turn until that has settled.
    * @param check called before every turn; if it throws, the task ends with that error
    */
   run<T>(kind: Kind, work: Task<T>, check?: () => void): Promise<T>;
@@ -27,7 +27,7 @@ interface Job {
   used: number;
   /**
    * Runs for one turn.
-   * @returns whether the task has finished
+   * @returns whether the task has finished, or waits
    */
   advance(until: Ms): boolean;
 }
@@ -60,11 +60,11 @@ export const createScheduler = (clock: Pick<Clock, 'mono'>): Scheduler => {
     for (let now = began; now < began + SLICE_MS;) {
       const [job] = jobs.splice(turns % TURNS_BY_AGE === 0 ? 0 : leastUsed(jobs), 1);
       if (job === undefined) break;
-      const isDone = job.advance(began + SLICE_MS);
+      const hasLeft = job.advance(began + SLICE_MS);
       const from = now;
       now = clock.mono();
       job.used += (now - from) / job.weight;
-      if (!isDone) jobs.push(job);
+      if (!hasLeft) jobs.push(job);
     }
     schedule();
   };
@@ -80,7 +80,11 @@ export const createScheduler = (clock: Pick<Clock, 'mono'>): Scheduler => {
   return {
     run: (kind, work, check = () => undefined) =>
       new Promise((resolve, reject) => {
-        jobs.push({
+        const enqueue = (): void => {
+          jobs.push(job);
+          schedule();
+        };
+        const job: Job = {
           weight: WEIGHTS[kind],
           used: 0,
           advance: (until) => {
@@ -92,6 +96,10 @@ export const createScheduler = (clock: Pick<Clock, 'mono'>): Scheduler => {
                   resolve(value);
                   return true;
                 }
+                if (value instanceof Promise) {
+                  void value.then(enqueue, enqueue);
+                  return true;
+                }
                 if (clock.mono() >= until) return false;
               }
             } catch (cause) {
@@ -100,8 +108,8 @@ export const createScheduler = (clock: Pick<Clock, 'mono'>): Scheduler => {
               return true;
             }
           },
-        });
-        schedule();
+        };
+        enqueue();
       }),
   };
 };

@@ -92,7 +92,17 @@ keys:
   forward.logs.*.headers: Headers of each request.
   forward.logs.*.remote_timeout: How long a request may take.
   forward.logs.*.type: The kind of server.
-  read_from: '[Servers](../other-stores.md) whose traces and logs the pages also show.'
+  read_from: '[Servers](../other-stores.md) whose metrics, traces and logs the pages show.'
+  read_from.metrics: The one that evaluates PromQL.
+  read_from.metrics.*.url: Its address, up to `/api/v1`.
+  read_from.metrics.*.name: Its name on pages; by default its type.
+  read_from.metrics.*.headers: Headers of each request, such as the tenant.
+  read_from.metrics.*.remote_timeout: How long a request may take.
+  read_from.metrics.*.type: The kind of server.
+  read_from.metrics.*.write_delay: How long samples may take to get there; by default 30s, or more with slow scrapes. Rules read data of this age.
+  read_from.metrics.*.written_by: The names of the entries of `remote_write` that lead there; by default all.
+  read_from.metrics.*.replica_group: A name shared by monitors that write the same series. Those with one database have one by default.
+  read_from.metrics.*.replica_label: The label with a replica’s name; by default `__replica__` for Mimir and `quorate_replica` for Thanos.
   read_from.traces: Those for traces.
   read_from.traces.*.url: The address of the server.
   read_from.traces.*.name: Its name on pages; by default its URL.

@@ -21,6 +21,8 @@ export interface ConfigStatus extends LoadStatus {
   readonly alertmanagers: readonly string[];
   /** Sorted. */
   readonly scrapeJobs: readonly string[];
+  /** The name of the store in `read_from.metrics`. */
+  readonly metricStore: string | null;
   /** What limits the stored samples. */
   readonly retention: Readonly<Record<'samplesMs' | 'maxBytes' | 'maxPercentage', number | null>> & {
     readonly thinnedMs: readonly number[];

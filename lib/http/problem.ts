@@ -52,6 +52,7 @@ const ALIASES: ReadonlyMap<unknown, ProblemCode> = new Map([
   ['deadline', 'unavailable'],
   ['thread-dead', 'unavailable'],
   ['full', 'unavailable'],
+  ['store-failed', 'unavailable'],
   ['malformed', 'bad-request'],
 ]);
 

@@ -1,7 +1,16 @@
 import type { Ms } from './time.ts';
 
 /** The worst first. */
-export const TROUBLE_KINDS = ['disk-failing', 'thread', 'receiver', 'damage', 'disk-low', 'limit'] as const;
+export const TROUBLE_KINDS = [
+  'disk-failing',
+  'thread',
+  'receiver',
+  'damage',
+  'metrics-store',
+  'metrics-copies',
+  'disk-low',
+  'limit',
+] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
 /** Something that is wrong with Quorate itself, as the code that noticed it describes it. */

@@ -79,6 +79,7 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   'heartbeats.*.pull': HTTP_INERT,
   'forward.traces.*': HTTP_INERT,
   'forward.logs.*': HTTP_INERT,
+  'read_from.metrics.*': HTTP_INERT,
   'read_from.traces.*': HTTP_INERT,
   'read_from.logs.*': HTTP_INERT,
   ...discoveryInert('scrape_configs'),

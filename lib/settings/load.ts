@@ -59,7 +59,7 @@ const assemble = (
       places(['self', 'external_url'], 'external_url has no effect, because --web.external-url replaces it'),
     );
   const config: Config = {
-    ...readMetricBlocks(root, reading),
+    ...readMetricBlocks(root, root.read_from?.metrics ?? [], reading),
     ...readAlertBlocks(root, alertmanagerFile, reading),
     ...readNodeBlocks(root, reading),
     ...readIngestBlocks(root, reading),

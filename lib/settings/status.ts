@@ -10,7 +10,7 @@ import type { Config } from './config.ts';
  */
 export const configStatusOf = (
   manager: ConfigManager,
-  { alerting, clusters, heartbeats, scrapes, self, embed, storage }: Config,
+  { alerting, clusters, heartbeats, scrapes, self, embed, storage, metricStore }: Config,
   { listen, dataFolder }: Pick<ConfigStatus, 'listen' | 'dataFolder'>,
 ): ConfigStatus => {
   const status = manager.status();
@@ -27,6 +27,7 @@ export const configStatusOf = (
     alertmanagers: alertmanagersOf(alerting).map(({ url }) => url),
     scrapeJobs: scrapes.map(({ name }) => name).sort(),
     retention: storage,
+    metricStore: metricStore?.name ?? null,
     listen,
     dataFolder,
   };

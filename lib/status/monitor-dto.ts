@@ -91,6 +91,7 @@ export const statusDto = (
       config.retention.samplesMs === null
         ? null
         : Math.max(config.retention.samplesMs, ...config.retention.thinnedMs),
+    metricStore: config.metricStore,
     demo: engine.demo.describe() !== null,
     configured: config.configured,
     embed: { allowedOrigins: [...config.allowedOrigins], externalUrl: config.externalUrl },

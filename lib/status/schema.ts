@@ -81,6 +81,8 @@ export const StatusSchema = z.object({
   recordedSince: instant.nullable(),
   /** How long samples are kept, thinned ones included. Null: only their size is limited. */
   retentionMs: z.number().nullable(),
+  /** The name of the store that evaluates PromQL. Null: this monitor does. */
+  metricStore: z.string().nullable(),
   demo: z.boolean(),
   configured: z.boolean(),
   /** The settings that determine where panels can be embedded. */

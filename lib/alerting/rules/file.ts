@@ -139,6 +139,7 @@ const toGroups = (groups: readonly GroupKeys[], file: string, options: ReadOptio
     intervalMs: group.interval === undefined || group.interval === 0 ? options.intervalMs : group.interval,
     limit: group.limit,
     queryOffsetMs: group.query_offset ?? options.queryOffsetMs ?? 0,
+    ...(group.query_source === 'remote' ? { querySource: group.query_source } : {}),
     labels: group.labels,
     rules: group.rules.map((rule): Rule => {
       const kind = rule.record === '' ? 'alert' : 'record';

@@ -36,6 +36,18 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (thread) => `Quorate’s ${thread} keeps crashing.`,
     advice: 'Failures may be reported late or not at all. Check Quorate’s output and its memory limit.',
   },
+  'metrics-store': {
+    name: 'MetricsStoreFailing',
+    severity: 'critical',
+    summary: (store) => `The metrics store ${store} fails or lacks samples.`,
+    advice: 'Rules that read it neither fire nor resolve. Built-in alerts still work.',
+  },
+  'metrics-copies': {
+    name: 'MetricsCountedTwice',
+    severity: 'warning',
+    summary: (store) => `The metrics store ${store} counts replicas twice.`,
+    advice: 'Sums and counts may be too high until it deduplicates them.',
+  },
   limit: {
     name: 'MonitorLimitReached',
     severity: 'warning',

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parseDuration } from '#lib/model/time.ts';
 
 import type { YamlPath } from '#lib/model/yaml/place.ts';
+import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
 /** The schema of a rule file. Every scalar is read as a string (Prometheus documentation, "Recording rules"). */
 
@@ -59,6 +60,7 @@ const groupKeys = z.strictObject({
   name: z.string().default(''),
   interval: durationKey.optional(),
   query_offset: durationKey.optional(),
+  query_source: z.enum(QUERY_SOURCES, 'query_source must be local or remote').optional(),
   limit: count,
   labels: stringsKey,
   rules: listKey(ruleKeys),

@@ -1,5 +1,6 @@
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { QuerySource } from '#lib/model/series/query-source.ts';
 
 import type { Holding } from './holding.ts';
 
@@ -58,6 +59,8 @@ export interface GroupSettings {
   readonly limit: number;
   /** How far in the past expressions are evaluated, to allow for samples that arrive late. */
   readonly queryOffsetMs: Ms;
+  /** Where expressions are evaluated; absent: locally. */
+  readonly querySource?: QuerySource | undefined;
   /** Labels added to every rule. A rule's own label of the same name takes precedence. */
   readonly labels: Labels;
 }

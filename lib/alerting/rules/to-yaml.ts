@@ -42,6 +42,7 @@ const groupObject = (group: RuleGroup, defaultMs: Ms | null = null): Readonly<Re
   ...(group.intervalMs === defaultMs ? {} : { interval: formatDuration(group.intervalMs) }),
   ...(group.limit > 0 ? { limit: group.limit } : {}),
   ...(group.queryOffsetMs > 0 ? { query_offset: formatDuration(group.queryOffsetMs) } : {}),
+  ...(group.querySource === 'remote' ? { query_source: group.querySource } : {}),
   ...(isFilled(group.labels) ? { labels: group.labels } : {}),
   rules: group.rules.filter((rule) => rule.enabled).map(ruleObject),
 });

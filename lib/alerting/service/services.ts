@@ -5,6 +5,7 @@ import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';
+import type { QuerySource } from '#lib/model/series/query-source.ts';
 
 import type { AlertmanagerView, Place } from '../notify/alertmanager.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
@@ -115,6 +116,7 @@ export interface PreviewQuery {
   readonly stepMs: Ms;
   /** The evaluation interval of the rule; absent: `stepMs`. */
   readonly intervalMs?: Ms;
+  readonly querySource?: QuerySource | undefined;
 }
 
 /** The current result of a draft, and what it would have done over a time range. */

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { iso } from '#lib/http/dto.ts';
 import { timeGrid, valuesOn } from '#lib/model/time-grid.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
-import type { ChartAnswer } from '#lib/query/service/queries.ts';
+import type { ChartAnswer, QueryRejection } from '#lib/query/service/queries.ts';
 
 import { embedProblem, frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
@@ -37,20 +37,29 @@ const declaredUnits = new LRUCache<'all', readonly (readonly [metric: string, un
 const unitsIn = async (query: string): Promise<Record<string, string>> =>
   Object.fromEntries((await declaredUnits.fetch('all'))?.filter(([metric]) => query.includes(metric)) ?? []);
 
+/** Readers of an embed learn the name of a store that fails, but not its address. */
+const problemFor = ({ store, message }: QueryRejection, lang: EmbedOptions['lang']): Error =>
+  store === undefined
+    ? embedProblem('bad-request', 'bad-query', { error: message }, lang, 'query')
+    : embedProblem('unavailable', 'store-failed', { store }, lang, 'query');
+
 /** Evaluates a PromQL expression over the panel's range. Returns at most 12 series, sorted by their labels. */
 export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>> => {
   const { query, lang } = options;
   if (query === null) throw embedProblem('bad-request', 'name-query', {}, lang, 'query');
   const at = options.at ?? Date.now();
   const grid = timeGrid(at, options.rangeMs);
-  const request = { text: query, lookbackMs: null, timeoutMs: TIMEOUT_MS, ...grid };
+  const routing = { source: null, isConfined: false };
+  const request = { routing, text: query, lookbackMs: null, timeoutMs: TIMEOUT_MS, ...grid };
   const { queries } = live();
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const answer = await queries.chart(request, MAX_SERIES, signal);
-  if (!answer.ok) throw embedProblem('bad-request', 'bad-query', { error: answer.message }, lang, 'query');
-  const buckets = areHistograms(answer.series)
-    ? await queries.query(request, { limit: MAX_BUCKETS, stats: 'none' }, signal)
-    : null;
+  if (!answer.ok) throw problemFor(answer, lang);
+  const buckets =
+    answer.omitsHistograms === true || areHistograms(answer.series)
+      ? await queries.query(request, { limit: MAX_BUCKETS, stats: 'none' }, signal)
+      : null;
+  if (buckets?.ok === false && buckets.store !== undefined) throw problemFor(buckets, lang);
   const histograms =
     buckets?.ok === true ? MatrixSchema.parse(JSON.parse(Buffer.concat(buckets.json).toString())).result : [];
   const units = answer.total === 0 ? {} : await unitsIn(query);

@@ -293,6 +293,7 @@ const inLanguage = async <T>(lang: Lang, work: () => Promise<T>): Promise<T> => 
     return await work();
   } catch (cause) {
     const { code, message } = problemOf(cause).body;
+    if (cause instanceof Problem && cause.field === 'query') throw cause; // translated already
     if (code === 'not-ready' || code === 'unavailable') throw embedProblem(code, code, {}, lang);
     if (code === 'internal' && !(cause instanceof Problem))
       throw embedProblem('internal', 'failed', { error: message }, lang);

@@ -317,6 +317,7 @@ export const engine: Engine = {
     alertmanagers: [],
     rejectedAt: null,
     scrapeJobs: ['x'],
+metricStore: null,
     retention: { samplesMs: 86_400_000, thinnedMs: [], maxBytes: null, maxPercentage: null },
     listen: '127.0.0.1:9320',
     dataFolder: 'data',

@@ -55,6 +55,8 @@ const isNotReady = (cause: unknown): boolean => {
 const errorOf = (cause: unknown): ApiError => {
   if (cause instanceof ApiError) return cause;
   if (codeOf(cause) === 'too-large') return new ApiError('bad_data', messageOf(cause));
+  if (codeOf(cause) === 'bad-source') return invalidParameter('source', messageOf(cause));
+  if (codeOf(cause) === 'store-failed') return new ApiError('unavailable', messageOf(cause));
   // Until the store is first ready, the proxy responds in plain text. This covers a data thread that died later.
   if (isNotReady(cause)) return new ApiError('unavailable', 'Service Unavailable');
   if (codeOf(cause) === 'deadline')

@@ -5,6 +5,7 @@ import { namesOf, remoteKeys, serverOf } from '#lib/config/remote-keys.ts';
 import type { Remote, RemoteServer } from '#lib/config/remote-keys.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
+import { metricStoreKeys } from '#lib/metrics/config/metric-store.ts';
 
 /** An entry of `read_from.traces`. */
 export interface TraceStore extends RemoteServer {
@@ -42,8 +43,9 @@ type Forward = z.infer<typeof forwardKeys>;
 
 const storeKeys = { ...remoteKeys, remote_timeout: positive.default(10_000) };
 
-/** Servers whose traces and logs pages also show. */
+/** Servers whose metrics, traces and logs pages show. */
 export const readFromKeys = z.strictObject({
+  metrics: metricStoreKeys.default([]),
   traces: z
     .array(z.strictObject({ ...storeKeys, type: z.enum(['tempo', 'jaeger', 'clickhouse']) }))
     .default([]),

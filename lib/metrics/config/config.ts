@@ -18,6 +18,8 @@ import { scrapeJobsInFiles } from './scrape-config-files.ts';
 import { scrapeJobs } from './scrape-jobs.ts';
 import type { ScrapeJob } from './scrape-jobs.ts';
 import type { SampleStorageConfig } from './storage.ts';
+import { metricStore } from './metric-store.ts';
+import type { MetricStore, metricStoreKeys } from './metric-store.ts';
 
 export interface MetricBlocks {
   /** The default interval for rule groups without their own. */
@@ -31,13 +33,19 @@ export interface MetricBlocks {
   readonly remoteWrites: readonly RemoteWriteConfig[];
   /** Servers that queries also read. */
   readonly remoteReads: readonly RemoteReadConfig[];
+  /** The server that evaluates PromQL instead of this monitor; null: none. */
+  readonly metricStore: MetricStore | null;
   /** How metrics of OpenTelemetry are converted. */
   readonly otlp: OtlpSettings;
 }
 
 const EVALUATION_MS = 60_000;
 
-export const readMetricBlocks = (root: z.infer<typeof metricKeys>, reading: Reading): MetricBlocks => {
+export const readMetricBlocks = (
+  root: z.infer<typeof metricKeys>,
+  stores: z.infer<typeof metricStoreKeys>,
+  reading: Reading,
+): MetricBlocks => {
   const { problems, places, access } = reading;
   const global = root.global ?? globalKeys.parse({});
   if ((global.scrape_timeout ?? 0) > global.scrape_interval)
@@ -51,13 +59,15 @@ export const readMetricBlocks = (root: z.infer<typeof metricKeys>, reading: Read
     ...duplicates(own, 'scrape_configs', 'scrape job', places),
     ...duplicates(root.scrape_classes ?? [], 'scrape_classes', 'scrape class', places),
   );
+  const writes = remoteWrites(root.remote_write ?? [], reading);
   return {
     evaluationIntervalMs: root.global?.evaluation_interval ?? EVALUATION_MS,
     ruleQueryOffsetMs: global.rule_query_offset,
     queryLogFile:
       global.query_log_file === undefined ? null : path.resolve(access.folder, global.query_log_file),
     scrapes,
-    remoteWrites: remoteWrites(root.remote_write ?? [], reading),
+    remoteWrites: writes,
+    metricStore: metricStore(stores, writes, scrapes, reading),
     remoteReads: remoteReads(root.remote_read ?? [], reading),
     otlp: otlpSettings(root.otlp ?? otlpKeys.parse({})),
   };

@@ -75,12 +75,20 @@ const targetKey = (target: ScrapeTarget): string =>
 /** Whether interval and credentials are the same, so that the connection can be kept. */
 const isSameService = (a: ScrapeTarget, b: ScrapeTarget): boolean =>
   a.intervalMs === b.intervalMs &&
+  a.replicaGroup === b.replicaGroup &&
   a.refusal === b.refusal &&
   JSON.stringify(a.access) === JSON.stringify(b.access);
 
 /** The settings that decide how responses become series. */
 const readingOf = (target: ScrapeTarget): string =>
-  JSON.stringify({ ...target, intervalMs: 0, access: null, refusal: null, discoveredLabels: {} });
+  JSON.stringify({
+    ...target,
+    intervalMs: 0,
+    replicaGroup: undefined,
+    access: null,
+    refusal: null,
+    discoveredLabels: {},
+  });
 
 function* previewOf(
   running: Iterable<Running>,
@@ -135,7 +143,9 @@ const entryOf = (
           createScrapeClient(url.origin, target.access, connector, () => clock.mono()))
         : refusing(target.refusal),
     ingest,
-    offsetMs: target.internal?.offsetMs ?? offsetOf(target.url, target.job, identity, target.intervalMs),
+    offsetMs:
+      target.internal?.offsetMs ??
+      offsetOf(target.url, target.job, target.replicaGroup ?? identity, target.intervalMs),
     nextAt: 0,
     isConnected: false,
     restsUntil: 0,
@@ -237,7 +247,7 @@ export const createScrapeLoop = (options: ScrapeLoopOptions): ScrapeLoop => {
     }
     if (!hasFile(entry)) return skipForFiles(counters);
     const startedMono = clock.mono();
-    const stamp = stampOf(scheduled, now, entry.target.intervalMs);
+    const stamp = stampOf(scheduled, now, entry.target.intervalMs, entry.target.replicaGroup !== undefined);
     let early: HttpResult | null = null;
     let request: PendingRequest = { expire: () => undefined };
     try {

@@ -21,6 +21,9 @@ export const tickAfter = (at: Ms, offsetMs: Ms, intervalMs: Ms): Ms =>
 /**
  * The timestamp to store: the scheduled time if the scrape started close to it, so that timestamps compress to
  * almost nothing.
+ * @param isShared replicas scrape the target too, and a store recognizes their copies by equal timestamps
  */
-export const stampOf = (scheduled: Ms, started: Ms, intervalMs: Ms): Ms =>
-  Math.abs(started - scheduled) <= Math.min(2, intervalMs / 100) ? scheduled : started;
+export const stampOf = (scheduled: Ms, started: Ms, intervalMs: Ms, isShared = false): Ms =>
+  Math.abs(started - scheduled) <= (isShared ? intervalMs / 2 : Math.min(2, intervalMs / 100))
+    ? scheduled
+    : started;

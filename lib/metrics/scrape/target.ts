@@ -31,6 +31,8 @@ export interface ScrapeTarget extends Omit<
   readonly discoveredLabels: Labels;
   /** Why it counts as failed without being scraped; null: it is scraped. */
   readonly refusal: string | null;
+  /** Set if other monitors scrape it too: those of one group give their samples the same timestamps. */
+  readonly replicaGroup?: string;
   /** Set for a target of Quorate itself, which isn't listed, and has its own offset within the interval. */
   readonly internal?: { readonly offsetMs: Ms };
 }

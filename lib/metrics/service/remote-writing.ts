@@ -44,6 +44,8 @@ export interface RemoteWritingOptions {
   readonly scheduler: Scheduler;
   readonly samples: Pick<Samples, 'selection' | 'addedSince' | 'records' | 'exemplars'>;
   readonly config: () => Pick<MetricsConfig, 'remoteWrites' | 'externalLabels' | 'storage'>;
+  /** What a destination gets besides the external labels, by its name. */
+  readonly replicaLabels?: (name: string) => Labels;
   /** Reads the metadata of each target. */
   readonly metadata: () => Iterable<{ readonly metadata: readonly MetricMetadata[] }>;
   /** The timestamp of the oldest scrape that isn't stored yet; null: all are. */
@@ -185,13 +187,17 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
     return all;
   };
 
+  const labelsFor = ({ name }: RemoteWriteConfig): Labels => ({
+    ...options.config().externalLabels,
+    ...options.replicaLabels?.(name),
+  });
   const begin = (config: RemoteWriteConfig): Running => {
     const destination = createDestination(config, options);
     const queue = createRemoteQueue({
       ...options,
       config,
       destination,
-      externalLabels: () => options.config().externalLabels,
+      externalLabels: () => labelsFor(config),
       oldest: () => {
         const { samplesMs } = options.config().storage;
         return samplesMs === null ? 0 : clock.wall() - samplesMs;
@@ -240,8 +246,7 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
     const { signal } = entry.stopping;
     let isBehind = true;
     while (isBehind && !stopping.aborted) isBehind = await queue.advance(settled(), signal);
-    if (config.sendsExemplars)
-      await sendExemplars(entry, samples.exemplars, options.config().externalLabels, signal);
+    if (config.sendsExemplars) await sendExemplars(entry, samples.exemplars, labelsFor(config), signal);
     const now = clock.mono();
     if (config.metadataMs === null || destination.version() === 2 || now < entry.metadataAt) return;
     entry.metadataAt = now + config.metadataMs;

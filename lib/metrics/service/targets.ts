@@ -190,6 +190,8 @@ export const targetsOf = (
     counts[job.name] = left.length;
     dropped.push(...left.slice(0, job.keepDropped === 0 ? MAX_DROPPED : job.keepDropped));
   }
+  const replicaGroup = config.metricStore?.replicaGroup ?? null;
+  if (replicaGroup !== null) for (const [key, target] of active) active.set(key, { ...target, replicaGroup });
   return { active: [...active.values()], dropped: { targets: dropped, counts } };
 };
 

@@ -21,6 +21,8 @@ export const RUNBOOKS = [
   'MonitorDiskAlmostFull',
   'MonitorDataDamaged',
   'MonitorThreadCrashing',
+  'MetricsStoreFailing',
+  'MetricsCountedTwice',
   'MonitorLimitReached',
   'ReceiverFailing',
   'HeartbeatFailing',

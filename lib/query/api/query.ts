@@ -26,6 +26,7 @@ import { MatrixSeriesSchema } from './schema.ts';
 import { live } from './services.ts';
 import { syntaxTree } from './syntax-tree.ts';
 import { visibleQuery } from './visible.ts';
+import { routingOf, SOURCE } from './source.ts';
 
 const MAX_POINTS = 11_000;
 /** Limit for queries that are only parsed, because the thread that parses them also serves the pages. */
@@ -65,6 +66,7 @@ const ResultSchema = z.union([
 
 const EXPRESSION = { query: required('a PromQL expression', (value) => value) };
 const EVALUATION = {
+  ...SOURCE,
   lookback_delta: optional('how far back a selector looks for its newest sample; absent: 5m', (value): Ms =>
     parseSpan(value, (message) => {
       throw new ApiError('bad_data', `error parsing lookback delta duration: ${message}`);
@@ -98,6 +100,7 @@ const answerOf = async (
   const question: QueryRequest = {
     ...instants,
     text: visibleQuery(query.query),
+    routing: routingOf(query),
     lookbackMs: query.lookback_delta,
     timeoutMs: Math.min(query.timeout ?? TIMEOUT_MS, TIMEOUT_MS),
   };

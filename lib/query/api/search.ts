@@ -11,6 +11,7 @@ import type { MetricMetadata } from '#lib/metrics/exposition/metadata.ts';
 import type { Found, Search } from '../service/search.ts';
 import { SelectorsSchema } from './selectors.ts';
 import { live } from './services.ts';
+import { routingOf, SOURCE } from './source.ts';
 
 /** Prometheus's limits for its search. */
 const MAX_TERMS = 32;
@@ -45,6 +46,7 @@ const positive = (name: string) => (value: string) =>
     : reject(`invalid ${name} ${JSON.stringify(value)}: must be a positive integer`);
 
 const SEARCH = {
+  ...SOURCE,
   start: time('start', 'only what is held from then on; absent: an hour ago'),
   end: time('end', 'only what is held until then; absent: now'),
   'match[]': SelectorsSchema.describe('only in series that meet a selector; may come several times'),
@@ -101,6 +103,7 @@ const respond = async (
   endpoint: string,
   label: string | null,
   query: Parsed<typeof SEARCH>,
+  signal: AbortSignal,
   shown: (found: Found) => object,
 ): Promise<Response> => {
   const now = Date.now();
@@ -115,7 +118,7 @@ const respond = async (
     order: orderOf(query, endpoint),
     limit,
   };
-  const found = await live().queries.search(label, selectors, start, end, search);
+  const found = await live().queries.search(label, selectors, start, end, search, routingOf(query), signal);
   const results = found
     .slice(0, limit)
     .map((each) => ({ ...shown(each), ...(query.include_score ? { score: each.score } : {}) }));
@@ -158,10 +161,10 @@ export const prometheusSearchRoutes = [
       include_metadata: yesNo('include_metadata', 'whether results have type, help and unit', false),
     },
     data: LINES,
-    handle: async ({ query }) => {
+    handle: async ({ request, query }) => {
       const all = query.include_metadata ? await live().queries.metadata('') : [];
       const known = Map.groupBy(all, ({ metric }) => metric);
-      return respond('metric_names', '__name__', query, ({ text }) => ({
+      return respond('metric_names', '__name__', query, request.signal, ({ text }) => ({
         name: text,
         ...metadataOf(known, text),
       }));
@@ -171,17 +174,19 @@ export const prometheusSearchRoutes = [
     summary: 'Search the names of labels',
     query: SEARCH,
     data: LINES,
-    handle: ({ query }) => respond('label_names', null, query, ({ text }) => ({ name: text })),
+    handle: ({ request, query }) =>
+      respond('label_names', null, query, request.signal, ({ text }) => ({ name: text })),
   }),
   prometheusRoute('/api/v1/search/label_values', {
     summary: 'Search the values of a label',
     query: { ...SEARCH, label: optional('the name of the label', (value) => value) },
     data: LINES,
-    handle: async ({ query }) =>
+    handle: async ({ request, query }) =>
       respond(
         'label_values',
         query.label ?? reject('missing required parameter "label"'),
         query,
+        request.signal,
         ({ text }) => ({ value: text }),
       ),
   }),

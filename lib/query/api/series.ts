@@ -15,6 +15,7 @@ import { labelsJson } from '../promql/json.ts';
 import { NamedSelectorsSchema, SelectorsSchema } from './selectors.ts';
 import { live } from './services.ts';
 import { visibleSelectors } from './visible.ts';
+import { routingOf, SOURCE } from './source.ts';
 
 /**
  * Unescapes a label name in a URL: `U__` as prefix, `__` for `_`, `_<hex>_` for any other character (Prometheus
@@ -34,6 +35,7 @@ const unescapeName = (name: string): string =>
 const MATCH = 'a series selector; may come several times';
 const FILTER = {
   ...LIMIT,
+  ...SOURCE,
   start: optionalTime('start', 'only what is held from then on').transform(
     (at) => at ?? Number.MIN_SAFE_INTEGER,
   ),
@@ -46,10 +48,16 @@ const seriesRoute = prometheusRoute('/api/v1/series', {
   isByCluster: true,
   query: { ...FILTER, 'match[]': NamedSelectorsSchema.describe(MATCH) },
   data: z.array(z.record(z.string(), z.string())),
-  handle: async ({ query }) => {
+  handle: async ({ request, query }) => {
     const { start, end, limit, 'match[]': selectors } = query;
     if (selectors.length === 0) throw new ApiError('bad_data', 'no match[] parameter provided');
-    const found = await live().queries.series(visibleSelectors(selectors), start, end);
+    const found = await live().queries.series(
+      visibleSelectors(selectors),
+      start,
+      end,
+      routingOf(query),
+      request.signal,
+    );
     const sorted = selectors.length === 1 ? found : found.toSorted(compareLabels);
     const { items, warnings } = truncate(sorted, limit);
     return { data: `[${items.map(labelsJson).join(',')}]`, warnings };
@@ -61,9 +69,15 @@ const labelsRoute = prometheusRoute('/api/v1/labels', {
   isByCluster: true,
   query: FILTER,
   data: z.array(z.string()),
-  handle: async ({ query }) => {
+  handle: async ({ request, query }) => {
     const { start, end, limit, 'match[]': selectors } = query;
-    const found = await live().queries.labelNames(visibleSelectors(selectors), start, end);
+    const found = await live().queries.labelNames(
+      visibleSelectors(selectors),
+      start,
+      end,
+      routingOf(query),
+      request.signal,
+    );
     const { items, warnings } = truncate(found, limit);
     return { data: JSON.stringify(items), warnings };
   },
@@ -74,12 +88,19 @@ const valuesRoute = prometheusRoute('/api/v1/label/{name}/values', {
   isByCluster: true,
   query: FILTER,
   data: z.array(z.string()),
-  handle: async ({ params, query }) => {
+  handle: async ({ request, params, query }) => {
     const name = unescapeName(params.name);
     if (!isLabelName(name))
       throw new ApiError('bad_data', `invalid label name: ${JSON.stringify(params.name)}`);
     const { start, end, limit, 'match[]': selectors } = query;
-    const found = await live().queries.labelValues(name, visibleSelectors(selectors), start, end);
+    const found = await live().queries.labelValues(
+      name,
+      visibleSelectors(selectors),
+      start,
+      end,
+      routingOf(query),
+      request.signal,
+    );
     const { items, warnings } = truncate(found, limit);
     return { data: JSON.stringify(items), warnings };
   },

@@ -68,7 +68,7 @@ const printShift = (shift: TimeShift): string => printAt(shift) + printOffset(sh
 /** ` anchored`, ` smoothed`, or empty. */
 const printExtended = ({ extended }: VectorSelector): string => (extended === null ? '' : ` ${extended}`);
 
-const printMatcher = (matcher: Matcher): string =>
+export const printMatcher = (matcher: Matcher): string =>
   `${printLabelName(matcher.name)}${matcher.op}${quoteText(matcher.value)}`;
 
 const printSelector = (selector: VectorSelector): string => {

@@ -7,10 +7,14 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { searchIn } from './search.ts';
 import type { Found, Search } from './search.ts';
+import type { Routing, StoreFor } from '../remote-store/service/user-queries.ts';
 
 type Selectors = readonly (readonly Matcher[])[];
 
 const sorted = (texts: Iterable<string>): string[] => [...new Set(texts)].sort();
+
+/** Without a routing, the local samples are read. */
+type Filter = [selectors: Selectors, from: Ms, to: Ms, routing?: Routing, signal?: AbortSignal];
 
 /**
  * What series there are, without their samples.
@@ -19,15 +23,22 @@ const sorted = (texts: Iterable<string>): string[] => [...new Set(texts)].sort()
 export const createLabelQueries = (
   selection: Pick<Selection, 'labelSets'>,
   read: <T>(work: Task<T>) => Promise<T>,
+  storeFor: (routing?: Routing, signal?: AbortSignal) => ReturnType<StoreFor>,
 ) => {
   /** The label sets of series that match any of the selectors and have samples in the time range. */
-  const series = (selectors: Selectors, from: Ms, to: Ms): Promise<Labels[]> =>
-    read(selection.labelSets(selectors, from, to));
+  const series = async (...[selectors, from, to, ...asked]: Filter): Promise<Labels[]> =>
+    storeFor(...asked)?.series(selectors, from, to) ?? read(selection.labelSets(selectors, from, to));
   /** Sorted. Without selectors, includes every series. */
-  const labelNames = async (selectors: Selectors, from: Ms, to: Ms): Promise<string[]> =>
-    sorted((await series(selectors, from, to)).flatMap((labels) => Object.keys(labels)));
-  const labelValues = async (name: string, selectors: Selectors, from: Ms, to: Ms): Promise<string[]> =>
-    sorted((await series(selectors, from, to)).flatMap((labels) => labelOf(labels, name) || []));
+  const labelNames = async (...[selectors, from, to, ...asked]: Filter): Promise<string[]> =>
+    sorted(
+      (await storeFor(...asked)?.labelNames(selectors, from, to)) ??
+        (await series(selectors, from, to)).flatMap((labels) => Object.keys(labels)),
+    );
+  const labelValues = async (name: string, ...[selectors, from, to, ...asked]: Filter): Promise<string[]> =>
+    sorted(
+      (await storeFor(...asked)?.labelValues(name, selectors, from, to)) ??
+        (await series(selectors, from, to)).flatMap((labels) => labelOf(labels, name) || []),
+    );
   return {
     series,
     labelNames,
@@ -39,11 +50,13 @@ export const createLabelQueries = (
       from: Ms,
       to: Ms,
       search: Search,
+      routing?: Routing,
+      signal?: AbortSignal,
     ): Promise<Found[]> => {
       const texts =
         label === null
-          ? await labelNames(selectors, from, to)
-          : await labelValues(label, selectors, from, to);
+          ? await labelNames(selectors, from, to, routing, signal)
+          : await labelValues(label, selectors, from, to, routing, signal);
       return read(searchIn(texts, search));
     },
   };

@@ -38,6 +38,12 @@ import type { QueryLogEntry, Timings } from './query-stats.ts';
 import type { RemoteSource } from './remote-source.ts';
 
 import { createLabelQueries } from './label-queries.ts';
+import { numbersOf } from '../remote-store/result.ts';
+import type { StoreSeries } from '../remote-store/result.ts';
+import { StoreError } from '../remote-store/service/client.ts';
+import type { StoreAnswer } from '../remote-store/service/client.ts';
+import { resultJson } from '../remote-store/service/user-queries.ts';
+import type { Routing, StoreFor } from '../remote-store/service/user-queries.ts';
 import type { BlockStatus } from '#lib/metrics/storage/reader.ts';
 import type { SeriesExemplars } from '#lib/metrics/tsdb/exemplars.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
@@ -52,6 +58,8 @@ interface QuerySettings {
   /** Null for five minutes. */
   readonly lookbackMs: Ms | null;
   readonly timeoutMs: Ms;
+  /** Absent: the local samples are read. */
+  readonly routing?: Routing;
 }
 
 export type QueryRequest = QuerySettings &
@@ -73,6 +81,8 @@ export interface QueryRejection {
   readonly ok: false;
   readonly kind: 'bad_data' | 'execution' | QueryStopped['kind'];
   readonly message: string;
+  /** The name of the store that failed. */
+  readonly store?: string;
 }
 
 /** The value of a query as UTF-8 JSON in pieces, with its annotations. */
@@ -95,6 +105,8 @@ export type ChartAnswer =
         readonly points: readonly Point[];
       }[];
       readonly total: number;
+      /** There are native histograms, which `series` lacks. */
+      readonly omitsHistograms?: boolean;
       readonly warnings: readonly string[];
     }
   | QueryRejection;
@@ -111,6 +123,8 @@ export interface QuerySources {
   readonly queryLogFile?: () => string | null;
   /** Other servers that queries read; absent: none. */
   readonly remote?: RemoteSource;
+  /** The server that evaluates queries instead; absent: none. */
+  readonly storeFor?: StoreFor;
 }
 
 /** The metadata from a target's last good scrape. */
@@ -148,11 +162,21 @@ const rejectionOf = (text: string, cause: unknown): QueryRejection => {
   if (cause instanceof WrongQuery) return { ok: false, kind: 'bad_data', message: cause.message };
   if (cause instanceof PromqlEvalError) return { ok: false, kind: 'execution', message: cause.message };
   if (cause instanceof QueryStopped) return { ok: false, kind: cause.kind, message: cause.message };
+  if (cause instanceof StoreError)
+    return { ok: false, kind: cause.kind, message: cause.message, store: cause.store };
   throw new Error(`query ${text}: ${messageOf(cause)}`, { cause });
 };
 
 const stepsOf = (request: QueryRequest): Parameters<typeof selectedRanges>[1] =>
   'at' in request ? { from: request.at, to: request.at, stepMs: 0 } : request;
+
+const assertRangeable = (expr: Expr): void => {
+  const type = typeOf(expr);
+  if (type === 'string' || type === 'range vector')
+    throw new WrongQuery(
+      `invalid expression type "${type}" for range query, must be Scalar or instant Vector`,
+    );
+};
 
 /** @throws WrongQuery, PromqlEvalError */
 const evaluation = (
@@ -162,11 +186,7 @@ const evaluation = (
   options: Partial<EvalOptions>,
 ): Task<QueryResult> => {
   if ('at' in request) return instantQuery(expr, queryable, request.at, options);
-  const type = typeOf(expr);
-  if (type === 'string' || type === 'range vector')
-    throw new WrongQuery(
-      `invalid expression type "${type}" for range query, must be Scalar or instant Vector`,
-    );
+  assertRangeable(expr);
   return rangeQuery(expr, queryable, request.from, request.to, request.stepMs, options);
 };
 
@@ -194,6 +214,27 @@ function* firstSeries(value: QueryValue, most: number): Task<Extract<ChartAnswer
   }
   return first.map(({ labels, points }) => ({ labels, points: [...points] }));
 }
+
+type FromStore<T> = (answer: StoreAnswer<StoreSeries[]>, expr: Expr) => Task<T>;
+
+const storeJson = (request: QueryRequest, limit: number): FromStore<QueryAnswer> =>
+  function* ({ data, warnings, infos }, expr) {
+    const type = 'at' in request ? typeOf(expr) : 'range vector';
+    const shown = limit > 0 ? data.slice(0, limit) : data;
+    const json = yield* resultJson(
+      shown,
+      type === 'scalar' ? type : type === 'range vector' ? 'matrix' : 'vector',
+      stepsOf(request).to,
+    );
+    return { ok: true, json, isTruncated: shown.length < data.length, warnings, infos };
+  };
+
+const storeChart = (most: number): FromStore<ChartAnswer> =>
+  function* ({ data, warnings }) {
+    const series = yield* firstSeries({ type: 'matrix', series: data.map((each) => numbersOf(each)) }, most);
+    const omitsHistograms = data.some(({ histograms }) => histograms.length > 0);
+    return { ok: true, series, total: data.length, omitsHistograms, warnings };
+  };
 
 /** The series of a remote-read query. @param external the labels that the client sees on every series */
 function* remoteSeries(
@@ -227,15 +268,19 @@ export const createQueries = (sources: QuerySources) => {
   const { runner, clock, assertReady } = sources;
   const { selection, exemplars } = sources.samples;
   const parse = createParsing();
+  const storeFor = (routing?: Routing, signal = NEVER) =>
+    (routing && sources.storeFor?.(routing, signal)) ?? null;
 
   /** Evaluates a query and builds its response, both as cooperative tasks. */
   const answered = async <T>(
     request: QueryRequest,
     signal: AbortSignal,
+    fromStore: FromStore<T>,
     make: (result: QueryResult, timings: Timings, memory: MemoryBounds) => Task<T>,
   ): Promise<T | QueryRejection> => {
     assertReady();
     const { text, lookbackMs, timeoutMs } = request;
+    const store = storeFor(request.routing, signal);
     const timings = createTimings(clock);
     const damaged = new Set<string>();
     const own: Queryable = {
@@ -255,6 +300,11 @@ export const createQueries = (sources: QuerySources) => {
       return yield* make({ ...result, warnings: [...damaged, ...result.warnings] }, timings, memory);
     }
     try {
+      if (store !== null && typeOf(parse(text)) !== 'string') {
+        const expr = parse(text);
+        if (!('at' in request)) assertRangeable(expr);
+        return await store.query(expr, stepsOf(request), request, (answer) => fromStore(answer, expr));
+      }
       if (sources.remote?.isUsed() === true) {
         const ranges = selectedRanges(parse(text), stepsOf(request), lookback);
         queryable = await sources.remote.read(ranges, own, signal, (warning) => damaged.add(warning));
@@ -275,16 +325,29 @@ export const createQueries = (sources: QuerySources) => {
 
   return {
     query: (request: QueryRequest, { limit, stats }: Shown, signal: AbortSignal): Promise<QueryAnswer> =>
-      answered(request, signal, function* ({ value, warnings, infos, work }, timings, { onHeld }) {
-        const more =
-          stats === 'none' ? '' : `,"stats":${statsJson(work, timings, stats === 'steps' ? request : null)}`;
-        const json = yield* queryJson(limited(value, limit), more, (bytes) =>
-          onHeld(Math.ceil(bytes / SAMPLE_BYTES)),
-        );
-        return { ok: true, json, isTruncated: limit > 0 && countOf(value) > limit, warnings, infos } as const;
-      }),
+      answered(
+        request,
+        signal,
+        storeJson(request, limit),
+        function* ({ value, warnings, infos, work }, timings, { onHeld }) {
+          const more =
+            stats === 'none'
+              ? ''
+              : `,"stats":${statsJson(work, timings, stats === 'steps' ? request : null)}`;
+          const json = yield* queryJson(limited(value, limit), more, (bytes) =>
+            onHeld(Math.ceil(bytes / SAMPLE_BYTES)),
+          );
+          return {
+            ok: true,
+            json,
+            isTruncated: limit > 0 && countOf(value) > limit,
+            warnings,
+            infos,
+          } as const;
+        },
+      ),
     chart: (request: QueryRequest, most: number, signal: AbortSignal): Promise<ChartAnswer> =>
-      answered(request, signal, function* ({ value, warnings }) {
+      answered(request, signal, storeChart(most), function* ({ value, warnings }) {
         return {
           ok: true,
           series: yield* firstSeries(value, most),
@@ -292,7 +355,7 @@ export const createQueries = (sources: QuerySources) => {
           warnings,
         } as const;
       }),
-    ...createLabelQueries(selection, read),
+    ...createLabelQueries(selection, read, storeFor),
     /** The blocks on disk, oldest first. */
     blocks: (): BlockStatus[] => {
       assertReady();

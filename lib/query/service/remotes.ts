@@ -11,11 +11,16 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
+import { replicaLabels } from '#lib/metrics/config/metric-store.ts';
 
 import { createRemoteSource } from './remote-source.ts';
+import { createStoreHealth } from '../remote-store/service/health.ts';
+import { createRuleQueries } from '../remote-store/service/rule-queries.ts';
+import { createUserQueries } from '../remote-store/service/user-queries.ts';
 
 interface RemotesOptions {
   readonly clock: Clock;
+  readonly monitor: string;
   readonly connector: Connector;
   readonly scheduler: Scheduler;
   readonly samples: Samples;
@@ -30,6 +35,9 @@ interface RemotesOptions {
   readonly config: () => MetricsConfig;
 }
 
+/** Rules wait for the watermark, so it must not fail at the limit of series. */
+const WATERMARK_SERIES = 10;
+
 const iso = (at: Ms): string => new Date(at).toISOString();
 
 /** The exchange of samples with other servers: those that send to us, and those that get ours. */
@@ -39,6 +47,7 @@ export const createRemotes = (options: RemotesOptions) => {
     ...options,
     registry: options.metrics.registry,
     pause,
+    replicaLabels: (name) => replicaLabels(options.config().metricStore, name, options.monitor),
     metadata: scraping.loop.metadata,
     oldestScrape: scraping.loop.oldest,
     keep: storage.keepPosition,
@@ -68,10 +77,19 @@ export const createRemotes = (options: RemotesOptions) => {
     externalLabels: () => options.config().externalLabels,
     oldest: samples.selection.firstAt,
   });
+  const store = {
+    ...options,
+    appender: samples.appender(WATERMARK_SERIES),
+    store: () => options.config().metricStore,
+  };
+  const health = createStoreHealth(store);
+  const storeFor = createUserQueries(store, health, () => options.config().externalLabels);
   return {
     service,
+    forRules: createRuleQueries(store, health),
     /** What queries need besides the samples. */
-    forQueries: { remote: source, queryLogFile: () => options.config().queryLogFile },
-    run: (signal: AbortSignal): Promise<void> => writing.run(samples.positions(), signal),
+    forQueries: { remote: source, storeFor, queryLogFile: () => options.config().queryLogFile },
+    run: (signal: AbortSignal): Promise<unknown> =>
+      Promise.all([writing.run(samples.positions(), signal), health.run(signal)]),
   };
 };

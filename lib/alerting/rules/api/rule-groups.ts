@@ -19,11 +19,13 @@ export const settingsDto = ({
   intervalMs,
   limit,
   queryOffsetMs,
+  querySource,
   labels,
 }: GroupSettings): GroupSettingsDto => ({
   intervalMs,
   limit,
   queryOffsetMs,
+  ...(querySource === 'remote' ? { querySource } : {}),
   labels: { ...labels },
 });
 

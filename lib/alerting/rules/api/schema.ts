@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
+import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
 import { RULE_SOURCES, tooManyTexts } from '../rule.ts';
 
@@ -34,12 +35,16 @@ export const RuleDraftSchema = z.object({
 });
 export type RuleDraftDto = z.infer<typeof RuleDraftSchema>;
 
+/** `remote`: expressions are evaluated in the store of `read_from.metrics`; absent: `local`. */
+const querySource = z.enum(QUERY_SOURCES).optional();
+
 /** Settings for all rules of a group: `PUT /api/rules/groups/<name>`, with If-Match. */
 export const GroupSettingsSchema = z.object({
   intervalMs: z.number().int().min(1000).max(86_400_000),
   /** Maximum number of alerts or series per rule; 0: no limit. */
   limit: z.number().int().min(0).max(999_999_999).default(0),
   queryOffsetMs: z.number().int().min(0).max(86_400_000).default(0),
+  querySource,
   labels: sentLabels.default({}),
 });
 export type GroupSettingsDto = z.infer<typeof GroupSettingsSchema>;
@@ -82,6 +87,7 @@ export const RulesSchema = z.object({
       intervalMs: z.number(),
       limit: z.number(),
       queryOffsetMs: z.number(),
+      querySource,
       labels: strings,
       /** The version of the group's settings; 0: defaults. */
       version: z.number(),
@@ -212,6 +218,7 @@ export const PreviewRequestSchema = z.object({
   stepMs: z.number().int().min(1000),
   /** The evaluation interval of the rule; absent: `stepMs`. */
   intervalMs: z.number().int().min(1000).optional(),
+  querySource,
 });
 export type PreviewRequestDto = z.infer<typeof PreviewRequestSchema>;
 

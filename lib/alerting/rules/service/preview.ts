@@ -6,8 +6,9 @@ import type { Point } from '#lib/model/series/points.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';
+import { parsePromql, printExpr, rangeQuery } from '#lib/query/promql/promql.ts';
 import type { EvalOptions, MatrixSeries, Queryable, QueryResult } from '#lib/query/promql/value.ts';
+import type { RemoteRuleQueries } from '#lib/query/remote-store/service/rule-queries.ts';
 
 import { backtest } from '../backtest.ts';
 import type { Band, ObservedRange, Steps } from '../backtest.ts';
@@ -119,7 +120,7 @@ const evaluationOf = (span: PreviewQuery, series: number): Steps => {
 };
 
 /** Evaluates an expression over the steps of a back-test. */
-type Evaluate = (expr: string, steps: Steps) => Task<QueryResult>;
+type Evaluate = (expr: string, steps: Steps) => Task<Pick<QueryResult, 'value'>>;
 
 function* observe(span: PreviewQuery, steps: Steps, evaluate: Evaluate): Task<ObservedRange | null> {
   const conditions = conditionsOf(span.expr, span.annotations ?? {});
@@ -138,7 +139,7 @@ function* observe(span: PreviewQuery, steps: Steps, evaluate: Evaluate): Task<Ob
 function* alerted(
   span: PreviewQuery,
   comparison: ReturnType<typeof splitComparison>,
-  result: QueryResult,
+  result: Pick<QueryResult, 'value' | 'alongside'>,
   evaluate: Evaluate,
 ): Task<PreviewResult> {
   const drawnConditions = seriesOf(result.value);
@@ -163,7 +164,7 @@ function* alerted(
 }
 
 /** Simulates a recording rule. */
-const recorded = (span: PreviewQuery, result: QueryResult): PreviewResult => {
+const recorded = (span: PreviewQuery, result: Pick<QueryResult, 'value'>): PreviewResult => {
   const made = seriesOf(result.value).map((series) => ({
     ...series,
     labels: overlay({ ...series.labels, __name__: span.name }, span.labels),
@@ -220,5 +221,40 @@ export function* preview(
     elapsedMs: clock.mono() - began,
     seriesRead: counted.seriesRead(),
     warnings: [...answer.warnings, ...answer.infos, ...result.warnings],
+  };
+}
+
+/**
+ * The same for a group that reads the store. The time range ends where the rule would read now, at the latest.
+ * `seriesRead` counts the series that the store returns.
+ * @throws PromqlError, StoreError
+ */
+export function* remotePreview(
+  query: PreviewQuery,
+  store: RemoteRuleQueries,
+  clock: Clock,
+  bounds: Parameters<RemoteRuleQueries['range']>[2],
+): Task<PreviewView> {
+  const began = clock.mono();
+  assertSpan(query);
+  const comparison = query.kind === 'record' ? null : splitComparison(parsePromql(query.expr));
+  const to = Math.min(query.to, Math.floor(store.newest() / 1000) * 1000);
+  const span = { ...query, ...stepsOf({ ...query, from: Math.min(query.from, to), to }, query.stepMs) };
+  const { series, warnings } = yield* store.range(query.expr, span, bounds);
+  const alongside =
+    comparison === null ? [] : (yield* store.range(printExpr(comparison.left), span, bounds)).series;
+  const answer = { value: { type: 'matrix', series }, alongside } as const;
+  const result =
+    query.kind === 'record'
+      ? recorded(span, answer)
+      : yield* alerted(span, comparison, answer, function* (text, steps) {
+          return { value: { type: 'matrix', series: (yield* store.range(text, steps, bounds)).series } };
+        });
+  return {
+    ...result,
+    at: to,
+    elapsedMs: clock.mono() - began,
+    seriesRead: Math.max(series.length, alongside.length),
+    warnings: [...warnings, ...result.warnings],
   };
 }

@@ -189,6 +189,20 @@ groups:
         annotations:
           summary: Quorate’s {{ $labels.subject }} keeps crashing.
           description: "Failures may be reported late or not at all. Check Quorate’s output and its memory limit. Details: {{ $labels.reason }}"
+      - alert: MetricsStoreFailing
+        expr: quorate_monitor_trouble{kind="metrics-store"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The metrics store {{ $labels.subject }} fails or lacks samples.
+          description: "Rules that read it neither fire nor resolve. Built-in alerts still work. Details: {{ $labels.reason }}"
+      - alert: MetricsCountedTwice
+        expr: quorate_monitor_trouble{kind="metrics-copies"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: The metrics store {{ $labels.subject }} counts replicas twice.
+          description: "Sums and counts may be too high until it deduplicates them. Details: {{ $labels.reason }}"
       - alert: MonitorLimitReached
         expr: quorate_monitor_trouble{kind="limit"} == 1
         labels:

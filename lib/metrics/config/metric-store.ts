@@ -1,0 +1,115 @@
+import { z } from 'zod';
+
+import type { Reading } from '#lib/config/reading.ts';
+import { remoteKeys, serverOf } from '#lib/config/remote-keys.ts';
+import type { RemoteServer } from '#lib/config/remote-keys.ts';
+import { hashParts } from '#lib/model/alerts/fingerprint.ts';
+import { maskUrl } from '#lib/model/rights/secret.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { positive } from '#lib/model/yaml/duration-schema.ts';
+
+import type { RemoteWriteConfig } from './remote.ts';
+import type { ScrapeJob } from './scrape-jobs.ts';
+
+/** The entry of `read_from.metrics`. */
+export interface MetricStore extends RemoteServer {
+  readonly type: 'victoriametrics' | 'mimir' | 'thanos';
+  /** How long samples may take to get there. Rules read data of this age. */
+  readonly delayMs: Ms;
+  /** The names of the entries of `remote_write` that lead there. */
+  readonly writtenBy: readonly string[];
+  /** The name shared by monitors that write the same series; null: no other does. */
+  readonly replicaGroup: string | null;
+  readonly replicaLabel: string;
+}
+
+export const metricStoreKeys = z
+  .array(
+    z.strictObject({
+      ...remoteKeys,
+      type: z.enum(['victoriametrics', 'mimir', 'thanos']),
+      remote_timeout: positive.default(30_000),
+      write_delay: positive.optional(),
+      written_by: z.array(z.string()).optional(),
+      replica_group: z.string().min(1).optional(),
+      replica_label: z
+        .string()
+        .regex(/^[a-zA-Z_]\w*$/, 'isn’t a label name; use letters, digits and _')
+        .optional(),
+    }),
+  )
+  .max(1, 'name one store: a query is evaluated in one place');
+
+/** For Mimir's HA tracker. Its default, `cluster`, has other values in the series of monitored clusters. */
+export const GROUP_LABEL = 'quorate_replica_group';
+
+const MIN_DELAY_MS: Ms = 30_000;
+/** For a batch to be sent and become searchable. */
+const INGEST_MS: Ms = 15_000;
+
+const replicatedKeys = z.object({
+  storage: z.object({ postgres: z.object({ url: z.string().default('') }) }),
+  global: z.object({ external_labels: z.unknown().optional() }).nullish(),
+});
+
+/** Monitors with the same database are replicas. External labels tell sites apart whose databases have equal URLs. */
+export const defaultReplicaGroup = (written: unknown): string | null => {
+  const { data } = replicatedKeys.safeParse(written);
+  if (data === undefined) return null;
+  return hashParts([maskUrl(data.storage.postgres.url), JSON.stringify(data.global?.external_labels ?? {})]);
+};
+
+export const metricStore = (
+  [entry]: z.infer<typeof metricStoreKeys>,
+  writes: readonly RemoteWriteConfig[],
+  scrapes: readonly ScrapeJob[],
+  reading: Reading,
+): MetricStore | null => {
+  if (entry === undefined) return null;
+  const { problems, warnings, places } = reading;
+  const at = ['read_from', 'metrics', 0];
+  const names = writes.map(({ name }) => name);
+  const writtenBy = entry.written_by ?? names;
+  const replicaGroup = entry.replica_group ?? defaultReplicaGroup(reading.writtenAt([]));
+  for (const [i, name] of writtenBy.entries())
+    if (!names.includes(name))
+      problems.push(places([...at, 'written_by', i], `no entry of remote_write has the name ${name}`));
+  if (/\/api\/v1(?:\/|$)/.test(new URL(entry.url).pathname))
+    problems.push(places([...at, 'url'], 'write only the part of the URL before /api/v1'));
+  if (entry.written_by === undefined && names.length === 0)
+    warnings.push(
+      places(at, 'queries won’t find this monitor’s samples there; add remote_write, or set written_by: []'),
+    );
+  if (entry.replica_label !== undefined && (replicaGroup === null || entry.type === 'victoriametrics'))
+    warnings.push(
+      places(
+        [...at, 'replica_label'],
+        'replica_label has no effect: it is for replicas with Mimir or Thanos',
+      ),
+    );
+  // Remote write waits for the slowest scrape.
+  const waitMs =
+    Math.max(0, ...scrapes.map(({ timeoutMs }) => timeoutMs)) +
+    Math.max(0, ...writes.filter(({ name }) => writtenBy.includes(name)).map(({ batchMs }) => batchMs));
+  return {
+    ...serverOf(entry, at, reading),
+    name: entry.name ?? entry.type,
+    type: entry.type,
+    delayMs: entry.write_delay ?? Math.max(MIN_DELAY_MS, waitMs + INGEST_MS),
+    writtenBy,
+    replicaGroup,
+    replicaLabel: entry.replica_label ?? (entry.type === 'mimir' ? '__replica__' : 'quorate_replica'),
+  };
+};
+
+/**
+ * The labels by which the store recognizes a replica's copies. VictoriaMetrics needs equal labels instead.
+ * @param destination the name of an entry of `remote_write`
+ */
+export const replicaLabels = (store: MetricStore | null, destination: string, monitor: string): Labels => {
+  if (store === null || store.replicaGroup === null || !store.writtenBy.includes(destination)) return {};
+  if (store.type === 'victoriametrics') return {};
+  const replica = { [store.replicaLabel]: monitor };
+  return store.type === 'mimir' ? { ...replica, [GROUP_LABEL]: store.replicaGroup } : replica;
+};

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { serve } from '#lib/engine/testdata/servers.ts';
+import { defaultReplicaGroup, replicaLabels } from '#lib/metrics/config/metric-store.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
+import { createScheduler } from '#lib/runtime/scheduler.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+
+import { createCatchUp } from '../watermarks.ts';
+import { checkStore } from './check.ts';
+
+const URL = 'http://127.0.0.1:1';
+const load = (...metrics: object[]) =>
+  loadConfig(JSON.stringify({ remote_write: [{ name: 'out', url: URL }], read_from: { metrics } }), null);
+const storeOf = (type: string, url = URL) => {
+  const loaded = load({ type, url, replica_group: 'pair' });
+  return (loaded.ok ? loaded.config.metricStore : null) ?? assert.fail(JSON.stringify(loaded));
+};
+
+/** Checks a store at second 1000 that has a watermark with each of the label sets. */
+const check = async (type: string, labels: object[], times = [900, 995], warnings: string[] = []) => {
+  const result = labels.map((metric) => ({ metric, values: times.map((at) => [at, String(at)]) }));
+  const server = await serve((_request, response) =>
+    response.end(JSON.stringify({ status: 'success', data: { resultType: 'matrix', result }, warnings })),
+  );
+  const call = {
+    store: storeOf(type, `http://${server.address}`),
+    connector: createConnector([]),
+    signal: new AbortController().signal,
+  };
+  return createScheduler(systemClock)
+    .run('rules', checkStore(call, 'pair', createCatchUp(), 1_000_000))
+    .finally(server.stop);
+};
+
+test('a store that keeps the labels of replicas is told its setting', async () => {
+  const pair = (type: string) => ['a', 'b'].map((monitor) => replicaLabels(storeOf(type), 'out', monitor));
+  assert.deepEqual(pair('mimir')[0], { __replica__: 'a', quorate_replica_group: 'pair' });
+  assert.deepEqual(replicaLabels(storeOf('mimir'), 'elsewhere', 'a'), {});
+  assert.match((await check('mimir', pair('mimir'))).copies ?? '', /ha_cluster_label: quorate_replica_group/);
+  assert.match((await check('thanos', pair('thanos'))).copies ?? '', /--query.replica-label=quorate_replica/);
+  assert.match((await check('victoriametrics', [{ pod: 'a' }, { pod: 'b' }])).copies ?? '', /differ in pod/);
+  assert.deepEqual(await check('thanos', [{}]), { isWarmingUp: false, repeatsValues: false });
+});
+
+test('the watermark must cover the time that rules read', async () => {
+  assert.match((await check('mimir', [{}], [900, 969])).lack ?? '', /of the last 30s/);
+  assert.equal((await check('mimir', [{}], [971, 995])).isWarmingUp, true);
+});
+
+test('a warning of Thanos means a partial response, unless it is about the expression', async () => {
+  assert.match(
+    (await check('thanos', [{}], undefined, ['receive series: connection refused'])).failure ?? '',
+    /partial/,
+  );
+  assert.equal((await check('thanos', [{}], undefined, ['PromQL info: not a counter'])).failure, undefined);
+});
+
+test('monitors are replicas if database and external labels are the same', () => {
+  const groupOf = (url: string, site: string) =>
+    defaultReplicaGroup({ storage: { postgres: { url } }, global: { external_labels: { site } } });
+  const group = groupOf('postgres://q:old@db/q', 'a');
+  assert.equal(groupOf('postgres://q:new@db/q', 'a'), group);
+  assert.notEqual(groupOf('postgres://q:old@db/q', 'b'), group);
+  assert.notEqual(groupOf('postgres://q:old@db/other', 'a'), group);
+  assert.equal(defaultReplicaGroup({ storage: {} }), null);
+});
+
+test('wrong entries of read_from.metrics say what to change', () => {
+  const entry = { type: 'mimir', url: URL };
+  assert.match(JSON.stringify(load(entry, entry)), /name one store/);
+  assert.match(JSON.stringify(load({ ...entry, url: `${URL}/api/v1/query` })), /before \/api\/v1/);
+  assert.match(JSON.stringify(load({ ...entry, written_by: ['in'] })), /has the name in/);
+  assert.match(JSON.stringify(load({ ...entry, replica_label: 'r' })), /replica_label has no effect/);
+});

@@ -167,6 +167,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     ...openSenders(options, around, connector),
     canary,
     queryable: samples.selection,
+    remote: () => remotes.forRules,
     select,
     scheduler,
     runner,
@@ -182,7 +183,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   const incidents = createIncidents({ clock, log, projection: events.projection });
   createRuleMetrics(metrics.registry, () => (ready ? alerting.rules.list().groups : []));
 
-  const tools = { clock, connector, scheduler };
+  const tools = { clock, connector, scheduler, monitor: options.monitor };
   const scraping = scrapingOf(options, { ...tools, registry: metrics.registry }, samples, canary);
   const remotes = createRemotes({ ...tools, samples, scraping, storage, metrics, config: () => config });
   const sync = (): void => scraping.sync(targetsOf(config, found));

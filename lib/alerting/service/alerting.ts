@@ -23,6 +23,7 @@ import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { guarded } from '#lib/runtime/services.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateChange, StateReader } from '#lib/storage/state/state-store.ts';
+import type { RemoteRuleQueries } from '#lib/query/remote-store/service/rule-queries.ts';
 
 import type { AlertsConfig } from '../config/config.ts';
 import { RESOLVE_TIMEOUT_MS } from '../config/notify-keys.ts';
@@ -41,7 +42,7 @@ import { createReceiverService } from '../receivers/service/receiver-service.ts'
 import { createRotations } from '../receivers/service/rotations.ts';
 import type { RotationsService } from '../receivers/service/rotations.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
-import { preview } from '../rules/service/preview.ts';
+import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
 import { enrichInEnglish } from '../rules/service/rule-enrichment.ts';
 import { RuleFiles } from '../rules/service/rule-files.ts';
@@ -95,6 +96,7 @@ export interface AlertingOptions {
   readonly canary: Canary;
   readonly connector: Connector;
   readonly queryable: Queryable;
+  readonly remote: () => RemoteRuleQueries;
   readonly select: SelectSeries;
   readonly scheduler: Scheduler;
   readonly runner: QueryRunner;
@@ -236,7 +238,11 @@ const createRuleServices = (
     }),
     edit: (edits, groupEdits = []) => editRules(edits, groupEdits),
     preview: (query, signal) =>
-      runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) => preview(query, queryable, clock, bounds)),
+      runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) =>
+        query.querySource === 'remote'
+          ? remotePreview(query, options.remote(), clock, { ...bounds, signal })
+          : preview(query, queryable, clock, bounds),
+      ),
   });
   return { service: { ...service, ...objectives.service }, followFile: objectives.followFile };
 };
@@ -276,7 +282,10 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       settings: groups.all(),
       objectives: repositories.objectives.all(),
     }),
-    query,
+    query: (expr, at, group) =>
+      group?.querySource === 'remote'
+        ? options.remote().instant(expr, at, group.intervalMs)
+        : query(expr, at),
     queryLogFile: () => settings.config().queryLogFile,
     templates: () => currentTemplates,
     enrich: enrichInEnglish({ projection, externalUrl }),

@@ -26,7 +26,7 @@ import type { TransitionStoreOptions } from './transition-store.ts';
 export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly clock: Clock;
   readonly parts: () => RuleParts;
-  readonly query: QueryFunc;
+  readonly query: (expr: string, at: Ms, group?: RuleGroup) => ReturnType<QueryFunc>;
   /** The file that gets a line for each query; absent or null: none. */
   readonly queryLogFile?: () => string | null;
   readonly scheduler: Scheduler;
@@ -45,12 +45,12 @@ const QUERY_MS = 120_000;
 /** Appends the queries of a group to the log. */
 const logged = (
   { query, queryLogFile }: Pick<RuleManagerOptions, 'query' | 'queryLogFile'>,
-  { name, file }: RuleGroup,
+  group: RuleGroup,
 ): QueryFunc =>
   function* run(expr, at) {
-    const entry: QueryLogEntry = { ruleGroup: { name, file: file ?? '' } };
+    const entry: QueryLogEntry = { ruleGroup: { name: group.name, file: group.file ?? '' } };
     try {
-      return yield* query(expr, at);
+      return yield* query(expr, at, group);
     } catch (cause) {
       entry.error = messageOf(cause);
       throw cause;
@@ -70,7 +70,7 @@ const bounded = (query: QueryFunc, clock: Pick<Clock, 'mono'>, isRemoved: () => 
       // Thrown inside the query, so that it closes its files.
       if (isRemoved()) work.throw(new Error('the rule was removed'));
       if (clock.mono() >= until) work.throw(new Error('query timed out in expression evaluation'));
-      yield;
+      yield value;
     }
   };
 

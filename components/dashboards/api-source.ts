@@ -40,7 +40,7 @@ export const apiSource: Source<QueryAnswer> = {
 export const readScrapeIntervals = async (): Promise<Scope['scrapeMs']> => {
   const [targets, jobs = []] = await Promise.all([
     read<{ activeTargets: { labels: Labels; scrapeInterval: string }[] }>('/api/v1/targets?state=active'),
-    read<string[]>('/api/v1/label/job/values?match[]=up'),
+    read<string[]>('/api/v1/label/job/values?match[]=up').catch(() => []), // the panels name a store that fails
   ]);
   const scraped = new Map<string, number>();
   for (const {

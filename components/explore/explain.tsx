@@ -4,6 +4,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { partsOf } from '#lib/view/query/parts.ts';
 import type { Part } from '#lib/view/query/parts.ts';
 import { queryAt, QueryError } from '#lib/view/client/prometheus.ts';
+import type { Source } from '#lib/view/client/prometheus.ts';
 
 const REFRESH_MS = 10_000;
 
@@ -12,12 +13,12 @@ interface Counted extends Part {
   readonly series: number | null;
 }
 
-const countParts = (expr: string, at: Ms): Promise<Counted[]> =>
+const countParts = (expr: string, at: Ms, source: Source): Promise<Counted[]> =>
   Promise.all(
     partsOf(expr).map(async (part): Promise<Counted> => {
       const vector = part.isRange ? `last_over_time(${part.text})` : part.text;
       try {
-        const { series } = await queryAt({ expr: `count(${vector})`, limit: 1, at });
+        const { series } = await queryAt({ expr: `count(${vector})`, limit: 1, at, source });
         return { ...part, series: series[0]?.points[0]?.value ?? 0 };
       } catch (cause) {
         if (cause instanceof QueryError) return { ...part, series: null };
@@ -27,9 +28,11 @@ const countParts = (expr: string, at: Ms): Promise<Counted[]> =>
   );
 
 /** How many series each part of an expression returns, so that one sees which part finds nothing. */
-const Explain = ({ expr, at }: { expr: string; at: Ms }) => {
+const Explain = ({ expr, at, source }: { expr: string; at: Ms; source: Source }) => {
   const t = useTranslations();
-  const { data } = useLatest(['explain', expr], Math.floor(at / REFRESH_MS), () => countParts(expr, at));
+  const { data } = useLatest(['explain', source, expr], Math.floor(at / REFRESH_MS), () =>
+    countParts(expr, at, source),
+  );
   return (
     <ul className="mb-3 ml-6 text-12" data-testid="explain" aria-busy={data === undefined}>
       {(data ?? []).map((part, i) => (

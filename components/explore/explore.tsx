@@ -31,7 +31,7 @@ import type { QueryRow } from './query-rows.tsx';
 import { SeriesTable } from './series-table.tsx';
 import { useRanges, useValues } from './use-answers.ts';
 import type { Answered } from './use-answers.ts';
-import { DRAWINGS, useExplore, VIEWS } from './use-explore.ts';
+import { DRAWINGS, SOURCES, useExplore, VIEWS } from './use-explore.ts';
 import type { Drawing } from './use-explore.ts';
 import { useUnits } from './use-units.ts';
 import { ValueChart } from './value-chart.tsx';
@@ -52,8 +52,16 @@ const MARKS = [
 ] as const;
 export const EVENTS = { lanes: { kinds: ['alert'] }, events: { kind: MARKS } } as const;
 
-/** What the queries returned and cost. */
-const Cost = ({ answers, grid }: { answers: readonly Answered[]; grid: TimeGrid }) => {
+/** What the queries returned and cost. A store doesn’t tell the cost. */
+const Cost = ({
+  answers,
+  grid,
+  isRemote,
+}: {
+  answers: readonly Answered[];
+  grid: TimeGrid;
+  isRemote: boolean;
+}) => {
   const t = useTranslations();
   const found = answers.flatMap((answered) => ('error' in answered ? [] : answered.answer));
   if (found.length === 0) return null;
@@ -61,7 +69,7 @@ const Cost = ({ answers, grid }: { answers: readonly Answered[]; grid: TimeGrid 
     found.reduce((total, answer) => total + of(answer), 0);
   return (
     <span className="text-12 text-ink-3" data-testid="explore-cost">
-      {t('explore.cost', {
+      {t(isRemote ? 'explore.cost-remote' : 'explore.cost', {
         count: sum(({ series }) => series.length),
         stepMs: grid.stepMs,
         elapsedMs: Math.max(1, Math.round(sum(({ elapsedMs }) => elapsedMs))),
@@ -145,12 +153,13 @@ export const Explore = () => {
   const { isAnyEditor } = useRights();
   const { isPast } = useInstant();
   const { spanMs } = useRange();
-  const { expressions, view, drawing: wanted, run, show, draw } = useExplore();
+  const { expressions, view, drawing: wanted, source, run, show, draw, readFrom } = useExplore();
+  const store = useSnapshot().status?.metricStore ?? null;
   const written = useQueryRows(expressions);
   const [open, setOpen] = useState<'metrics' | 'history' | null>(null);
   const [isExplained, setExplained] = useState(false);
-  const { grid, ...ranges } = useRanges(view === 'graph' ? expressions : [], timeGrid(now, spanMs));
-  const values = useValues(view === 'graph' ? [] : expressions, now, isPast);
+  const { grid, ...ranges } = useRanges(view === 'graph' ? expressions : [], timeGrid(now, spanMs), source);
+  const values = useValues(view === 'graph' ? [] : expressions, now, isPast, source);
   const { data: answers = [], error, isLoading } = view === 'graph' ? ranges : values;
   const drawing = answers.length > 0 && answers.every(isNative) ? 'heat' : wanted;
   const [first] = expressions;
@@ -186,8 +195,19 @@ export const Explore = () => {
             {t('explore.explain')}
           </Button>
         )}
-        {grid !== null && view === 'graph' && <Cost answers={answers} grid={grid} />}
+        {grid !== null && view === 'graph' && (
+          <Cost answers={answers} grid={grid} isRemote={store !== null && source !== 'local'} />
+        )}
         <span className="flex-1" />
+        {store !== null && (
+          <Segments
+            label={t('explore.source')}
+            values={SOURCES}
+            chosen={source}
+            choose={readFrom}
+            textOf={(each) => (each === 'local' ? t('explore.source-local') : store)}
+          />
+        )}
         <Segments
           label={t('explore.view')}
           values={VIEWS}
@@ -214,7 +234,7 @@ export const Explore = () => {
         )}
         {first !== undefined && <EmbedButton panel="chart" query={first} />}
       </div>
-      {isExplained && expressions.map((expr) => <Explain key={expr} expr={expr} at={now} />)}
+      {isExplained && expressions.map((expr) => <Explain key={expr} expr={expr} at={now} source={source} />)}
       {error !== undefined && (
         <p role="alert" className="text-down-ink">
           {t('ui.failed')}: {error.message}
@@ -237,7 +257,9 @@ export const Explore = () => {
           {view === 'json' && <ValueJson answers={answers} />}
         </div>
       )}
-      {open === 'metrics' && <MetricBrowser onChoose={choose} onClose={() => setOpen(null)} />}
+      {open === 'metrics' && (
+        <MetricBrowser source={source} onChoose={choose} onClose={() => setOpen(null)} />
+      )}
       {open === 'history' && <PastQueries choose={choose} onClose={() => setOpen(null)} />}
     </>
   );

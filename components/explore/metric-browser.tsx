@@ -6,7 +6,7 @@ import { SearchBox } from '#components/shell/search-box.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { visible } from '#lib/messages/visible.ts';
 import { readMetrics } from '#lib/view/client/prometheus.ts';
-import type { Metric } from '#lib/view/client/prometheus.ts';
+import type { Metric, Source } from '#lib/view/client/prometheus.ts';
 
 const MAX_METRICS = 200;
 
@@ -30,16 +30,18 @@ const matches = ({ name, help }: Metric, words: readonly string[]): boolean => {
 
 /** All metrics with their descriptions. Choosing one inserts the usual expression for it. */
 export const MetricBrowser = ({
+  source,
   onChoose,
   onClose,
 }: {
+  source: Source;
   onChoose: (expr: string) => void;
   onClose: () => void;
 }) => {
   const t = useTranslations();
   const box = useRef<HTMLInputElement>(null);
   const [search, setSearch] = useState('');
-  const { data, error } = useSWR<Metric[], Error>('metrics', readMetrics);
+  const { data, error } = useSWR<Metric[], Error>(['metrics', source], () => readMetrics(source));
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const found = (data ?? []).filter((metric) => matches(metric, words));
   return (

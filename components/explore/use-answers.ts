@@ -5,7 +5,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { appendAnswer } from '#lib/view/query/append.ts';
 import { queryAt, QueryError, queryRange } from '#lib/view/client/prometheus.ts';
-import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
+import type { QueryAnswer, Source } from '#lib/view/client/prometheus.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -40,20 +40,25 @@ const eachOf = (
 /**
  * The expressions over a range, up to the page's time. Draw them on the `grid` that is returned: it is the one that
  * they were read for. Between two long steps, only the newest value is read, so that a long range is current and cheap.
+ * @param source local unless given, because other sites may have nodes and clusters of the same names
  */
-export const useRanges = (expressions: readonly string[], steps: TimeGrid | null) => {
+export const useRanges = (
+  expressions: readonly string[],
+  steps: TimeGrid | null,
+  source: Source = 'local',
+) => {
   const now = useNow();
   const { isPast } = useInstant();
   const kept = useRef({ key: '', answers: new Map<string, QueryAnswer>() });
   const { from = 0, to = 0, stepMs = 1 } = steps ?? {};
   const end = isPast || stepMs > REFRESH_MS ? Math.min(Math.max(to, now), to + stepMs) : to;
   const ask = async (expr: string): Promise<QueryAnswer> => {
-    const key = [from, to, stepMs, Math.floor(now / REREAD_MS)].join();
+    const key = [source, from, to, stepMs, Math.floor(now / REREAD_MS)].join();
     if (kept.current.key !== key) kept.current = { key, answers: new Map() };
     const { answers } = kept.current;
     const [whole, newest] = await Promise.all([
-      answers.get(expr) ?? queryRange({ expr, limit: MAX_SERIES, from, to, stepMs }),
-      end > to ? queryRange({ expr, limit: MAX_SERIES, from: end, to: end, stepMs }) : null,
+      answers.get(expr) ?? queryRange({ expr, source, limit: MAX_SERIES, from, to, stepMs }),
+      end > to ? queryRange({ expr, source, limit: MAX_SERIES, from: end, to: end, stepMs }) : null,
     ]);
     answers.set(expr, whole);
     return newest === null ? whole : appendAnswer(whole, newest);
@@ -61,7 +66,7 @@ export const useRanges = (expressions: readonly string[], steps: TimeGrid | null
   const { data, ...state } = useLatest(
     steps === null || now === 0 || expressions.length === 0
       ? null
-      : ['ranges', expressions, to - from, stepMs],
+      : ['ranges', source, expressions, to - from, stepMs],
     Math.floor(now / Math.min(stepMs, REFRESH_MS)),
     async () => ({ answers: await eachOf(expressions, ask), grid: { from, to: end, stepMs } }),
   );
@@ -69,9 +74,14 @@ export const useRanges = (expressions: readonly string[], steps: TimeGrid | null
 };
 
 /** The expressions at the page's time. They are read again every ten seconds, unless that is past. */
-export const useValues = (expressions: readonly string[], now: Ms, isPast: boolean) =>
+export const useValues = (
+  expressions: readonly string[],
+  now: Ms,
+  isPast: boolean,
+  source: Source = 'local',
+) =>
   useLatest(
-    now === 0 || expressions.length === 0 ? null : ['values', expressions],
+    now === 0 || expressions.length === 0 ? null : ['values', source, expressions],
     isPast ? now : Math.floor(now / REFRESH_MS),
-    () => eachOf(expressions, (expr) => queryAt({ expr, limit: MAX_ROWS, at: now })),
+    () => eachOf(expressions, (expr) => queryAt({ expr, source, limit: MAX_ROWS, at: now })),
   );

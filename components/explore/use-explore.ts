@@ -1,5 +1,9 @@
 import { useSearchParams } from 'next/navigation';
 
+import type { Source } from '#lib/view/client/prometheus.ts';
+
+export const SOURCES: readonly Source[] = ['default', 'local'];
+
 /** How results are shown: a chart with a table, the values at the page's time, or the response itself. */
 export const VIEWS = ['graph', 'table', 'json'] as const;
 export type View = (typeof VIEWS)[number];
@@ -21,6 +25,8 @@ export const useExplore = () => {
     expressions: options.getAll('expr').filter((expr) => expr.trim() !== ''),
     view,
     drawing,
+    source: SOURCES.find((each) => each === options.get('source')) ?? 'default',
+    readFrom: (next: Source): void => write((params) => params.set('source', next)),
     run: (expressions: readonly string[]): void =>
       write((params) => {
         params.delete('expr');

@@ -88,6 +88,7 @@ const Lines = ({ chart: { queries, unit } }: { chart: KeyChartDto }) => {
 export const KeyCharts = ({ of }: { of: Subject }) => {
   const t = useTranslations();
   const text = useText();
+  const hasStore = typeof useSnapshot().status?.metricStore === 'string';
   const { data, error } = useProfile(of);
   if (data === undefined) return <LoadingChart error={error} className="my-3 h-48" />;
   return (
@@ -101,7 +102,7 @@ export const KeyCharts = ({ of }: { of: Subject }) => {
           <section key={search} className="min-w-0" data-chart={chart.title.code}>
             <div className="head relative z-[1] flex-wrap">
               <h2>
-                <Link href={`/explore?${search}`} prefetch={false}>
+                <Link href={`/explore?${search}${hasStore ? '&source=local' : ''}`} prefetch={false}>
                   {text(chart.title)}
                 </Link>
               </h2>

@@ -2,14 +2,17 @@ import { useState } from 'react';
 
 import { useRights } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
+import { Choice } from '#components/marks/choice.tsx';
 import { TextField } from '#components/marks/text-field.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { GroupSettingsDto, RuleGroupDto } from '#lib/alerting/rules/api/schema.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 import { request } from '#lib/view/client/http.ts';
+import type { QuerySource } from '#lib/model/series/query-source.ts';
 
 import { GroupHistory } from './group-history.tsx';
 import { fromLines, labelText, toLines } from './label-text.ts';
@@ -18,11 +21,12 @@ import type { Group } from './use-group.ts';
 /** Summarizes the settings of a group in one line. */
 export const useGroupText = (): ((settings: GroupSettingsDto) => string) => {
   const t = useTranslations();
-  return ({ intervalMs, limit, queryOffsetMs, labels }) =>
+  return ({ intervalMs, limit, queryOffsetMs, querySource, labels }) =>
     [
       t('ui.rules.every', { intervalMs }),
       ...(limit === 0 ? [] : [t('ui.rules.group-most', { most: limit })]),
       ...(queryOffsetMs === 0 ? [] : [t('ui.rules.group-offset', { offsetMs: queryOffsetMs })]),
+      ...(querySource === 'remote' ? [t('ui.rules.group-remote')] : []),
       ...(Object.keys(labels).length === 0 ? [] : [labelText(labels)]),
     ].join(' · ');
 };
@@ -31,6 +35,7 @@ interface Form {
   readonly interval: string;
   readonly limit: string;
   readonly offset: string;
+  readonly source: QuerySource;
   readonly labels: string;
 }
 
@@ -48,7 +53,15 @@ const readForm = (
   const isInterval = intervalMs !== null && intervalMs >= MIN_INTERVAL_MS && intervalMs <= DAY_MS;
   const isOffset = queryOffsetMs !== null && queryOffsetMs <= DAY_MS;
   if (isInterval && isOffset && limit !== null && labels !== null)
-    return { settings: { intervalMs, limit, queryOffsetMs, labels } };
+    return {
+      settings: {
+        intervalMs,
+        limit,
+        queryOffsetMs,
+        labels,
+        ...(form.source === 'remote' && { querySource: form.source }),
+      },
+    };
   return {
     errors: {
       ...(isInterval ? {} : { interval: 'ui.rules.interval-wrong' }),
@@ -81,8 +94,10 @@ export const GroupDialog = ({
     interval: formatDuration(group.intervalMs),
     limit: String(group.limit),
     offset: formatDuration(group.queryOffsetMs),
+    source: group.querySource ?? 'local',
     labels: toLines(group.labels),
   });
+  const store = useSnapshot().status?.metricStore ?? null;
   const read = readForm(form);
   const errors = 'errors' in read ? read.errors : {};
   const { error, submit } = useSubmit(async () => {
@@ -118,6 +133,17 @@ export const GroupDialog = ({
             />
           );
         })}
+        {(store !== null || group.querySource === 'remote') && (
+          <Choice<QuerySource>
+            label={t('explore.source')}
+            value={form.source}
+            options={[
+              ['local', t('explore.source-local')],
+              ['remote', store ?? t('ui.rules.group-no-store')],
+            ]}
+            onChange={(source) => setForm({ ...form, source })}
+          />
+        )}
         <Button type="submit" className="primary justify-self-start" disabled={!('settings' in read)}>
           {t('ui.rules.save')}
         </Button>

@@ -48,6 +48,7 @@ const requestOf = (
   to: new Date(end).toISOString(),
   stepMs: Math.max(MIN_STEP_MS, Math.ceil(spanMs / POINTS / 1000) * 1000),
   intervalMs: Math.max(1000, group.intervalMs),
+  querySource: group.querySource,
 });
 
 /**

@@ -15,7 +15,9 @@ export const RangePicker = () => {
   const t = useTranslations();
   const { spanMs } = useRange();
   const textOf = useRangeText();
-  const presets = rangePresets(useSnapshot().status?.retentionMs ?? null);
+  const { status } = useSnapshot();
+  // How long another store keeps samples is unknown.
+  const presets = rangePresets(status?.metricStore === null ? status.retentionMs : null);
   const [isOpen, setOpen] = useState(false);
   return (
     <>

@@ -17,7 +17,7 @@ const Trouble = ({ trouble: { id, kind, subject, reason } }: { trouble: StatusDt
   const t = useTranslations();
   const { isEditor } = useRights();
   const [isDismissing, setDismissing] = useState(false);
-  const isWarning = kind === 'disk-low' || kind === 'limit';
+  const isWarning = kind === 'disk-low' || kind === 'limit' || kind === 'metrics-copies';
   const dismiss = (): void => {
     setDismissing(true);
     request('delete /api/troubles/{trouble}', { trouble: id }).catch((cause: unknown) => {

@@ -110,7 +110,13 @@ export const answerOf = ({ data, warnings = [], infos = [] }: Success<Wire>) => 
   };
 };
 
+/** `local` asks for this monitor's own samples; `default` for the metrics store, if there is one. */
+export type Source = 'default' | 'local';
+
+const sourceOf = (source?: Source): Record<string, string> => (source === 'local' ? { source } : {});
+
 interface Question {
+  readonly source?: Source;
   readonly expr: string;
   /** More series are left out, with a warning. */
   readonly limit: number;
@@ -118,20 +124,27 @@ interface Question {
 
 /** Evaluates an expression at one time. Throws a `QueryError`. */
 export const queryAt = async (
-  { expr, limit, at }: Question & { readonly at: Ms },
+  { expr, limit, source, at }: Question & { readonly at: Ms },
   signal?: AbortSignal,
 ): Promise<QueryAnswer> =>
   answerOf(
     await ask<Wire>(
       'query',
-      { query: expr, limit: String(limit), stats: 'true', time: String(at / 1000) },
+      { query: expr, limit: String(limit), stats: 'true', time: String(at / 1000), ...sourceOf(source) },
       signal,
     ),
   );
 
 /** Evaluates an expression at each step of a range. Throws a `QueryError`. */
 export const queryRange = async (
-  { expr, limit, from, to, stepMs }: Question & { readonly from: Ms; readonly to: Ms; readonly stepMs: Ms },
+  {
+    expr,
+    limit,
+    source,
+    from,
+    to,
+    stepMs,
+  }: Question & { readonly from: Ms; readonly to: Ms; readonly stepMs: Ms },
   signal?: AbortSignal,
 ): Promise<QueryAnswer> =>
   answerOf(
@@ -144,6 +157,7 @@ export const queryRange = async (
         start: String(from / 1000),
         end: String(to / 1000),
         step: String(stepMs / 1000),
+        ...sourceOf(source),
       },
       signal,
     ),
@@ -172,9 +186,11 @@ export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
   );
 
 /** All metrics that have series, with their types and descriptions. */
-export const readMetrics = async (): Promise<Metric[]> => {
+export const readMetrics = async (source: Source): Promise<Metric[]> => {
   const [names, metadata] = await Promise.all([
-    fetch(withBasePath('/api/v1/label/__name__/values')).then(successOf<string[]>),
+    fetch(withBasePath(`/api/v1/label/__name__/values${source === 'local' ? '?source=local' : ''}`)).then(
+      successOf<string[]>,
+    ),
     readMetadata(),
   ]);
   return names.data.map((name) => {
@@ -183,11 +199,11 @@ export const readMetrics = async (): Promise<Metric[]> => {
   });
 };
 
-/** The values of a label, of the series that a selector finds; of all series if it is empty. */
+/** The values of a label, of the local series that a selector finds; of all if it is empty. */
 export const labelValues = async (label: string, selector: string): Promise<readonly string[]> => {
-  const query = selector === '' ? '' : `?${new URLSearchParams({ 'match[]': selector }).toString()}`;
+  const query = new URLSearchParams({ source: 'local', ...(selector !== '' && { 'match[]': selector }) });
   const { data } = await successOf<string[]>(
-    await fetch(withBasePath(`/api/v1/label/${encodeURIComponent(label)}/values${query}`)),
+    await fetch(withBasePath(`/api/v1/label/${encodeURIComponent(label)}/values?${query}`)),
   );
   return data;
 };

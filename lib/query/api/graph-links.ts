@@ -79,6 +79,8 @@ export const graphLinkRoutes = [
   }),
   route('get /tsdb-status', {
     summary: 'Opens the metrics with the most series on the Explore page',
-    ...redirect(() => `/explore?${new URLSearchParams({ expr: MAX_SERIES, view: 'table' })}`),
+    ...redirect(
+      () => `/explore?${new URLSearchParams({ expr: MAX_SERIES, view: 'table', source: 'local' })}`,
+    ),
   }),
 ];

@@ -186,7 +186,7 @@ export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
   );
 
 /** All metrics that have series, with their types and descriptions. */
-export const readMetrics = async (source: Source): Promise<Metric[]> => {
+export const readMetrics = async (source?: Source): Promise<Metric[]> => {
   const [names, metadata] = await Promise.all([
     fetch(withBasePath(`/api/v1/label/__name__/values${source === 'local' ? '?source=local' : ''}`)).then(
       successOf<string[]>,

@@ -93,6 +93,7 @@ const objects = await openObjects(folder);
     commitSamples: async () => assert.ok(store.writesSamples),
   });
   const alerting = createAlerting({
+remote: () => { throw new Error('this monitor has no metrics store'); },
     clock,
     random: () => 0,
     log,

@@ -280,6 +280,7 @@ embed: { allowed_origins: ["https://wiki.example"] }
     alertmanagers: [],
     scrapeJobs: added.scrapes.map(({ name }) => name).toSorted(),
     retention: added.storage,
+    metricStore: null,
     listen: '0.0.0.0:9320',
     dataFolder: '/data',
   });

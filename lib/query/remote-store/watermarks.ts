@@ -12,6 +12,7 @@ export const WATERMARK = 'quorate_store_watermark_seconds';
 const CATCH_UP_MS: Ms = 300_000;
 /** Writers fall behind at slightly different times when an outage begins. */
 const SPREAD_MS: Ms = 60_000;
+const MIN_GAP_MS: Ms = 15_000;
 
 /**
  * Finds samples that the store returns twice among the watermarks of one writer.
@@ -27,6 +28,17 @@ export const copiesIn = (series: readonly MatrixSeries[], since: Ms): string[] |
       if (at >= since) seen.set(at, labels);
     }
   return null;
+};
+
+/** Whether the watermarks of a writer cover a time range without a gap. */
+export const covers = (marks: readonly Ms[], from: Ms, to: Ms): boolean => {
+  const sorted = [...new Set(marks)].sort((a, b) => a - b);
+  const spans = sorted.slice(1).map((end, i) => ({ start: sorted[i] ?? end, end }));
+  // A store that deduplicates may keep only one of them in each scrape interval.
+  const usualMs =
+    spans.map(({ start, end }) => end - start).sort((a, b) => a - b)[(spans.length - 1) >> 1] ?? 0;
+  const gaps = spans.filter(({ start, end }) => end - start > Math.max(MIN_GAP_MS, 2 * usualMs));
+  return marks.some((at) => at <= from) && !gaps.some(({ start, end }) => start < to && end > from);
 };
 
 /** Remembers who wrote to a store before an outage, until they have caught up. */

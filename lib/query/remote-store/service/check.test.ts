@@ -48,6 +48,8 @@ test('a store that keeps the labels of replicas is told its setting', async () =
 test('the watermark must cover the time that rules read', async () => {
   assert.match((await check('mimir', [{}], [900, 969])).lack ?? '', /of the last 30s/);
   assert.equal((await check('mimir', [{}], [971, 995])).isWarmingUp, true);
+  assert.equal((await check('mimir', [{}], [880, 881, 882, 960, 961, 970, 971])).isWarmingUp, true);
+  assert.equal((await check('mimir', [{}], [780, 840, 900, 960, 995])).isWarmingUp, false);
 });
 
 test('a warning of Thanos means a partial response, unless it is about the expression', async () => {

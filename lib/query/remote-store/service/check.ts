@@ -7,7 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { quoteText } from '#lib/query/promql/go-quote.ts';
 
 import { numbersOf } from '../result.ts';
-import { copiesIn, WATERMARK } from '../watermarks.ts';
+import { copiesIn, covers, WATERMARK } from '../watermarks.ts';
 import type { createCatchUp } from '../watermarks.ts';
 import { evaluate, StoreError } from './client.ts';
 import type { Call } from './client.ts';
@@ -18,7 +18,7 @@ export interface Findings {
   readonly failure?: string;
   /** Which samples it should have by now, but doesn't. */
   readonly lack?: string;
-  /** This monitor's samples there begin after the time that rules read. */
+  /** This monitor's samples there begin, or have a gap, close to the time that rules read. */
   readonly isWarmingUp?: boolean;
   /** Why it counts the samples of replicas twice. */
   readonly copies?: string;
@@ -50,7 +50,7 @@ function* checkOwn(call: Call, writer: string, now: Ms, range: string): Task<Fin
   const due = now - store.delayMs;
   const differing = store.replicaGroup === null ? null : copiesIn(series, due - COPIES_MS);
   return {
-    isWarmingUp: marks.every((at) => at > due),
+    isWarmingUp: !covers(marks, due - store.delayMs, due),
     ...(marks.every((at) => at < due) && {
       lack: `it lacks this monitor’s samples of the last ${formatDuration(store.delayMs)} or more; check that remote_write works, has the same tenant and keeps ${WATERMARK}`,
     }),

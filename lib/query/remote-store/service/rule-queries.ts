@@ -54,7 +54,7 @@ export const createRuleQueries = (options: StoreOptions, health: StoreHealth) =>
       const store = configured();
       const { failure, lack, isWarmingUp } = yield* waitFor(health.fresh(store));
       const reason =
-        failure ?? lack ?? (isWarmingUp ? 'this monitor’s first samples have only just arrived' : null);
+        failure ?? lack ?? (isWarmingUp ? 'waiting for enough samples after a start or a gap' : null);
       if (reason !== null) throw new StoreError(store.name, reason);
       const { signal } = health;
       const to = at - store.delayMs;

@@ -21,7 +21,6 @@ const FAULTS: readonly (readonly [says: string, Fault])[] = [
   ['answered 401', (response) => response.writeHead(401).end()],
   ['answered 200 (HTML', (response) => response.end('<html>Log in</html>')],
   ['the response is partial', (response) => response.end(JSON.stringify({ ...EMPTY, isPartial: true }))],
-  ['the response is larger than 32 MiB', (response) => response.end(Buffer.alloc(33 * 2 ** 20))],
 ];
 const EXPR = 'sum(last_over_time(load[1h])) > 5';
 

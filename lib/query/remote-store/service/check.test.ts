@@ -77,3 +77,7 @@ test('wrong entries of read_from.metrics say what to change', () => {
   assert.match(JSON.stringify(load({ ...entry, written_by: ['in'] })), /has the name in/);
   assert.match(JSON.stringify(load({ ...entry, replica_label: 'r' })), /replica_label has no effect/);
 });
+
+test('a response past the limit is a failure', async () => {
+  assert.match((await check('mimir', [{ long: 'x'.repeat(2 ** 25) }])).failure ?? '', /larger than 32 MiB/);
+});

@@ -9,6 +9,8 @@ export const TROUBLE_KINDS = [
   'observer',
   'damage',
   'replica',
+  'metrics-store',
+  'metrics-copies',
   'disk-low',
   'limit',
   'hub',

@@ -23,6 +23,8 @@ export const RUNBOOKS = [
   'MonitorReplicaMissing',
   'MonitorDataDamaged',
   'MonitorThreadCrashing',
+  'MetricsStoreFailing',
+  'MetricsCountedTwice',
   'MonitorLimitReached',
   'ReceiverFailing',
   'HeartbeatFailing',

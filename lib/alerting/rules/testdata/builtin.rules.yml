@@ -217,6 +217,20 @@ groups:
         annotations:
           summary: The observer {{ $labels.subject }} is silent.
           description: "Targets that only it reaches are unknown, and failures there go unnoticed. Details: {{ $labels.reason }}"
+      - alert: MetricsStoreFailing
+        expr: quorate_monitor_trouble{kind="metrics-store"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The metrics store {{ $labels.subject }} fails or lacks samples.
+          description: "Rules that read it neither fire nor resolve. Built-in alerts still work. Details: {{ $labels.reason }}"
+      - alert: MetricsCountedTwice
+        expr: quorate_monitor_trouble{kind="metrics-copies"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: The metrics store {{ $labels.subject }} counts replicas twice.
+          description: "Sums and counts may be too high until it deduplicates them. Details: {{ $labels.reason }}"
       - alert: MonitorLimitReached
         expr: quorate_monitor_trouble{kind="limit"} == 1
         labels:

@@ -7,6 +7,9 @@ import { GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { GROUP_SORTS, GroupState, GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { placementsOf } from './placements.ts';
+import type { Placement } from './placements.ts';
+
 /** A partition, queue or stream that has its own leader and replicas among the members of a cluster. */
 export interface ReplicationGroup extends Omit<GroupSeen, 'leader'> {
   readonly leader: NodeId | null;
@@ -88,6 +91,10 @@ export interface ReplicationGroups {
   /** Null: none were reported yet. */
   summary(): GroupsSummary | null;
   page(query: GroupsQuery): GroupsPage | null;
+  /** Minus infinity: never. */
+  reportedAt(): Ms;
+  /** Where their replicas are; null: members don't say. */
+  placements(): readonly Placement[] | null;
 }
 
 const WORST = 20;
@@ -264,7 +271,14 @@ export const createReplicationGroups = (
       reports.set(node, { ...report, groups: report.groups.filter(({ id }) => !gone.has(id)) });
     }
   };
+  const placed = new WeakMap<object, readonly Placement[] | null>();
   return {
+    reportedAt: newest,
+    placements: () => {
+      if (counted() !== null) return null;
+      if (!placed.has(groups())) placed.set(groups(), placementsOf(groups(), resolve));
+      return placed.get(groups()) ?? null;
+    },
     lose: (isDown) => {
       for (const [node, report] of reports) {
         if (report.isLost === true || !isDown(node)) continue;

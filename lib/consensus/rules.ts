@@ -124,6 +124,9 @@ export interface GroupRules {
   readonly inSync: Rule;
   /** Absent: a majority of the replicas, without which the leader that is still named doesn't lead. */
   readonly minInSync?: Rule;
+  /** Lists, or texts as in `GroupSeen`. */
+  readonly replicaIds?: Rule;
+  readonly inSyncIds?: Rule;
 }
 export type Rules = Readonly<Record<string, Rule | readonly Rule[]>>;
 
@@ -388,6 +391,10 @@ const groupsOf = (rule: Extract<Rule, { groups: unknown }>, { body, ...scope }: 
     const value = evaluate(list, inner);
     return typeof value === 'number' ? value : Array.isArray(value) ? value.length : null;
   };
+  const idsIn = (list: Rule | undefined, inner: Scope): string | null => {
+    const value = list === undefined ? null : evaluate(list, inner);
+    return typeof value === 'string' ? value : Array.isArray(value) ? value.join(' ') : null;
+  };
   const seen = (body.kind === 'json' ? findJson(body.value, rule.groups) : []).flatMap(
     (value): GroupSeen[] => {
       const inner: Scope = { ...scope, body: { kind: 'json', value } };
@@ -395,6 +402,7 @@ const groupsOf = (rule: Extract<Rule, { groups: unknown }>, { body, ...scope }: 
       const all = countOf(replicas, inner);
       if (name === null || all === null) return [];
       const synced = countOf(inSync, inner);
+      const replicaIds = idsIn(rule.fields.replicaIds, inner);
       const isOutvoted = minInSync === undefined && synced !== null && 2 * synced <= all;
       return [
         {
@@ -403,6 +411,9 @@ const groupsOf = (rule: Extract<Rule, { groups: unknown }>, { body, ...scope }: 
           replicas: all,
           inSync: synced ?? 0,
           minInSync: minInSync === undefined ? Math.floor(all / 2) + 1 : countOf(minInSync, inner),
+          ...(replicaIds === null
+            ? {}
+            : { replicaIds, inSyncIds: idsIn(rule.fields.inSyncIds, inner) ?? '' }),
         },
       ];
     },

@@ -170,7 +170,11 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
 };
 
 /** Names of topics and queues come from their users. */
-export const replicationGroupDto = (group: ReplicationGroup): ReplicationGroupDto => ({
+export const replicationGroupDto = ({
+  replicaIds: _replicaIds,
+  inSyncIds: _inSyncIds,
+  ...group
+}: ReplicationGroup): ReplicationGroupDto => ({
   ...group,
   id: visible(group.id),
 });

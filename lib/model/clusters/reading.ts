@@ -36,6 +36,9 @@ export interface GroupSeen {
   readonly inSync: number;
   /** How many of those it needs to accept writes; null: unknown. */
   readonly minInSync: number | null;
+  /** The system's ids of its replicas, and of those in sync, separated by spaces. Absent: not reported. */
+  readonly replicaIds?: string;
+  readonly inSyncIds?: string;
 }
 
 /** A group of consumers that read partitions together, as the system reports it. */

@@ -60,6 +60,8 @@ export const partitions: Rules = {
       replicas: { json: 'replicas' },
       inSync: { json: 'inSync' },
       minInSync: { json: 'minInSync' },
+      replicaIds: { json: 'replicaIds' },
+      inSyncIds: { json: 'inSyncIds' },
     },
   },
 };

@@ -93,13 +93,16 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
       return listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => {
         // Kafka never requires more replicas than there are.
         const needed = configured === null ? null : Math.min(configured, replicaNodes.length);
-        replicaSets.add([needed ?? '?', ...isrNodes.toSorted((a, b) => a - b)].join(' '));
+        const inSync = isrNodes.toSorted((a, b) => a - b);
+        replicaSets.add([needed ?? '?', ...inSync].join(' '));
         return {
           id: `${name}-${partitionIndex}`,
           leader: leaderId === NOBODY ? null : leaderId,
           replicas: replicaNodes.length,
           inSync: isrNodes.length,
           minInSync: needed,
+          replicaIds: replicaNodes.toSorted((a, b) => a - b).join(' '),
+          inSyncIds: inSync.join(' '),
         };
       });
     });

@@ -34,7 +34,9 @@ const groupOf = (id: string, { leader, replicas: all }: z.infer<typeof Cluster>)
   if (leader === undefined || (followed !== undefined && !isHeard(followed)))
     return { ...group, leader: null, inSync: 0 };
   const others = listed.filter(followed === undefined ? isHeard : ({ offline }) => !offline);
-  return { ...group, leader, inSync: 1 + others.length };
+  const idsOf = (some: typeof all): string => [leader, ...some.map(({ name }) => name)].join(' ');
+  const ids = followed === undefined ? { replicaIds: idsOf(listed), inSyncIds: idsOf(others) } : {};
+  return { ...group, leader, inSync: 1 + others.length, ...ids };
 };
 
 /** The streams that a server holds, from `/jsz?streams=true`; null if it lists no accounts. */

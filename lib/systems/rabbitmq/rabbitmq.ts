@@ -91,6 +91,8 @@ const queues: Rules = {
       leader: { json: 'leader' },
       replicas: { strings: 'members[*]' },
       inSync: { strings: 'online[*]' },
+      replicaIds: { strings: 'members[*]' },
+      inSyncIds: { strings: 'online[*]' },
     },
   },
 };

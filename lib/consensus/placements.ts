@@ -1,0 +1,30 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { GroupSeen } from '#lib/model/clusters/reading.ts';
+
+/** Partitions, queues or streams that have the same replicas, in the same state. */
+export interface Placement {
+  readonly groups: readonly string[];
+  readonly replicas: readonly NodeId[];
+  readonly inSync: readonly NodeId[];
+  /** How many must be in sync to accept writes; null: unknown. */
+  readonly needed: number | null;
+}
+
+/**
+ * Null unless all groups name their replicas.
+ * @param resolve maps a system's own id to a node
+ */
+export const placementsOf = (
+  groups: readonly GroupSeen[],
+  resolve: (id: string) => NodeId,
+): Placement[] | null => {
+  if (groups.some(({ replicaIds }) => replicaIds === undefined)) return null;
+  const nodesOf = (ids = ''): NodeId[] => (ids === '' ? [] : ids.split(' ').map(resolve));
+  const alike = Map.groupBy(groups, (group) => `${group.minInSync}/${group.replicaIds}/${group.inSyncIds}`);
+  return Array.from(alike.values(), (some) => ({
+    groups: some.map(({ id }) => id),
+    replicas: nodesOf(some[0]?.replicaIds),
+    inSync: nodesOf(some[0]?.inSyncIds),
+    needed: some[0]?.minInSync ?? null,
+  }));
+};

@@ -16,7 +16,7 @@ export const LAYERS: readonly Layer[] = [
   ...effectful('runtime', 'config', 'http', 'storage', 'accounts', 'discovery'),
   ...pure('events', 'metrics', 'query', 'consensus'),
   ...effectful('probes'),
-  ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents'),
+  ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents', 'maintenance'),
   ...effectful('ingest', 'observers'),
   ...pure('traces', 'logs', 'dashboards', 'replicas'),
   ...effectful('data-folder', 'status', 'embeds'),

@@ -7,7 +7,10 @@ import { ROOT } from '#lib/runtime/installation.ts';
 import { code, page, table } from './markdown.ts';
 import { checkMeanings, MEANINGS } from './meanings.ts';
 
-const WRITERS = ['lib/{alerting,detection,sites,systems}/**/*.ts', 'lib/model/targets/certificate.ts'];
+const WRITERS = [
+  'lib/{alerting,detection,maintenance,sites,systems}/**/*.ts',
+  'lib/model/targets/certificate.ts',
+];
 /** A name as a whole string or as a key. */
 const NAME = /(?<=')quorate_\w+(?=')|\bquorate_\w+(?=:)/g;
 
@@ -41,7 +44,7 @@ const SECTIONS: readonly (readonly [names: RegExp, introduction: string])[] = [
   [/^quorate_(?:cluster|consumer)_/, '## Clusters\n\nLabel: `cluster`.'],
   [/^quorate_site_/, '## Sites\n\nOn a [hub](../sites.md). Label: `site`.'],
   [/^quorate_member_/, '## Members\n\nLabels: `cluster` and `node`.'],
-  [/^quorate_(?:monitor|canary|heartbeat|rule|watchdog)_/, '## Quorate, rules and watchdogs'],
+  [/^quorate_(?:monitor|canary|heartbeat|rule|watchdog|maintenance)_/, '## Quorate, rules and watchdogs'],
   [/^/, '## Single systems\n\nLabels: `cluster` and `node`. They end when the member can’t be read.'],
 ];
 

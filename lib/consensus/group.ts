@@ -27,9 +27,11 @@ import type { LeaderChanges } from './leader-changes.ts';
 import { leaderlessStatus } from './leaderless.ts';
 import { POLICIES } from './leadership-policy.ts';
 import type { NodeLiveness } from './liveness.ts';
+import { withMaintenance } from './maintained.ts';
 import { createMemberMetrics } from './member-metrics.ts';
 import type { MemberMetrics, MemberMetricsLog } from './member-metrics.ts';
 import type { MemberIndexes, PeerLiveness } from './member-numbers.ts';
+import type { Outlook } from './outlook.ts';
 import { plainGroup } from './plain-group.ts';
 import type { PlainMember } from './plain-group.ts';
 import { withReach } from './reach.ts';
@@ -133,6 +135,8 @@ export interface Group {
   /** What members reported lately, for series. */
   metrics(): readonly MemberMetrics[];
   numbers(): GroupNumbers;
+  /** Null: its members report nothing, or it wasn't evaluated yet. */
+  outlook(): Outlook | null;
   /** Alarms that members report. */
   alarms(): readonly string[];
   /** How many members can't be read, apart from those that are down. */
@@ -224,8 +228,8 @@ const plainMembers = (
   liveness: (node: NodeId) => NodeLiveness,
 ): readonly PlainMember[] =>
   members.map(({ node, labels, readError }) => {
-    const { state, withheld, silentSince = null } = liveness(node);
-    return { node, labels, state: withheld ? 'up' : state, silentSince, readError };
+    const { state, withheld, silentSince = null, isMaintained } = liveness(node);
+    return { node, labels, state: withheld ? 'up' : state, silentSince, readError, isMaintained };
   });
 
 /** How long a report about the whole cluster counts as current, even if the next one fails. */
@@ -290,6 +294,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     consumers: () => [],
     metrics: () => [],
     numbers: () => NO_NUMBERS,
+    outlook: () => null,
     alarms: () => [],
     unreadable: () => unreadable,
     leaderChanges: () => 0,
@@ -500,7 +505,7 @@ export const createGroup = (
         };
       const stateOf = (node: NodeId): NodeState => liveness(node).state;
       const corrected = withWrites(snapshot.status, snapshot.writes, snapshot.groups);
-      snapshot = { ...snapshot, status: withReach(corrected, stateOf) };
+      snapshot = { ...snapshot, status: withMaintenance(withReach(corrected, stateOf), liveness) };
       if (adapter.forgets === true)
         snapshot = {
           ...snapshot,
@@ -548,6 +553,7 @@ export const createGroup = (
             groups: snapshot.groups,
             consumers: consumers.summary(evaluatedAt),
           },
+    outlook: () => snapshot?.outlook ?? null,
     alarms: () => snapshot?.alarms ?? [],
     unreadable: () => unreadable,
     leaderChanges: leaderChanges.total,

@@ -62,7 +62,14 @@ export const leaderlessStatus = (
   now: Ms,
 ): ClusterStatus => {
   const { id, system, protocol, leader, brokenLinks, members } = snapshot.status;
-  const plain = plainGroup(id, system, nodes, before, now);
+  // Members share data, so one that is away weakens the cluster even if that was planned.
+  const plain = plainGroup(
+    id,
+    system,
+    nodes.map((node) => ({ ...node, isMaintained: false })),
+    before,
+    now,
+  );
   const status: ClusterStatus = {
     ...plain,
     brokenLinks,

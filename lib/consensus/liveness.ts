@@ -8,6 +8,8 @@ export interface NodeLiveness {
   readonly withheld: boolean;
   /** Whether an observer probes it instead of this monitor. Absent: false. */
   readonly isRelayed?: boolean;
+  /** Whether it is in maintenance. Absent if it is up. */
+  readonly isMaintained?: boolean;
   readonly failure?: CheckFailure | undefined;
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;

@@ -95,6 +95,8 @@ export interface PlainMember {
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;
   readonly readError: string | null;
+  /** Whether it is away for maintenance. */
+  readonly isMaintained?: boolean | undefined;
 }
 
 const listed = (nodes: readonly NodeId[]): string =>
@@ -117,6 +119,18 @@ const reasonOf = (members: readonly PlainMember[]): Text | null => {
   return unread.length === 0 ? null : message('why.unreadable', { nodes: listed(unread) });
 };
 
+/** Null unless maintenance explains all absences. */
+const judgeMaintenance = (name: string, members: readonly PlainMember[]): Judgement | null => {
+  const away = members.filter(({ state }) => state !== 'up');
+  if (away.length === 0 || !away.every(({ isMaintained }) => isMaintained)) return null;
+  const up = members.length - away.length;
+  return {
+    level: up === 0 ? 'degraded' : 'healthy',
+    sentence: message('verdict.nodes-maintained', { name, up, away: away.length }),
+    why: message('why.maintenance', { nodes: listed(away.map(({ node }) => node)) }),
+  };
+};
+
 /** The status of a group without consensus: node counts, or the failure domain that fell silent. */
 export const plainGroup = (
   name: string,
@@ -125,7 +139,7 @@ export const plainGroup = (
   before: ClusterStatus | null,
   now: Ms,
 ): ClusterStatus => {
-  const judged = judgeGroup(name, members, before, now);
+  const judged = judgeMaintenance(name, members) ?? judgeGroup(name, members, before, now);
   // Open ports don't show that a cluster has a leader.
   const shown: Judgement =
     system === 'auto' && judged.level === 'healthy'

@@ -24,13 +24,15 @@ import type { MemberIndexes, PeerLiveness } from './member-numbers.ts';
 import { createMemberReports } from './member-reports.ts';
 import type { MemberReports } from './member-reports.ts';
 import { createMembership } from './membership.ts';
+import { marginWith } from './outlook.ts';
+import type { Outlook } from './outlook.ts';
 import type { Commit } from './progress.ts';
 import { createGroupQuorum } from './group-quorum.ts';
-import type { Writes } from './group-quorum.ts';
+import type { GroupQuorumInput, Writes } from './group-quorum.ts';
 import { quorumSizeOf } from './quorum.ts';
 import { createReplicaSets } from './replica-sets.ts';
 import { createReplicationGroups } from './replication-groups.ts';
-import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
+import type { GroupsPage, GroupsQuery, GroupsSummary, ReplicationGroups } from './replication-groups.ts';
 import { membershipOf } from './statement.ts';
 import type { Statement } from './statement.ts';
 import { createTenure } from './tenure.ts';
@@ -90,6 +92,7 @@ export interface ClusterSnapshot {
   readonly commit: Commit | null;
   readonly stalled: boolean;
   readonly writes: Writes;
+  readonly outlook: Outlook;
   /** There has been no leader for two election timeouts. */
   readonly leaderless: boolean;
   /** At least how many members aren't monitored. */
@@ -245,6 +248,16 @@ const currentGroups = (
   { groupsMs = Infinity }: ViewOptions,
 ): GroupsSummary | null => (summary !== null && now - summary.observedAt <= groupsMs ? summary : null);
 
+const groupsOutlook = (
+  replication: ReplicationGroups | null,
+  now: Ms,
+  { groups: unit, groupsMs = Infinity }: ViewOptions,
+): Outlook['groups'] => {
+  if (replication === null || unit === undefined) return null;
+  const at = replication.reportedAt();
+  return { unit, reportedAt: now - at < groupsMs ? at : null, placements: replication.placements };
+};
+
 const latestOf = (statements: readonly Statement[]): Ms | null =>
   statements.length === 0 ? null : Math.max(...statements.map(({ observedAt }) => observedAt));
 
@@ -270,6 +283,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
   const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
   const replicaSets = replicaSetsOf(options, reports.resolve);
+  const stoppedAt = new Map<NodeId, Ms>();
   let level: { readonly level: ClusterStatus['level']; readonly since: Ms } | null =
     options.restored === null ? null : { level: options.restored.level, since: options.restored.since };
 
@@ -321,7 +335,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       });
       if (options.groupMajorities === 'held') replication?.lose((node) => stateOf(node) === 'down');
       const groups = currentGroups(replication?.summary() ?? null, now, options);
-      const votes = quorumOf({
+      const input: GroupQuorumInput = {
         groupsSpare:
           groups === null || options.groupMajorities === undefined ? undefined : replication?.spare(),
         rules,
@@ -333,7 +347,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         unconfirmed,
         stateOf: (node) =>
           unstarted.includes(node) ? 'down' : reports.isRejected(node) ? 'unknown' : stateOf(node),
-      });
+      };
+      const votes = quorumOf(input);
+      for (const node of ids)
+        if (stateOf(node) === 'down' || (!statedBy.has(node) && reports.readError(node) === 'refused'))
+          stoppedAt.set(node, now);
       const writes = replicaSets?.limit(votes, stateOf, now) ?? votes;
       const { quorum } = writes;
       const leading = tenure.follow(found, now, wall);
@@ -395,6 +413,15 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
         writes,
+        outlook: {
+          at: now,
+          statedBy,
+          stoppedAt,
+          isStalled: stalled,
+          assumes: rules.assumes,
+          marginWith: (takesPart) => marginWith(quorumOf, input, takesPart),
+          groups: groupsOutlook(replication, now, options),
+        },
         leaderless,
         unmonitored,
         alarms,

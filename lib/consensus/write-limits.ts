@@ -50,6 +50,13 @@ const limitsOf = (
   return writer === null ? [] : ofShard({ writer, replicas: servers.filter((node) => node !== writer) });
 };
 
+const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): number =>
+  nodes.filter(counts).length - needed;
+
+/** How many of the members that are up the system's own settings can do without; negative: how many they lack. */
+export const spareOfLimits = (quorum: QuorumStatus, input: GroupQuorumInput): number =>
+  Math.min(...limitsOf(quorum, input).map((limit) => spareOf(limit, (node) => input.stateOf(node) === 'up')));
+
 /**
  * Lowers the margin of the votes to what the system's own settings leave. It doesn't become negative by that: whether
  * writes fail is for the system to say.
@@ -63,8 +70,6 @@ export const withLimits = (
   const { groupsSpare = Infinity } = input;
   const mayLive = (node: NodeId): boolean => input.stateOf(node) !== 'down';
   const isUp = (node: NodeId): boolean => ['up', 'recovering'].includes(input.stateOf(node));
-  const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): number =>
-    nodes.filter(counts).length - needed;
   const lowered = (margin: number, counts: (node: NodeId) => boolean): number =>
     Math.min(margin, groupsSpare, ...limits.map((limit) => Math.max(0, spareOf(limit, counts))));
   const { optimistic, pessimistic } = quorum.margin;

@@ -11,6 +11,7 @@ import { createSeriesClusters } from './from-series/clusters.ts';
 import { createIsolation } from './self/isolation.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
+import { flagMaintenance } from './nodes/maintenance.ts';
 import { createMemberReports } from './clusters/member-reports.ts';
 import { createNodeEvaluator } from './nodes/node-evaluator.ts';
 import { createOutput } from './output.ts';
@@ -177,6 +178,8 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return follow(at);
       case 'found':
         return planning.found(input.cluster, input.found);
+      case 'maintained':
+        return flagMaintenance(parts, new Set(input.nodes));
       case 'size-accepted':
         return clusterEvaluator.acceptSize(input.cluster, input.actor);
       case 'event':

@@ -1,12 +1,13 @@
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { CauseKind } from './cause.ts';
+import type { Cause, CauseKind } from './cause.ts';
 import type { Atom } from './evidence.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis, Ended } from './diagnose.ts';
@@ -54,6 +55,10 @@ const QUIET: readonly CauseKind[] = ['clock-skew', 'slow', 'restart', 'certifica
 /** Causes that silence a node for everyone, including its peers. */
 const SILENCING: readonly CauseKind[] = ['frozen', 'host-gone', 'cut-off'];
 
+/** Nobody needs to be told why nodes in maintenance are away. */
+const isPlanned = ({ subjects }: Cause, nodes: Projection['nodes']): boolean =>
+  subjects.length > 0 && subjects.every((node) => isMaintained(nodes.get(node)));
+
 /**
  * The findings to report. A node that a peer still hears from is neither frozen nor down: the fault lies between it
  * and the monitor.
@@ -69,6 +74,7 @@ const reportable = (
       isConfirmed &&
       !isMissing &&
       !isGuess(cause, statuses) &&
+      !isPlanned(cause, statuses) &&
       !OWN.includes(cause.kind) &&
       !(
         SILENCING.includes(cause.kind) &&

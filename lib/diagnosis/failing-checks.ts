@@ -1,6 +1,7 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 
 import type { Cause, CauseKind } from './cause.ts';
 
@@ -41,7 +42,9 @@ export const withFailingChecks = (
   const isExplained = ({ id }: NodeStatus): boolean => found?.nodes.includes(id) === true;
   const failing = members.flatMap(({ node }) => {
     const status = nodes.get(node);
-    return status?.failure !== undefined && (status.state === 'down' || isExplained(status))
+    return status?.failure !== undefined &&
+      !isMaintained(status) &&
+      (status.state === 'down' || isExplained(status))
       ? { ...status, failure: status.failure }
       : [];
   });

@@ -1,5 +1,7 @@
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
+import { hasOnlyMaintenance } from '#lib/events/only-maintenance.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
@@ -33,6 +35,14 @@ const isBad = ({ state, flags }: NodeStatus): boolean =>
 const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatus[] =>
   members.flatMap(({ node }) => nodes.get(node) ?? []);
 
+/** Whether maintenance explains why a cluster isn't healthy. */
+const isPlanned = ({ nodes }: Projection, cluster: ClusterStatus, at: Ms): boolean =>
+  cluster.members.some(({ node }) => isMaintained(nodes.get(node))) &&
+  refusalIn(cluster.sentence) === null &&
+  cluster.sentence.code !== 'verdict.groups-leaderless' &&
+  (cluster.quorum?.margin.optimistic ?? 0) >= 0 &&
+  hasOnlyMaintenance(cluster, nodes, (node) => isMaintained(nodes.get(node)), at);
+
 /** One problem for a cluster with a quorum; one for each failed node of any other group. */
 const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Trouble[] => {
   if (cluster.level === 'healthy' || cluster.level === 'unknown') return [];
@@ -41,6 +51,7 @@ const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Tro
     return bad
       .filter(({ state, since }) => state === 'down' || at - since >= SUSPECT_MS)
       .map((node) => ({ cluster, nodes: [node], since: node.since }));
+  if (isPlanned(projection, cluster, at)) return [];
   const isEvident = cluster.level === 'lost' || bad.some(({ state }) => state === 'down');
   if (!isEvident && at - cluster.since < LASTING_MS) return [];
   const since = [cluster.since, cluster.diagnosis?.since ?? at, ...bad.map((node) => node.since)];

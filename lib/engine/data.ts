@@ -23,6 +23,9 @@ import { createCanaryMetrics } from '#lib/alerting/self/service/canary-metrics.t
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { createIncidents } from '#lib/incidents/service/incidents.ts';
 import { createInfrastructure } from '#lib/infrastructure/service/infrastructure.ts';
+import type { Advice } from '#lib/maintenance/service/advice.ts';
+import { runMaintenance } from '#lib/maintenance/service/loop.ts';
+import { createReservations } from '#lib/maintenance/service/reservations.ts';
 import { machineReadings } from '#lib/query/machine-readings.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
 import { seriesReadings } from '#lib/detection/from-series/readings.ts';
@@ -235,6 +238,12 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   };
 
   const assertReady = (): void => assertLoaded(ready);
+  const maintenance = {
+    clock,
+    silences: alerting.silences,
+    projection: events.projection,
+    advice: () => watch.remote(),
+  };
   const services: DataServices = {
     rules: alerting.rules,
     alerts: alerting.alerts,
@@ -251,6 +260,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     }),
     infrastructure: guarded(createInfrastructure(samples.selection, runner, clock), assertReady),
     incidents: guarded(incidents.service, () => assertLoaded(events.isRecovered())),
+    maintenance: guarded(createReservations(maintenance), assertReady),
     scraping: createScrapingService(scraping, () => config, select, history.remote),
     remoteWrite: guarded(remotes.service, assertReady),
     past: createPastService(select),
@@ -280,7 +290,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     },
   };
 
-  const watch = createWatchLink({
+  const watch = createWatchLink<Advice>({
     storage,
     appender: samples.appender(),
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
@@ -321,6 +331,9 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         watch.run(signal),
         followRules(alerting, storage, signal),
         runSelfAlerts(own, signal),
+        storage.duty?.isStandby === true
+          ? Promise.resolve()
+          : runMaintenance(maintenance, samples.appender(TROUBLE_SERIES), signal),
         alerting.run(
           watch.firstSeries(signal).then(() => sites.first),
           signal,

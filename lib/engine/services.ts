@@ -7,6 +7,7 @@ import type { IncidentsService } from '#lib/incidents/service/incidents.ts';
 import type { InfrastructureService } from '#lib/infrastructure/service/infrastructure.ts';
 import type { PushService } from '#lib/ingest/push-service.ts';
 import type { StoredLogs } from '#lib/logs/service/stored-elsewhere.ts';
+import type { MaintenanceService } from '#lib/maintenance/service/reservations.ts';
 import type { AdminService } from '#lib/metrics/service/admin.ts';
 import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
@@ -41,6 +42,7 @@ export interface DataServices extends Pick<Alerting, 'rules' | 'alerts' | 'recei
   readonly queries: QueryReads;
   readonly infrastructure: InfrastructureService;
   readonly incidents: IncidentsService;
+  readonly maintenance: MaintenanceService;
   readonly scraping: ScrapingService;
   readonly remoteWrite: RemoteWriteService;
   readonly past: PastService;
@@ -88,6 +90,7 @@ export const connectServices = (
   queries: serviceOf('queries', threads.data),
   infrastructure: serviceOf('infrastructure', threads.data),
   incidents: serviceOf('incidents', threads.data),
+  maintenance: serviceOf('maintenance', threads.data),
   scraping: serviceOf('scraping', threads.data),
   remoteWrite: serviceOf('remoteWrite', threads.data),
   past: serviceOf('past', threads.data),

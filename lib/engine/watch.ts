@@ -15,6 +15,7 @@ import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/det
 import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
+import { createAdvice } from '#lib/maintenance/service/advice.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
@@ -102,6 +103,7 @@ export const createWatch = (
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();
   const delivery = createDeliveryWay(outbox, {
+    ...createAdvice(monitor.state, (input) => step(input), clock),
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {

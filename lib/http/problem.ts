@@ -15,6 +15,7 @@ const STATUS = {
   'not-enabled': 403,
   'not-found': 404,
   conflict: 409,
+  'not-safe': 409,
   'read-only': 409,
   'version-mismatch': 412,
   'version-missing': 428,

@@ -9,7 +9,7 @@ import { Problem } from './problem.ts';
 
 /**
  * The query parameters of a route. Each schema parses the text of its parameter and describes it in `openapi.json`.
- * Parameters whose names end in `[]` may be repeated, so their schemas parse a list.
+ * Lists, and parameters whose names end in `[]`, may be repeated.
  */
 export type Parameters = Readonly<Record<string, z.ZodType>>;
 export type Parsed<Schemas extends Parameters> = {
@@ -34,7 +34,9 @@ export const parseQuery = <Schemas extends Parameters>(
   const parsed: Record<string, unknown> = {};
   for (const [name, schema] of Object.entries(schemas)) {
     const result = schema.safeParse(
-      name.endsWith('[]') ? query.getAll(name) : (query.get(name) ?? undefined),
+      name.endsWith('[]') || schema instanceof z.ZodArray
+        ? query.getAll(name)
+        : (query.get(name) ?? undefined),
     );
     if (!result.success) throw refuse(name, result.error.issues[0]?.message ?? 'invalid');
     parsed[name] = result.data;

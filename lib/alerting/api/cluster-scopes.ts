@@ -33,6 +33,9 @@ export const scopeOfAlerts = async (ids: readonly string[]): Promise<ClusterScop
   return joinScopes(ids.map((id) => alertScope(labelsOf.get(id) ?? {}, clustersOf)));
 };
 
+export const scopeOfNodes = async (nodes: readonly string[]): Promise<ClusterScope> =>
+  joinScopes(nodes.map(await readMemberships()));
+
 /**
  * The clusters of a silence before and after a change.
  * @param id null for a new silence
@@ -43,7 +46,9 @@ export const scopeOfSilence = async (
   texts: readonly string[] | null,
 ): Promise<ClusterScope> => {
   const [silences, clustersOf] = await Promise.all([silencesAt(null), readMemberships()]);
-  const before = id === null ? [] : [silences.find((silence) => silence.id === id)?.draft.matchers ?? []];
+  const { matchers: known = [], reservation } = silences.find((silence) => silence.id === id)?.draft ?? {};
+  if (texts === null && reservation?.hosts.length === 0) return joinScopes(reservation.nodes.map(clustersOf));
+  const before = id === null ? [] : [known];
   const after = texts === null ? [] : [matchersOf(texts)];
   const { cluster } = live().externalLabels();
   return joinScopes([...before, ...after].map((matchers) => matchersScope(matchers, clustersOf, cluster)));

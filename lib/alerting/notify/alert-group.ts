@@ -41,6 +41,8 @@ export interface Notification {
 export interface AlertChecks extends ResponseChecks {
   /** Whether it is silenced or inhibited. Such alerts stay in their groups, but messages leave them out. */
   readonly isMuted: (alert: RoutedAlert, at: Ms) => boolean;
+  /** Whether a maintenance explains it. Unlike a silence, that neither hides a resolution nor delays other alerts. */
+  readonly isMaintained?: (alert: RoutedAlert, at: Ms) => boolean;
   /** Records what becomes of resolved alerts. */
   readonly resolutions?: Resolutions;
 }
@@ -98,16 +100,26 @@ export const audibleIn = (
 ): readonly RoutedAlert[] => {
   if (isMutedAt(route, at)) return [];
   const known = new Set(latestDelivery(memory)?.firing);
+  const isExplained = (alert: RoutedAlert): boolean =>
+    checks.isMaintained?.(alert, at) === true && (alert.endsAt === null || !known.has(alert.id));
   return [...alerts.values()].filter(
-    (alert) => !checks.isMuted(alert, at) && (!isWithheld(route, alert, checks, at) || known.has(alert.id)),
+    (alert) =>
+      !checks.isMuted(alert, at) &&
+      !isExplained(alert) &&
+      (!isWithheld(route, alert, checks, at) || known.has(alert.id)),
   );
 };
+
+const RECHECK_MS: Ms = 5000;
 
 /** When a group is due after a flush: at its next `group_interval`, or when the first of its alerts escalates. */
 export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
   const { route, alerts, memory } = group;
   const missed = Math.floor((at - memory.nextFlushAt) / route.groupIntervalMs);
   const regular = memory.nextFlushAt + (missed + 1) * route.groupIntervalMs;
+  const isQuiet = (latestDelivery(memory)?.firing.length ?? 0) === 0;
+  if (isQuiet && alerts.size > 0 && alerts.values().every((alert) => checks.isMaintained?.(alert, at)))
+    return Math.min(regular, at + Math.max(route.groupWaitMs, RECHECK_MS));
   if (route.escalateAfterMs === undefined || latestDelivery(memory) !== null) return regular;
   const escalations = Array.from(alerts.values(), (alert) => escalatesAt(route, alert, checks));
   return escalations.reduce((first, each) => (each > at ? Math.min(first, each) : first), regular);

@@ -135,6 +135,13 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
       'It hasn’t read records that have been waiting for {{ humanizeDuration $value }}. Check whether its consumers run and keep up. If nobody needs the group any more, delete it.',
   },
   {
+    name: 'MaintenanceOverrun',
+    expr: 'quorate_maintenance_overdue_nodes > 0',
+    severity: 'critical',
+    summary: 'The maintenance “{{ $labels.title }}” has overrun.',
+    description: 'Its time is up, but not all of its nodes are back and have caught up.',
+  },
+  {
     name: 'ScrapeFailing',
     // If this monitor has no network, every scrape fails. MonitorIsolated reports that once.
     expr: 'up == 0 unless on () quorate_monitor_isolated == 1',

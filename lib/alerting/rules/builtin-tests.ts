@@ -283,6 +283,22 @@ export const TESTS: Readonly<Record<string, string>> = {
               summary: Consumer group billing of events is behind.
               description: It hasn’t read records that have been waiting for 12m 0s. Check whether its consumers run and keep up. If nobody needs the group any more, delete it.
 `,
+  MaintenanceOverrun: `
+  - name: fires until the nodes are back
+    interval: 1m
+    input_series:
+      - series: quorate_maintenance_overdue_nodes{title="db-1"}
+        values: 2 0
+    alert_rule_test:
+      - alertname: MaintenanceOverrun
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: { title: db-1, severity: critical }
+            exp_annotations:
+              summary: The maintenance “db-1” has overrun.
+              description: Its time is up, but not all of its nodes are back and have caught up.
+      - { alertname: MaintenanceOverrun, eval_time: 1m, exp_alerts: [] }
+`,
   ScrapeFailing: `
   - name: a target must fail for a minute
     interval: 15s

@@ -76,6 +76,7 @@ export interface Alerting {
   readonly receivers: ReceiversService & RotationsService;
   readonly watchdogs: WatchdogsService;
   readonly replica: ReplicaAlerting;
+  readonly silences: Silences;
   /** Called when a change is stored, or in effect without being stored yet: memory follows it. */
   accepted(change: StateChange): void;
   /** Called when the store refused a change: memory returns to what is stored. */
@@ -276,6 +277,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     ...options,
     current: alertOf,
     silencedBy: silences.silencedBy.bind(silences),
+    isMaintained: (...alert) => silences.withheldBy(...alert).length > 0,
     acknowledgedUntil: (id) => acknowledgedUntil(projection().alerts.get(id) ?? {}),
   });
   const { external, manager } = createSources(options, {
@@ -349,6 +351,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     receivers: whenRestored({ ...receivers.service, ...rotations.service }),
     watchdogs: whenRestored(watchdogs.service),
     replica: whenRestored(createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs })),
+    silences,
     accepted: (change) => {
       repositories.adopt(change);
       silences.adopt(change);

@@ -1,5 +1,6 @@
 import { impliedValues } from '#lib/model/alerts/alert-matching.ts';
 import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
+import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
@@ -7,6 +8,18 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { MatcherError, matchesAll, parseMatchers } from '../notify/matcher.ts';
 import type { LabelMatcher } from '../notify/matcher.ts';
+
+/** The nodes that a maintenance has reserved. */
+export interface Reservation {
+  readonly selection: NodeSelection;
+  readonly nodes: readonly string[];
+  /** The names and addresses of the hosts that stop as a whole. */
+  readonly hosts: readonly string[];
+  /** It began although stopping them wasn't known to be safe. */
+  readonly isForced: boolean;
+  /** Somebody ended it, or its nodes were back after its end. Otherwise, it overruns from then on. */
+  readonly isReleased: boolean;
+}
 
 /** Mutes the notifications of all alerts that its matchers select, from `startsAt` until `endsAt`. */
 export interface SilenceDraft {
@@ -17,6 +30,8 @@ export interface SilenceDraft {
   readonly comment: string;
   /** Names a planned maintenance, which all pages announce. Not in Alertmanager; absent: it isn't one. */
   readonly title?: string | undefined;
+  /** With it, the matchers are only shown: see `maintenance.ts` for what it withholds. */
+  readonly reservation?: Reservation | undefined;
 }
 
 export interface Silence extends SilenceDraft {
@@ -55,7 +70,12 @@ export const endedAt = (silence: SilenceDraft, at: Ms): SilenceDraft => ({
   ...silence,
   startsAt: Math.min(silence.startsAt, at),
   endsAt: Math.min(silence.endsAt, at),
+  ...(silence.reservation && { reservation: { ...silence.reservation, isReleased: true } }),
 });
+
+/** Whether a maintenance is past its end, and its nodes aren't known to be back. */
+export const isOverdue = ({ reservation, endsAt }: SilenceDraft, at: Ms): boolean =>
+  reservation?.isReleased === false && at >= endsAt;
 
 const secondsOf = (at: Ms): number => Math.floor(at / 1000);
 

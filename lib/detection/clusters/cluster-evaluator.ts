@@ -66,6 +66,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         withheld,
         since,
         isRelayed,
+        isMaintained: flags.includes('maintenance'),
         failure,
         silentSince: silentSince(entry, at.mono, at.wall),
       };

@@ -1,6 +1,7 @@
 import { STILL_LISTED_MS } from '#lib/consensus/expected-size.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
@@ -11,6 +12,7 @@ import type { Failures } from '../self/failures.ts';
 import type { Isolation } from '../self/isolation.ts';
 import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
 import type { Input } from '../machine.ts';
+import { withMaintenance } from './maintenance.ts';
 import type { Incarnation } from './node-runtime.ts';
 import { nodeTransition } from './node-transition.ts';
 import type { Output } from '../output.ts';
@@ -180,7 +182,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const level = runtime.phi(at);
     entry.peakPhi = level === null ? entry.peakPhi : Math.max(entry.peakPhi ?? 0, level);
     const before = entry.decision;
-    const decision = adopted ?? decide(options, entry, at);
+    const decision = withMaintenance(adopted ?? decide(options, entry, at), isMaintained(before));
     evaluations += 1;
     entry.decision = decision;
     entry.isCalm =

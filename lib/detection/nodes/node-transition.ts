@@ -1,4 +1,5 @@
 import type { EventDraft, EventKind, Severity } from '#lib/model/event.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -73,7 +74,7 @@ export const nodeTransition = (
   const [kind, severity, title] = draft(before, after, plan.name, moment.silentMs);
   return {
     kind,
-    severity,
+    severity: isMaintained(after) ? 'info' : severity,
     cluster: null,
     node: plan.id,
     title,

@@ -11,6 +11,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 
 import type { DataPeer, WatchPeer } from './peers.ts';
@@ -37,7 +38,7 @@ export interface WatchLinkOptions {
 }
 
 /** The link of thread `data` to thread `watch`: events and series arrive, stored state and machine readings leave. */
-export const createWatchLink = (options: WatchLinkOptions) => {
+export const createWatchLink = <Others extends object>(options: WatchLinkOptions) => {
   const { storage, onEvents } = options;
   const seriesCame = Promise.withResolvers<void>();
   let isReported = false;
@@ -86,6 +87,8 @@ export const createWatchLink = (options: WatchLinkOptions) => {
       .catch(() => undefined); // without readings, the clusters become unknown
 
   return {
+    /** What other features serve in `watch`. */
+    remote: watch.remote as () => Remote<WatchPeer> & Remote<Others>, // the same port carries their calls
     restore,
     /** After a restart, the stored series may be too old to match, so rules wait a while for new ones. */
     firstSeries: (signal: AbortSignal): Promise<void> =>

@@ -54,6 +54,8 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/restore': { body: { bytes: 1 } },
   'post /api/targets': { body: { kind: 'tcp', address: '127.0.0.1:1', name: 'x' } },
   'post /api/targets/probe': { body: { url: '127.0.0.1:1' } },
+  '/api/ok-to-stop': { query: 'node=x' },
+  'post /api/maintenance': { body: { node: ['x'] } },
   'post /api/config/check': { body: { text: '' } },
   'post /api/heartbeats': { body: [{ node: 'x' }] },
   'post /api/demo/faults': { body: { kind: 'kill', node: 'x' } },

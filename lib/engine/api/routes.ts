@@ -27,6 +27,7 @@ import { pushRoutes } from '#lib/ingest/api/routes.ts';
 import { lokiRoutes } from '#lib/logs/api/loki/routes.ts';
 import { tailRoute } from '#lib/logs/api/loki/tail.ts';
 import { logRoutes } from '#lib/logs/api/routes.ts';
+import { maintenanceRoutes } from '#lib/maintenance/api/routes.ts';
 import { importRoutes } from '#lib/metrics/api/import-routes.ts';
 import { otlpRoutes } from '#lib/metrics/api/otlp.ts';
 import { metricRoutes } from '#lib/metrics/api/routes.ts';
@@ -76,6 +77,7 @@ const pageRoutes = [
   ...alertRoutes,
   ...incidentRoutes,
   ...silenceRoutes,
+  ...maintenanceRoutes,
   ...receiverRoutes,
   ...watchdogRoutes,
   ...replicaRoutes,

@@ -105,6 +105,8 @@ export const silenceDraft = (...matchers: string[]) => ({
   comment: '',
 });
 
+const maintenanceDraft = (cluster: Cluster) => ({ node: [`${cluster}-1`], force: true });
+
 let rules = 0;
 export const ruleDraft = (labels: object) => ({
   group: 'team',
@@ -125,6 +127,8 @@ const PARAMETERS: Readonly<Record<string, (send: Send, cluster: Cluster) => Prom
         body: silenceDraft(`cluster="${cluster}"`, 'alertname="x"'),
       })
     ).id,
+  maintenance: async (send, cluster) =>
+    (await succeed(send, IdSchema, 'POST /api/maintenance', { body: maintenanceDraft(cluster) })).id,
   rule: async (send, cluster) =>
     (await succeed(send, IdSchema, 'POST /api/rules', { body: ruleDraft({ cluster }) })).id,
   embed: async (send, cluster) =>
@@ -160,6 +164,7 @@ const BODIES: Readonly<Record<string, (cluster: Cluster, send: Send) => object |
       { name: 'alertname', value: 'x', isRegex: false },
     ],
   }),
+  'post /api/maintenance': maintenanceDraft,
   'post /api/rules': (cluster) => ruleDraft({ cluster }),
   'put /api/rules/{rule}': (cluster) => ruleDraft({ cluster }),
   'post /api/rules/{rule}/enabled': () => ({ enabled: false }),

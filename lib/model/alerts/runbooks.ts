@@ -14,6 +14,7 @@ export const RUNBOOKS = [
   'GroupsWithoutLeader',
   'GroupsBelowMinIsr',
   'ConsumerGroupBehind',
+  'MaintenanceOverrun',
   'ScrapeFailing',
   'MonitorIsolated',
   'MonitorDegraded',

@@ -12,6 +12,9 @@ export type NodeState = (typeof NODE_STATES)[number];
 export const NODE_FLAGS = ['restarted', 'degraded', 'withheld', 'maintenance', 'flapping'] as const;
 export type NodeFlag = (typeof NODE_FLAGS)[number];
 
+export const isMaintained = (node: { readonly flags: readonly NodeFlag[] } | undefined): boolean =>
+  node?.flags.includes('maintenance') === true;
+
 export const LEVELS = ['healthy', 'degraded', 'at-risk', 'lost', 'unknown'] as const;
 /** The health of a cluster; see `consensus/verdict`. */
 export type Level = (typeof LEVELS)[number];

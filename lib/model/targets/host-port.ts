@@ -57,6 +57,9 @@ export const hostPort = z.string().transform((text, context) => {
 export const hostOf = (address: HostPort): string =>
   (urlOf(address)?.hostname ?? address).replace(/^\[|\]$/g, '');
 
+/** The host in a text that may be an address; otherwise the text. */
+export const hostIn = (text: string): string => (isHostPort(text) ? hostOf(text) : text);
+
 /** @param fallback the port to return if the address has none */
 export const portOf = (address: HostPort, fallback: number): number =>
   Number(/:(\d+)$/.exec(address.replace(/^\[.*\]/, ''))?.[1] ?? fallback);

@@ -48,6 +48,8 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
   /** The ids of the active silences of an alert. */
   readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
+  /** Whether a maintenance explains an alert that began at `since`. */
+  readonly isMaintained?: (alert: Matched, at: Ms, since?: Ms) => boolean;
   /** When the acknowledgement of an alert ends; 0: nobody acknowledged it. */
   readonly acknowledgedUntil: (alertId: string) => Ms;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
@@ -302,11 +304,12 @@ export class Notifications {
     const known = this.#statuses.ofAlert(alertId);
     if (known !== null) return known;
     const alert = this.#alerts.get(alertId);
+    const at = this.#options.clock.wall();
     const isSilent =
-      alert !== undefined && this.#isMuted(routedAlertOf(alert, this.#routing), this.#options.clock.wall());
-    return this.#statuses.waiting(
-      isSilent ? null : this.#dispatcher.owedTo(alertId, this.#options.clock.wall()),
-    );
+      alert !== undefined &&
+      (this.#isMuted(routedAlertOf(alert, this.#routing), at) ||
+        this.#options.isMaintained?.(alert, at) === true);
+    return this.#statuses.waiting(isSilent ? null : this.#dispatcher.owedTo(alertId, at));
   }
 
   /** An alert with the incident and the clusters by which it is routed. */
@@ -375,6 +378,8 @@ export class Notifications {
       before,
       {
         isMuted: (alert, at) => this.#isMuted(alert, at),
+        isMaintained: (alert, at) =>
+          this.#options.isMaintained?.(this.#alerts.get(alert.id) ?? alert, at, alert.startsAt) === true,
         resolutions: this.#resolutions,
         acknowledgedUntil: this.#options.acknowledgedUntil,
         isOnCall: (receiver, at) => this.#isOnCall(receiver, at),

@@ -109,6 +109,13 @@ groups:
         annotations:
           summary: Consumer group {{ $labels.group }} of {{ $labels.cluster }} is behind.
           description: It hasn’t read records that have been waiting for {{ humanizeDuration $value }}. Check whether its consumers run and keep up. If nobody needs the group any more, delete it.
+      - alert: MaintenanceOverrun
+        expr: quorate_maintenance_overdue_nodes > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The maintenance “{{ $labels.title }}” has overrun.
+          description: Its time is up, but not all of its nodes are back and have caught up.
       - alert: ScrapeFailing
         expr: up == 0 unless on () quorate_monitor_isolated == 1
         for: 1m

@@ -18,12 +18,23 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateChange, StateReader, Version } from '#lib/storage/state/state-store.ts';
 import { createVersionedRepository } from '#lib/storage/versioned-repository.ts';
 
-import { createSilencer, endedAt, keepsPast, SILENCE_RETENTION_MS, silenceState } from '../silence.ts';
+import { explainedBy, maintenancesAt } from '../maintenance.ts';
+import type { Maintenance } from '../maintenance.ts';
+import {
+  createSilencer,
+  endedAt,
+  isOverdue,
+  keepsPast,
+  SILENCE_RETENTION_MS,
+  silenceState,
+} from '../silence.ts';
 import type { Silence, SilenceDraft } from '../silence.ts';
 
 export interface SilenceEdit {
   /** Null for a new silence. */
   readonly id: string | null;
+  /** Absent: a random one. */
+  readonly newId?: string | undefined;
   readonly draft: SilenceDraft;
   /** The version that the user saw; null: any. */
   readonly expected: number | null;
@@ -60,15 +71,22 @@ const MAX_SILENCES = 10_000;
 const editEvent = (change: 'created' | 'edited' | 'expired', id: string, draft: SilenceDraft): EventDraft => {
   const matchers = draft.matchers.map(matcherText).join(', ');
   const until = new Date(draft.endsAt).toISOString();
+  const isForced = change === 'created' && draft.reservation?.isForced === true;
   return {
     kind: 'silence.changed',
-    severity: 'info',
+    severity: isForced ? 'warning' : 'info',
     cluster: null,
     node: null,
     title:
-      change === 'expired'
-        ? message('silence.expired', { matchers })
-        : message(`silence.${change}`, { matchers, until }),
+      draft.reservation !== undefined
+        ? message('maintenance.changed', {
+            change: isForced ? 'forced' : change,
+            title: draft.title ?? '',
+            until,
+          })
+        : change === 'expired'
+          ? message('silence.expired', { matchers })
+          : message(`silence.${change}`, { matchers, until }),
     detail: { id, change, matchers, until, comment: draft.comment },
   };
 };
@@ -82,7 +100,7 @@ const checkSpan = ({ startsAt, endsAt }: SilenceDraft, at: Ms): void => {
 };
 
 const isOld = ({ draft }: Version<SilenceDraft>, at: Ms): boolean =>
-  draft.endsAt + SILENCE_RETENTION_MS <= at;
+  draft.endsAt + SILENCE_RETENTION_MS <= at && !isOverdue(draft, at);
 
 const selectedBy = (
   matchers: readonly LabelMatcher[],
@@ -103,6 +121,9 @@ export class Silences {
   readonly #options: SilencesOptions;
   readonly #silences = createVersionedRepository<SilenceDraft>('silence');
   #silencer = createSilencer([]);
+  #planned: readonly Silence[] = [];
+  /** Found again each second, as nodes come and go. */
+  #maintenances: readonly Maintenance[] = [];
   /** Alerts that are marked correctly until active silences, inhibiting alerts or members of clusters change. */
   #marked = new WeakSet<AlertStatus>();
   #active: readonly Silence[] = [];
@@ -111,7 +132,7 @@ export class Silences {
 
   /** Its functions are served to other threads by name. */
   readonly service: SilencesService = {
-    silence: (edit) => this.#edit(edit),
+    silence: (edit) => this.edit(edit),
     silenceById: (id) => this.#silences.get(id) ?? null,
     expire: (edit) => this.#expire(edit),
     selected: (matchers) => selectedBy(matchers, this.#options.projection(), this.#options.externalLabels()),
@@ -128,6 +149,18 @@ export class Silences {
     return this.#silencer.silencedBy(labels, at, currentContext(this.#options.projection(), alert));
   }
 
+  /** The ids of the maintenances that explain an alert. @param since when it began, in case it has resolved */
+  withheldBy({ id, labels }: Matched, at: Ms, since: Ms = at): readonly string[] {
+    if (this.#maintenances.length === 0) return [];
+    const projection = this.#options.projection();
+    return explainedBy(this.#maintenances, labels, projection.alerts.get(id)?.since ?? since, projection, at);
+  }
+
+  /** The silences with a title or a reservation, in any state. */
+  planned(): readonly Silence[] {
+    return this.#planned;
+  }
+
   silence(id: string): SilenceDraft | undefined {
     return this.#silences.get(id)?.draft;
   }
@@ -135,33 +168,36 @@ export class Silences {
   /** Why nobody is notified of an alert. */
   suppressionOf(alert: Matched, at: Ms): Suppression {
     return {
-      silencedBy: this.silencedBy(alert, at),
+      silencedBy: [...new Set([...this.silencedBy(alert, at), ...this.withheldBy(alert, at)])].sort(),
       inhibitedBy: this.#options.notifications().inhibitedBy(alert),
     };
   }
 
   async restore(reader: Pick<StateReader, 'latest'>): Promise<void> {
     this.#silences.adopt(await reader.latest('silences'));
-    this.#silencer = createSilencer(this.#silences.all().map(({ id, draft }) => ({ ...draft, id })));
+    this.#index();
   }
 
   adopt({ silences: versions = [] }: Pick<StateChange, 'silences'>): void {
     if (versions.length === 0) return;
     this.#silences.adopt(versions);
-    this.#silencer = createSilencer(this.#silences.all().map(({ id, draft }) => ({ ...draft, id })));
+    this.#index();
   }
 
   /** Follows the starts and ends of silences until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
+      this.#followMaintenances();
       await this.#mark();
       await this.#clean();
       await this.#options.pause(MARK_MS, signal);
     }
   }
 
-  async #edit(edit: SilenceEdit): Promise<string> {
+  /** @param check runs when no other edit can come in between, and refuses this one by throwing */
+  async edit(edit: SilenceEdit, check?: () => void): Promise<string> {
     const id = await this.#options.log.edit((at, event) => {
+      check?.();
       const versions = this.#edited(edit, at);
       const [{ id: of, draft }] = versions;
       const events = [event(editEvent(edit.id === null ? 'created' : 'edited', of, draft), edit.actor)];
@@ -171,12 +207,32 @@ export class Silences {
     return id;
   }
 
+  #index(): void {
+    const all = this.#silences.all().map(({ id, draft }) => ({ ...draft, id }));
+    this.#silencer = createSilencer(all.filter(({ reservation }) => reservation === undefined));
+    this.#planned = all.filter(({ title = '', reservation }) => title !== '' || reservation !== undefined);
+    this.#followMaintenances();
+  }
+
+  #followMaintenances(): void {
+    const before = this.#maintenances;
+    // The time of a change may be just ahead of the clock.
+    this.#maintenances = maintenancesAt(
+      this.#planned,
+      this.#options.projection(),
+      this.#options.clock.wall() + 1,
+    );
+    // What they explain depends on the states of other nodes.
+    if (before.length + this.#maintenances.length > 0) this.#marked = new WeakSet();
+  }
+
   async #expire({ id, expected, actor }: Parameters<SilencesService['expire']>[0]): Promise<void> {
     await this.#options.log.edit((at, event) => {
       const { draft } = this.#known(id);
       const ended = endedAt(draft, at);
       const version = this.#silences.next({ id, change: 'edited', draft: ended, expected, actor }, at);
-      if (silenceState(draft, at) === 'expired') return { change: {}, result: undefined };
+      if (silenceState(draft, at) === 'expired' && !isOverdue(draft, at))
+        return { change: {}, result: undefined };
       const events = [event(editEvent('expired', id, ended), actor)];
       return { change: { silences: [version], events }, result: undefined };
     });
@@ -244,7 +300,7 @@ export class Silences {
 
   /** The versions that an edit creates. The first one is what the user asked for. */
   #edited(
-    { id, draft: given, expected, actor }: SilenceEdit,
+    { id, newId = randomUUID(), draft: given, expected, actor }: SilenceEdit,
     at: Ms,
   ): [Version<SilenceDraft>, ...Version<SilenceDraft>[]] {
     checkSpan(given, at);
@@ -253,10 +309,15 @@ export class Silences {
     const next = (change: 'created' | 'edited', of: string, content: SilenceDraft, seen: number | null) =>
       this.#silences.next({ id: of, change, draft: content, expected: seen, actor }, at);
     if (before !== null && keepsPast(before.draft, draft, at))
-      return [next('edited', before.id, draft, expected)];
+      return [next('edited', before.id, { ...before.draft, ...draft }, expected)];
+    if (before?.draft.reservation !== undefined && at < before.draft.endsAt)
+      throw refusal(
+        'conflict',
+        'the nodes and the start of a maintenance can’t change; end it and begin another',
+      );
     if (this.#silences.all().length >= MAX_SILENCES)
       throw refusal('too-large', `there are ${MAX_SILENCES} silences already, including expired ones`);
-    const created = next('created', randomUUID(), { ...draft, startsAt: Math.max(draft.startsAt, at) }, null);
+    const created = next('created', newId, { ...draft, startsAt: Math.max(draft.startsAt, at) }, null);
     if (before === null) return [created];
     const ended = next('edited', before.id, endedAt(before.draft, at), expected);
     return silenceState(before.draft, at) === 'expired' ? [created] : [created, ended];

@@ -1,0 +1,89 @@
+import { hasOnlyMaintenance } from '#lib/events/only-maintenance.ts';
+import type { Projection } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { hostIn } from '#lib/model/targets/host-port.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { nodeClusters } from '../node-clusters.ts';
+import { matchesAll } from '../notify/matcher.ts';
+import type { Silence, SilenceDraft } from './silence.ts';
+
+/** A silence that puts nodes in maintenance. */
+export interface Maintenance extends Silence {
+  readonly nodes: ReadonlySet<NodeId>;
+  /** By which other alerts name them: the nodes' addresses, and the hosts that stop as a whole. */
+  readonly addresses: ReadonlySet<string>;
+}
+
+/** Alerts outlast their cause by a scrape, an evaluation and `keep_firing_for`. */
+const AFTERMATH_MS: Ms = 180_000;
+
+/** The built-in alerts of a cluster that say no more than that a member is away. */
+const OF_ABSENCE = new Set([
+  'QuorumAtRisk',
+  'MemberUnreadable',
+  'ElasticsearchClusterYellow',
+  'KafkaUnderReplicatedPartitions',
+  'ZooKeeperFollowersNotSynced',
+]);
+
+/** The reserved nodes, or those that a silence with a title selects by nothing but name and place. */
+export const maintainedNodes = (
+  { reservation, title = '', matchers }: SilenceDraft,
+  projection: Projection,
+): readonly NodeId[] => {
+  if (reservation !== undefined) return reservation.nodes;
+  const names = new Set(matchers.flatMap(({ name }) => (name === 'cluster' ? [] : name)));
+  if (title === '' || names.size === 0 || !names.isSubsetOf(new Set(SELECTOR_KINDS))) return [];
+  return [...projection.nodes.values()].flatMap(({ id: node, labels }) =>
+    matchesAll(matchers, { ...labels, node }, { clusters: nodeClusters(projection, { node }) }) ? node : [],
+  );
+};
+
+/** The maintenances that are under way or have just ended. */
+export const maintenancesAt = (silences: readonly Silence[], projection: Projection, at: Ms): Maintenance[] =>
+  silences.flatMap((silence) => {
+    const { startsAt, endsAt, reservation } = silence;
+    if (at < startsAt || at >= endsAt + AFTERMATH_MS) return [];
+    const nodes = maintainedNodes(silence, projection);
+    const addresses = new Set([
+      ...nodes.map((node) => projection.nodes.get(node)?.address ?? node),
+      ...(reservation?.hosts ?? []),
+    ]);
+    return nodes.length === 0 ? [] : { ...silence, nodes: new Set(nodes), addresses };
+  });
+
+/**
+ * The ids of the maintenances that explain an alert. After its end, one explains only what began during it, and only
+ * while its nodes are up.
+ * @param since when the alert's condition began
+ */
+export const explainedBy = (
+  maintenances: readonly Maintenance[],
+  { alertname = '', node = '', cluster = '', host = '', instance = '' }: Labels,
+  since: Ms,
+  { nodes, clusters }: Projection,
+  at: Ms,
+): string[] => {
+  if (alertname === 'MaintenanceOverrun') return [];
+  const isUp = (id: NodeId): boolean => (nodes.get(id)?.state ?? 'up') === 'up';
+  const isMaintained = (id: NodeId): boolean =>
+    maintenances.some((each) => at < each.endsAt && each.nodes.has(id));
+  const status = OF_ABSENCE.has(alertname) ? clusters.get(cluster) : undefined;
+  const isAbout = ({ nodes: own, addresses }: Maintenance): boolean => {
+    if (status !== undefined)
+      return (
+        status.members.some((member) => own.has(member.node)) &&
+        hasOnlyMaintenance(status, nodes, isMaintained, at) &&
+        (alertname !== 'MemberUnreadable' ||
+          status.members.every((member) => member.readError === null || isMaintained(member.node)))
+      );
+    if (own.has(node) || nodes.has(node)) return own.has(node);
+    return [node, host, instance, hostIn(instance)].some((name) => addresses.has(name));
+  };
+  const holds = ({ startsAt, endsAt, nodes: own }: Maintenance): boolean =>
+    at < endsAt || (since >= startsAt && since <= endsAt && own.values().every(isUp));
+  return maintenances.filter((each) => isAbout(each) && holds(each)).map(({ id }) => id);
+};

@@ -1,0 +1,150 @@
+import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
+import { maintainedNodes } from '#lib/alerting/silences/maintenance.ts';
+import type { Silences } from '#lib/alerting/silences/service/silences.ts';
+import { isOverdue } from '#lib/alerting/silences/silence.ts';
+import type { Silence } from '#lib/alerting/silences/silence.ts';
+import type { Projection } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
+import type { NodeSelection } from '#lib/model/clusters/selection.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Remote } from '#lib/runtime/rpc.ts';
+
+import type { StopAnswer } from '../ok-to-stop.ts';
+import type { Progress } from '../progress.ts';
+import type { RestartPlan } from '../restart-plan.ts';
+import type { Advice } from './advice.ts';
+
+export interface MaintenanceRequest extends Pick<
+  Silence,
+  'id' | 'endsAt' | 'createdBy' | 'comment' | 'title'
+> {
+  readonly selection: NodeSelection;
+  readonly force: boolean;
+}
+
+export interface ListedMaintenance extends Silence {
+  readonly nodes: readonly NodeId[];
+}
+
+export interface MaintenanceService {
+  okToStop(selection: NodeSelection): Promise<StopAnswer>;
+  restartPlan(cluster: string): Promise<RestartPlan>;
+  /** Checks and reserves in one step. Repeating it changes nothing. @returns why it didn't begin; null: it did */
+  begin(request: MaintenanceRequest): Promise<StopAnswer | null>;
+  end(id: string, actor: string): Promise<void>;
+  /** Those that are planned, under way or overdue. */
+  list(): ListedMaintenance[];
+  /** @throws `not-found` */
+  get(id: string): ListedMaintenance;
+  progress(id: string): Promise<Progress>;
+}
+
+export interface ReservationsOptions {
+  readonly clock: Clock;
+  readonly silences: Silences;
+  readonly projection: () => Projection;
+  readonly advice: () => Remote<Advice>;
+}
+
+/** Shows a selection among the silences. */
+const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): LabelMatcher => {
+  const [kind = 'node', other] = SELECTOR_KINDS.filter((each) => selection[each].length > 0);
+  const name = other === undefined ? kind : 'node';
+  const values = name === 'node' ? nodes : selection[name];
+  return values.length === 1
+    ? { name, op: '=', value: values.join('') }
+    : {
+        name,
+        op: '=~',
+        value: values.map((value) => value.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|'),
+      };
+};
+
+/** The nodes in maintenance. A reservation counts from when it is stored, even if the clock is set back. */
+export const maintainedNow = ({ clock, silences, projection }: ReservationsOptions): Set<NodeId> => {
+  const at = clock.wall();
+  const holds = ({ startsAt, endsAt, reservation }: Silence): boolean =>
+    at < endsAt && (reservation === undefined ? at >= startsAt : !reservation.isReleased);
+  return new Set(
+    silences
+      .planned()
+      .filter(holds)
+      .flatMap((each) => maintainedNodes(each, projection())),
+  );
+};
+
+/** An answer that has waited longer for the disk is no longer about now. */
+const ANSWER_MS: Ms = 2000;
+
+/** Maintenances are stored as silences. Only the leader of replicas stores anything, so one queue orders all callers. */
+export const createReservations = (options: ReservationsOptions): MaintenanceService => {
+  const { clock, silences, projection, advice } = options;
+  let queue: Promise<unknown> = Promise.resolve();
+
+  /** The caller may stop its nodes at once. If this fails, `runMaintenance` flags them. */
+  const flag = (): Promise<void> =>
+    advice()
+      .flagMaintenance([...maintainedNow(options)])
+      .catch(() => undefined);
+  const listed = (silence: Silence): ListedMaintenance => ({
+    ...silence,
+    nodes: maintainedNodes(silence, projection()),
+  });
+  const get = (id: string): ListedMaintenance => {
+    const found = silences.planned().find((each) => each.id === id);
+    if (found === undefined) throw refusal('not-found', `no maintenance has the id "${id}"`);
+    return listed(found);
+  };
+  /** @throws `conflict` if the id belongs to something else */
+  const isRepeated = ({ id, selection }: MaintenanceRequest): boolean => {
+    const known = silences.silence(id);
+    if (known === undefined) return false;
+    const isSame = SELECTOR_KINDS.every(
+      (kind) => known.reservation?.selection[kind].join('\n') === selection[kind].join('\n'),
+    );
+    if (isSame && clock.wall() < known.endsAt) return true;
+    throw refusal('conflict', `the id "${id}" was used before; choose another, or leave it out`);
+  };
+
+  const begin = async (request: MaintenanceRequest): Promise<StopAnswer | null> => {
+    if (isRepeated(request)) return null;
+    const { id, selection, force, ...rest } = request;
+    const [maintained, askedAt] = [maintainedNow(options), clock.mono()];
+    const checked = await advice().okToStop(selection, maintained);
+    const { answer, nodes, hosts } = checked;
+    if (answer !== 'yes' && !force) return checked;
+    const reservation = { selection, nodes, hosts, isForced: answer !== 'yes', isReleased: false };
+    const draft = { ...rest, startsAt: clock.wall(), matchers: [matcherOf(selection, nodes)], reservation };
+    await silences.edit({ id: null, newId: id, draft, expected: null, actor: rest.createdBy }, () => {
+      // A planned silence, or a reservation that a slow disk has stored late, may have come in between.
+      if (!force && (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - askedAt > ANSWER_MS))
+        throw refusal('unavailable', 'nothing was reserved: the check is out of date; try again');
+    });
+    await flag();
+    return null;
+  };
+
+  return {
+    okToStop: (selection) => advice().okToStop(selection, maintainedNow(options)),
+    restartPlan: (cluster) => advice().restartPlan(cluster, maintainedNow(options)),
+    begin: (request) => {
+      const mine = queue.then(() => begin(request));
+      queue = mine.catch(() => undefined);
+      return mine;
+    },
+    end: async (id, actor) => {
+      await silences.service.expire({ id: get(id).id, expected: null, actor });
+      await flag();
+    },
+    list: () =>
+      silences
+        .planned()
+        .filter((each) => clock.wall() < each.endsAt || isOverdue(each, clock.wall()))
+        .map(listed)
+        .filter(({ nodes }) => nodes.length > 0),
+    get,
+    progress: (id) => advice().progress(get(id).nodes),
+  };
+};

@@ -61,6 +61,7 @@ const PROOFS: Readonly<
   },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
+  stops: { args: ['bench/stops.ts'], isUnbuilt: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],

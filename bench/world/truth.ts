@@ -69,6 +69,13 @@ const marginWith = (
   return margin;
 };
 
+/** Whether some of the voters can agree by themselves, over the links that aren't cut. */
+export const hasQuorum = (
+  { network }: World,
+  voters: readonly Process[],
+  lives: (process: Process) => boolean = isAlive,
+): boolean => marginWith(voters, lives, (a, b) => !network.isCut(a, b) && !network.isCut(b, a)) >= 0;
+
 /** @param lives which members count; by default, those that are alive now */
 export const leaderOf = (
   { agenda }: World,

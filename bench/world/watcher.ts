@@ -7,6 +7,7 @@ import { createStartup } from '#lib/detection/service/startup.ts';
 import type { Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
+import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
@@ -43,6 +44,8 @@ export interface Watcher {
   readonly name: string;
   /** Null while the process is frozen. */
   projection(): Projection | null;
+  /** Null while the process is frozen or has no plan. */
+  state(): MonitorState | null;
   /** The log positions and other numbers of a cluster's members. */
   members(cluster: string): readonly MemberIndexes[];
   /** The series written since the last call. */
@@ -174,6 +177,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     name,
     gaps,
     projection: () => (frozenSince === null ? process.state.projection() : null),
+    state: () => (frozenSince === null && process.state.config() !== null ? process.state : null),
     members: (cluster) => process.state.groups.get(cluster)?.numbers().members ?? [],
     written: () => {
       const written = series;

@@ -1,0 +1,12 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { judgeStops, playStops } from './stops.ts';
+
+test('no yes costs a quorum, and settled clusters allow safe stops', () => {
+  const stops = Array.from({ length: 12 }, (_, i) => playStops(i + 1, 8)).flat(2);
+  const { wrong, settled, refused } = judgeStops(stops);
+  assert.deepEqual(wrong, []);
+  assert.ok(stops.some(({ isSafe }) => !isSafe));
+  assert.ok(refused.length < settled.length / 10, JSON.stringify(refused));
+});

@@ -178,6 +178,60 @@ test('a repeated panel has one value in each copy', async () => {
   );
 });
 
+test('a repeated row has its panels for each value, and each copy folds alone', async () => {
+  const { choices } = await open({}, [SEVERAL]);
+  const stat = {
+    type: 'stat',
+    title: 'of $v',
+    targets: [{ expr: '1' }],
+    gridPos: { x: 0, y: 1, w: 6, h: 4 },
+  };
+  const row = { type: 'row', title: '$v', repeat: 'v', gridPos: { x: 0, y: 0, w: 24, h: 1 } };
+  for (const json of [
+    { panels: [row, stat] },
+    { panels: [{ ...row, collapsed: true, panels: [stat] }] },
+    { rows: [{ title: '$v', repeat: 'v', showTitle: true, panels: [stat] }] },
+  ]) {
+    const entries = DashboardDraftSchema.parse(
+      importGrafana({ ...json, templating: { list: [SEVERAL] } })?.draft,
+    ).panels.map((panel, i) => ({ key: String(i), panel }));
+    const titlesWithout = (folded: string): string[] =>
+      arrange(entries, choices, ({ key }) => key !== folded).map((tile) =>
+        fillText(tile.panel.title, tile.choices),
+      );
+    assert.deepEqual(titlesWithout(''), ['a', 'of a', 'b', 'of b']);
+    assert.deepEqual(titlesWithout('0'), ['a', 'b', 'of b']);
+    assert.equal(new Set(arrange(entries, choices, () => true).map(({ key }) => key)).size, 4);
+    assert.equal(arrange(entries, choices, () => true, 1)[0]?.omitted, 1);
+  }
+});
+
+test('a log panel has the lines of all its queries, newest first, and says where it is cut', async () => {
+  const { panel, choices } = await open(
+    { type: 'logs', targets: [{ expr: '{app=~"$v"}' }, { expr: '{app="c"}' }] },
+    [SEVERAL],
+  );
+  const load = (times: Readonly<Record<string, number[]>>) =>
+    loadPanel(
+      panel,
+      { at: AT, spanMs: AT, choices, scrapeMs: {} },
+      {
+        ...source,
+        query: async ({ expr, language, from, to, limit }) => {
+          assert.deepEqual([language, from, to], ['logql', 0, AT]);
+          const lines = (times[expr] ?? [])
+            .slice(0, limit)
+            .map((at) => ({ at, labels: {}, line: `at ${at}` }));
+          return { warnings: [], series: [], lines };
+        },
+      },
+    );
+  const few = await load({ '{app=~"(a|b)"}': [3, 1, 1], '{app="c"}': [2] });
+  assert.deepEqual([few.frames[0]?.[1]?.values, few.cutAt], [['at 3', 'at 2', 'at 1', 'at 1'], null]);
+  const many = await load({ '{app="c"}': Array.from({ length: 600 }, (_, i) => AT - i) });
+  assert.deepEqual([many.frames[0]?.[1]?.values.length, many.cutAt], [500, 500]);
+});
+
 test('numbers that could be wrong are withheld, and a long text is only cut', async () => {
   for (const json of [
     { transformations: [{ id: 'merge', options: { novel: 1 } }] },

@@ -1,10 +1,11 @@
-import type { NodeStatus } from '#lib/events/projection.ts';
+import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { textDto } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { FREE_SHARE } from '#lib/query/machine-readings.ts';
+import { perSecond } from '#lib/systems/key-charts.ts';
 import type { KeyChart } from '#lib/systems/key-charts.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
@@ -23,7 +24,7 @@ const HOST_CHARTS: readonly KeyChart[] = [
     unit: 'ratio',
     // As a share of all modes, it is also right while the series is younger than the window.
     query: ({ members, window }) =>
-      `1 - sum by (instance) (rate(node_cpu_seconds_total{mode="idle", ${members.slice(1)}${window})) / sum by (instance) (rate(node_cpu_seconds_total${members}${window}))`,
+      `1 - sum by (instance) ${perSecond('rate', 'node_cpu_seconds_total', { members: `{mode="idle", ${members.slice(1)}`, window })} / sum by (instance) (rate(node_cpu_seconds_total${members}${window}))`,
   },
   {
     title: 'chart.host-memory',
@@ -68,6 +69,7 @@ interface View {
 interface Cluster {
   readonly id: string;
   readonly system: string;
+  readonly members: readonly Pick<ClusterStatus['members'][number], 'node' | 'role'>[];
 }
 
 /** @param count of the members that the page shows */
@@ -106,11 +108,15 @@ const firstExpiry = (checked: string, scraped: string): string =>
 export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: View): ProfileDto => {
   const draw = chartsFor(view, 1);
   const own = is('node', node.id);
+  // A sentinel has neither data nor a log to draw.
+  const withData = clusters.filter(
+    ({ members }) => members.find((each) => each.node === node.id)?.role !== 'sentinel',
+  );
   const instances = instanceIn(instancesOf(node));
   return {
     charts: [
       ...draw([responseTime(`{${own}}`)], own),
-      ...clusters.flatMap(({ id, system }) =>
+      ...withData.flatMap(({ id, system }) =>
         draw(
           systemOf(system)?.charts?.filter(({ by }) => by === undefined) ?? [],
           `${is('cluster', id)}, ${own}`,

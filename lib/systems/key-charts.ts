@@ -30,16 +30,20 @@ export const gauge = (title: KeyChart['title'], metric: string, options: Options
   ...options,
 });
 
+/** PromQL for the change per second. It ends with the series: a window alone would show a dead member at work for minutes. */
+export const perSecond = (by: 'rate' | 'deriv', metric: string, { members, window }: ChartScope): string =>
+  `(${by}(${metric}${members}${window}) and ${metric}${members})`;
+
 /** Draws how much a counter rises per second. */
 export const rate = (title: KeyChart['title'], metric: string): KeyChart => ({
   title,
-  query: ({ members, window }) => `rate(${metric}${members}${window})`,
+  query: (scope) => perSecond('rate', metric, scope),
 });
 
 /** A log position falls when a member is restored, which `rate` would take for a restart from zero. */
 export const COMMITS: KeyChart = {
   title: 'chart.commits',
-  query: ({ members, window }) => `deriv(quorate_member_commit_index${members}${window}) >= 0`,
+  query: (scope) => `${perSecond('deriv', 'quorate_member_commit_index', scope)} >= 0`,
 };
 export const LOG_BYTES: KeyChart = { ...COMMITS, title: 'chart.log-bytes', unit: 'bytes' };
 export const LAG = gauge('chart.lag-entries', 'quorate_member_applied_lag');

@@ -1,6 +1,6 @@
 import type { Rules } from '#lib/consensus/rules.ts';
 
-import { gauge, rate } from '../key-charts.ts';
+import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -92,13 +92,13 @@ export const etcd: System = {
     {
       title: 'chart.fsync',
       unit: 'seconds',
-      query: ({ members, window }) =>
-        `histogram_quantile(0.99, rate(quorate_etcd_wal_fsync_duration_seconds_bucket${members}${window}))`,
+      query: (scope) =>
+        `histogram_quantile(0.99, ${perSecond('rate', 'quorate_etcd_wal_fsync_duration_seconds_bucket', scope)})`,
     },
     {
       title: 'chart.proposals',
       // It is the commit index, which doesn't start from zero after a restart.
-      query: ({ members, window }) => `deriv(quorate_etcd_proposals_committed${members}${window}) >= 0`,
+      query: (scope) => `${perSecond('deriv', 'quorate_etcd_proposals_committed', scope)} >= 0`,
     },
     gauge('chart.proposals-pending', 'quorate_etcd_proposals_pending'),
     rate('chart.proposals-failed', 'quorate_etcd_proposals_failed_total'),

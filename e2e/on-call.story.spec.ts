@@ -115,7 +115,9 @@ notify:
 
     await keyboard.press('Control+k');
     await keyboard.type('#1');
-    await expect(page.getByRole('option', { selected: true })).toContainText(failing.address);
+    await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText(
+      failing.address,
+    );
     await keyboard.press('Enter');
     await expect(page.getByTestId('lasting')).toBeVisible();
     const close = page.getByRole('button', { name: texts['incidents.close'] });

@@ -124,6 +124,14 @@ test('by keyboard, a failing call leads from the map of services to its service,
   await expect(page).toHaveURL(/\/services\/shop\/cart$/);
   await expect(page.locator('.lede')).toContainText('50% of the requests from web to cart fail.');
   expect(await seriousFaultsOf(page)).toEqual([]);
+  const calls = page.getByTestId('calls-section');
+  const range = page.getByRole('combobox', { name: 'Range' });
+  await range.selectOption({ label: 'Last 24 h' });
+  await expect(calls).toContainText(/Last 24 h.*50%50%/);
+  await page.route(/rangeMs=/, (route) => route.abort());
+  await range.selectOption({ label: 'Last 7 d' });
+  await expect(calls).toContainText(/last 5 min.*range couldn’t be read/);
+  await page.unrouteAll();
   const at = new Date().toISOString();
   await openPage(page, `${product.url}/services/shop/cart?at=${at}`);
   await expect(page.locator('[data-call="shop/web shop/cart"]')).toContainText('50%');

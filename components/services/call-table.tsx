@@ -29,7 +29,14 @@ const End = ({ end }: { end: CallDto['from'] }) => {
 };
 
 /** Which service calls which: how often, how many requests fail, and how long they take. */
-export const CallTable = ({ calls }: { calls: readonly CallDto[] }) => {
+export const CallTable = ({
+  calls,
+  numbersOf,
+}: {
+  calls: readonly CallDto[];
+  /** The numbers to show instead of a call's own. */
+  numbersOf?: (call: CallDto) => Pick<CallDto, 'requestsPerSecond' | 'errorShare' | 'p50Ms' | 'p99Ms'>;
+}) => {
   const t = useTranslations();
   const lang = useLang();
   return (
@@ -46,36 +53,39 @@ export const CallTable = ({ calls }: { calls: readonly CallDto[] }) => {
         ['services.p99', 'num'],
       ]}
     >
-      {calls.map((call) => (
-        <tr key={`${call.from.id} ${call.to.id}`} data-call={`${call.from.id} ${call.to.id}`}>
-          <td>
-            <CallState call={call} />
-          </td>
-          <td className="wrap">
-            <End end={call.from} /> → <End end={call.to} />
-          </td>
-          <td className="wide num">
-            {call.requestsPerSecond === null
-              ? '?'
-              : t('services.per-second', { rate: valueText(call.requestsPerSecond) })}
-          </td>
-          <td className={`num ${call.isFailing ? 'text-suspect-ink font-strong' : ''}`}>
-            {call.currentErrorShare !== null
-              ? percentText(call.currentErrorShare)
-              : call.isFailing
-                ? t('services.no-response')
-                : call.requestsPerSecond === null
-                  ? '?'
-                  : '–'}
-          </td>
-          <td className="wide num">{call.errorShare === null ? '–' : percentText(call.errorShare)}</td>
-          {[call.p50Ms, call.p99Ms].map((ms, i) => (
-            <td key={i === 0 ? 'p50' : 'p99'} className={`num ${i === 0 ? 'wide' : ''}`}>
-              {ms === null && call.requestsPerSecond !== null ? '–' : spanOrUnknown(ms, lang)}
+      {calls.map((call) => {
+        const { requestsPerSecond, errorShare, p50Ms, p99Ms } = numbersOf?.(call) ?? call;
+        return (
+          <tr key={`${call.from.id} ${call.to.id}`} data-call={`${call.from.id} ${call.to.id}`}>
+            <td>
+              <CallState call={call} />
             </td>
-          ))}
-        </tr>
-      ))}
+            <td className="wrap">
+              <End end={call.from} /> → <End end={call.to} />
+            </td>
+            <td className="wide num">
+              {requestsPerSecond === null
+                ? '?'
+                : t('services.per-second', { rate: valueText(requestsPerSecond) })}
+            </td>
+            <td className={`num ${call.isFailing ? 'text-suspect-ink font-strong' : ''}`}>
+              {call.currentErrorShare !== null
+                ? percentText(call.currentErrorShare)
+                : call.isFailing
+                  ? t('services.no-response')
+                  : call.requestsPerSecond === null
+                    ? '?'
+                    : '–'}
+            </td>
+            <td className="wide num">{errorShare === null ? '–' : percentText(errorShare)}</td>
+            {[p50Ms, p99Ms].map((ms, i) => (
+              <td key={i === 0 ? 'p50' : 'p99'} className={`num ${i === 0 ? 'wide' : ''}`}>
+                {ms === null && requestsPerSecond !== null ? '–' : spanOrUnknown(ms, lang)}
+              </td>
+            ))}
+          </tr>
+        );
+      })}
     </Table>
   );
 };

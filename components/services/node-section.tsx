@@ -1,17 +1,17 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useTranslations } from '#components/translations.tsx';
 
-import { CallTable } from './call-table.tsx';
+import { CallsSection } from './calls-section.tsx';
 import { Utilization } from './host-table.tsx';
 import { PodTable } from './service-page.tsx';
 import { useInfrastructure } from './use-infrastructure.ts';
 
-const useNode = (node: string) => useInfrastructure({ node, limit: 20 });
+const selectionOf = (node: string) => ({ node, limit: 20 });
 
 /** The machine of a node, and the pods that run there. Nothing without such metrics. */
 export const NodeHost = ({ node }: { node: string }) => {
   const t = useTranslations();
-  const { data } = useNode(node);
+  const { data } = useInfrastructure(selectionOf(node));
   return (
     <>
       {data?.hosts.map(({ name, instance, cpuShare, memoryShare, disk }) => (
@@ -21,7 +21,7 @@ export const NodeHost = ({ node }: { node: string }) => {
             <tbody>
               {(
                 [
-                  ['hosts.cpu', cpuShare],
+                  ['hosts.cpu-average', cpuShare],
                   ['hosts.memory', memoryShare],
                   ['hosts.disk', disk?.usedShare ?? null],
                 ] as const
@@ -41,7 +41,7 @@ export const NodeHost = ({ node }: { node: string }) => {
       ))}
       {data !== undefined && data.pods.length > 0 && (
         <section>
-          <SectionHead title={t('services.pods')} />
+          <SectionHead title={t('services.pods')} note={t('services.latest')} />
           <PodTable pods={data.pods} />
         </section>
       )}
@@ -51,13 +51,7 @@ export const NodeHost = ({ node }: { node: string }) => {
 
 /** The calls of the services that run on a node. Nothing without such metrics. */
 export const NodeCalls = ({ node }: { node: string }) => {
-  const t = useTranslations();
-  const { data } = useNode(node);
+  const { data } = useInfrastructure(selectionOf(node));
   if (data === undefined || data.calls.length === 0) return null;
-  return (
-    <section className="min-w-0">
-      <SectionHead title={t('services.calls')} note={t('ui.last-5min')} />
-      <CallTable calls={data.calls} />
-    </section>
-  );
+  return <CallsSection calls={data.calls} selected={selectionOf(node)} />;
 };

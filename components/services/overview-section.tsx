@@ -49,7 +49,7 @@ export const InfrastructureSection = ({ data }: { data: InfrastructureDto | unde
       )}
       {hosts.length > 0 && (
         <div className="min-w-0">
-          <SectionHead title={t('hosts.title')}>
+          <SectionHead title={t('hosts.title')} note={t('services.latest')}>
             <span className="note ml-auto">
               {t('ui.of-count', { shown: hosts.length, count: counts.hosts })}
             </span>

@@ -13,7 +13,7 @@ import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { CallMap } from './call-map.tsx';
-import { CallTable } from './call-table.tsx';
+import { CallsSection } from './calls-section.tsx';
 import { KIND_NAMES, Replicas } from './replicas.tsx';
 import { useTroubleText } from './service-text.ts';
 import { useInfrastructure } from './use-infrastructure.ts';
@@ -89,13 +89,13 @@ export const ServicePage = ({ id }: { id: string }) => {
       {data.calls.length > 0 && (
         <section className="mt-6">
           <CallMap workloads={data.workloads} calls={data.calls} />
-          <SectionHead title={t('services.calls')} note={t('ui.last-5min')} className="mt-6" />
-          <CallTable calls={data.calls} />
+          <p className="note">{t('services.map-scope')}</p>
+          <CallsSection calls={data.calls} selected={{ workload: id }} className="mt-6" />
         </section>
       )}
       {data.pods.length > 0 && (
         <section className="mt-6">
-          <SectionHead title={t('services.pods')} />
+          <SectionHead title={t('services.pods')} note={t('services.latest')} />
           <PodTable pods={data.pods} />
         </section>
       )}

@@ -9,7 +9,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
 
 import { CallMap } from './call-map.tsx';
-import { CallTable } from './call-table.tsx';
+import { CallsSection } from './calls-section.tsx';
 import { HostTable } from './host-table.tsx';
 import { ServiceTable } from './service-table.tsx';
 import { useTroubleText } from './service-text.ts';
@@ -24,7 +24,8 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
   const field = useRef<HTMLInputElement>(null);
   const q = useDebounced(options.get('q') ?? '', TYPING_MS);
   const { data: all } = useInfrastructure();
-  const { data: found, error } = useInfrastructure({ q: q === '' ? null : q });
+  const selected = { q: q === '' ? null : q };
+  const { data: found, error } = useInfrastructure(selected);
   const troubleText = useTroubleText();
   if (all === undefined || found === undefined)
     return error === undefined ? <div className="skeleton h-96" /> : <Failure message={error.message} />;
@@ -56,20 +57,20 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
       {found.calls.length > 0 && (
         <>
           <CallMap workloads={found.workloads} calls={found.calls} />
-          <SectionHead title={t('services.calls')} note={t('ui.last-5min')} className="mt-6" />
-          <CallTable calls={found.calls} />
+          <p className="note">{t('services.map-scope')}</p>
+          <CallsSection calls={found.calls} selected={selected} className="mt-6" />
         </>
       )}
       <div className="mt-6 grid gap-8 xl:grid-cols-2">
         {found.workloads.some(({ kind }) => kind !== null) && (
           <section className="min-w-0">
-            <SectionHead title={t('services.workloads')} note="Kubernetes" />
+            <SectionHead title={t('services.workloads')} note={`Kubernetes · ${t('services.latest')}`} />
             <ServiceTable workloads={found.workloads} />
           </section>
         )}
         {found.hosts.length > 0 && (
           <section className="min-w-0">
-            <SectionHead title={t('hosts.title')} />
+            <SectionHead title={t('hosts.title')} note={t('services.latest')} />
             <HostTable hosts={found.hosts} />
           </section>
         )}

@@ -1,6 +1,7 @@
 import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { bucketQuantile } from '#lib/query/promql/bucket.ts';
 
 import { MESHES } from './meshes.ts';
@@ -57,7 +58,10 @@ interface Sum extends Counts {
   readonly to: CallEnd;
   readonly reporter: number;
   readonly recent: Counts;
+  /** The longest time that one of its counters covers. */
   spanMs: number;
+  firstAt: Ms;
+  lastAt: Ms;
 }
 
 const add = (sum: Sum, what: keyof Counts, { increase, recent }: Growth): void => {
@@ -104,19 +108,34 @@ const createSums = ({ endsOf, reporterOf }: Mesh, pods: ReadonlyMap<string, Pod>
     const key = `${ends.from.id}\u0000${ends.to.id}`;
     const known = sums.get(key);
     if (known !== undefined && known.reporter <= reporter) return known.reporter === reporter ? known : null;
-    const sum = { ...ends, reporter, spanMs: 0, ...NONE, recent: { ...NONE } };
+    const sum = {
+      ...ends,
+      reporter,
+      spanMs: 0,
+      firstAt: Infinity,
+      lastAt: -Infinity,
+      ...NONE,
+      recent: { ...NONE },
+    };
     sums.set(key, sum);
     return sum;
   };
   return { sums, learn, sumOf };
 };
 
-const callOf = ({ from, to, reporter, spanMs, recent, ...all }: Sum): Call => ({
+/** Proxies that run side by side are scraped up to this far apart. */
+const STAGGER_MS = 60_000;
+
+/** The time in which the requests were counted. If pods were replaced, no single counter covers it. */
+const countedMs = ({ spanMs, firstAt, lastAt }: Pick<Sum, 'spanMs' | 'firstAt' | 'lastAt'>): Ms =>
+  lastAt - firstAt > spanMs + STAGGER_MS ? lastAt - firstAt : spanMs;
+
+const callOf = ({ from, to, reporter, recent, ...all }: Sum): Call => ({
   from,
   to,
   requestsPerSecond: Number.isFinite(reporter)
     ? // Requests that a proxy rejects itself are only counted as responses.
-      (1000 * Math.max(all.requests, all.responses)) / Math.max(1, spanMs)
+      (1000 * Math.max(all.requests, all.responses)) / Math.max(1, countedMs(all))
     : null,
   errorShare: shareOf(all),
   currentErrorShare: shareOf(recent),
@@ -140,7 +159,12 @@ export interface CallGraph {
   readonly withDurations: (calls: readonly Call[]) => Task<readonly Call[]>;
 }
 
-function* graphOf(mesh: Mesh, { current, failed }: Sources, pods: ReadonlyMap<string, Pod>): Task<CallGraph> {
+function* graphOf(
+  mesh: Mesh,
+  { current, failed }: Sources,
+  pods: ReadonlyMap<string, Pod>,
+  windowMs: Ms,
+): Task<CallGraph> {
   const { metrics, isOwn, isFailure } = mesh;
   const { sums, learn, sumOf } = createSums(mesh, pods);
   // Until a working proxy reports the same call.
@@ -150,7 +174,7 @@ function* graphOf(mesh: Mesh, { current, failed }: Sources, pods: ReadonlyMap<st
       ({ labels }) => void sumOf(labels, Number.POSITIVE_INFINITY),
     );
   const requests: Growth[] = [];
-  yield* each(current.growth(metrics.requests, isOwn, WINDOW_MS), (growth) => {
+  yield* each(current.growth(metrics.requests, isOwn, windowMs), (growth) => {
     learn(growth.labels);
     requests.push(growth);
   });
@@ -165,15 +189,17 @@ function* graphOf(mesh: Mesh, { current, failed }: Sources, pods: ReadonlyMap<st
     if (sum === null) continue;
     add(sum, 'requests', growth);
     sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
+    sum.firstAt = Math.min(sum.firstAt, growth.lastAt - growth.spanMs);
+    sum.lastAt = Math.max(sum.lastAt, growth.lastAt);
     if (metrics.responses === null) addResponses(growth);
   }
   if (metrics.failures !== undefined && requests.length > 0)
-    yield* each(current.growth(metrics.failures, isOwn, WINDOW_MS), (growth) => {
+    yield* each(current.growth(metrics.failures, isOwn, windowMs), (growth) => {
       const sum = sumOf(growth.labels);
       if (sum !== null) add(sum, 'failures', growth);
     });
   if (metrics.responses !== null && requests.length > 0)
-    yield* each(current.growth(metrics.responses, isOwn, WINDOW_MS), addResponses);
+    yield* each(current.growth(metrics.responses, isOwn, windowMs), addResponses);
   // With a single scrape, it isn't known yet whether there are requests.
   const measured = [...sums.values()].filter(
     ({ reporter, spanMs }) => spanMs > 0 || !Number.isFinite(reporter),
@@ -192,7 +218,7 @@ function* graphOf(mesh: Mesh, { current, failed }: Sources, pods: ReadonlyMap<st
       const callers = new Set([...wanted.keys()].flatMap(({ from }) => from.name || ['', 'unknown']));
       const isWanted = (labels: Labels): boolean =>
         isOwn(labels) && (mesh.callerLabels?.some((name) => callers.has(labelOf(labels, name))) ?? true);
-      yield* each(current.growth(metrics.durations, isWanted, WINDOW_MS), ({ labels, increase }) => {
+      yield* each(current.growth(metrics.durations, isWanted, windowMs), ({ labels, increase }) => {
         const sum = sumOf(labels);
         const buckets = sum === null ? undefined : wanted.get(sum);
         const bound = Number(labelOf(labels, 'le').replace('+Inf', 'Infinity')) * metrics.unitMs;
@@ -217,9 +243,13 @@ const quantilesOf = (counts: ReadonlyMap<number, number>): Pick<Call, 'p50Ms' | 
 };
 
 /** Which workloads call which, from the metrics of all kinds of proxies. */
-export function* readCalls(sources: Sources, pods: ReadonlyMap<string, Pod>): Task<CallGraph> {
+export function* readCalls(
+  sources: Sources,
+  pods: ReadonlyMap<string, Pod>,
+  windowMs: Ms = WINDOW_MS,
+): Task<CallGraph> {
   const graphs: CallGraph[] = [];
-  for (const mesh of MESHES) graphs.push(yield* graphOf(mesh, sources, pods));
+  for (const mesh of MESHES) graphs.push(yield* graphOf(mesh, sources, pods, windowMs));
   const [inTraces, ...ofProxies] = graphs.toReversed();
   const reported = ofProxies.toReversed().flatMap(({ calls }) => calls);
   const keyOf = ({ from, to }: Call): string => `${from.name}\u0000${to.name}`; // spans rarely name a namespace

@@ -8,7 +8,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import type { Call } from './calls.ts';
-import { infrastructureAt, partOf } from './infrastructure.ts';
+import { callsOver, infrastructureAt, partOf } from './infrastructure.ts';
 import type { InfrastructurePart, Selected } from './infrastructure.ts';
 import { istioMetrics } from './testdata/istio.ts';
 
@@ -25,7 +25,8 @@ const known = (
     minutes = 5,
     selected = { by: 'all' },
     limit = 100,
-  }: { minutes?: number; selected?: Selected; limit?: number } = {},
+    rangeMs,
+  }: { minutes?: number; selected?: Selected; limit?: number; rangeMs?: number } = {},
 ): InfrastructurePart => {
   const end = START + minutes * 60_000;
   const samples = createSamples(() => end);
@@ -47,6 +48,8 @@ const known = (
   }
   const all = runSync(infrastructureAt(samples.selection, end));
   const part = partOf(all, selected, limit);
+  if (rangeMs !== undefined)
+    return { ...part, calls: runSync(callsOver(samples.selection, part.calls, end, rangeMs)) };
   return { ...part, calls: runSync(all.withDurations(part.calls)) };
 };
 
@@ -68,6 +71,20 @@ test('Istio: a call that both proxies report counts once, with its errors and du
     'istio/cart': (s) => istioMetrics([{ ...call, reporter: 'destination', requests: 10 * s }]),
   });
   assert.deepEqual(calls.map(textOf), ['shop/web → shop/cart-v1 10 0.1 3.6 49']);
+});
+
+test('the numbers of a range include pods that were replaced, and the state stays the present one', () => {
+  const { calls } = known(
+    {
+      'istio/old': (s) => (s > 600 ? '' : istioMetrics([{ ...call, code: '503', requests: s }])),
+      'istio/new': (s) => (s < 600 ? '' : istioMetrics([{ ...call, requests: 3 * (s - 600) }])),
+    },
+    { minutes: 20, rangeMs: 3_600_000 },
+  );
+  assert.deepEqual(
+    calls.map((each) => [each.requestsPerSecond, each.errorShare, each.hasFailed]),
+    [[2, 0.25, false]],
+  );
 });
 
 test('a call fails as its latest requests do, whatever the average of five minutes is', () => {

@@ -78,6 +78,31 @@ export function* infrastructureAt(
   };
 }
 
+/** Replaces the rates, error shares and durations of calls with those of the `rangeMs` before `at`. Their states stay. */
+export function* callsOver(
+  samples: Samples,
+  calls: readonly Call[],
+  at: Ms,
+  rangeMs: Ms,
+  bounds: Partial<EvalOptions> = {},
+): Task<Call[]> {
+  const keyOf = ({ from, to }: Call): string => `${from.id}\u0000${to.id}`;
+  const sources = yield* sourcesAt(samples, at, bounds);
+  const graph = yield* readCalls(sources, yield* readPods(sources), rangeMs);
+  const wanted = new Set(calls.map(keyOf));
+  const measured = yield* graph.withDurations(graph.calls.filter((call) => wanted.has(keyOf(call))));
+  const byKey = new Map(measured.map((call) => [keyOf(call), call]));
+  return calls.map((call) => {
+    const {
+      requestsPerSecond = null,
+      errorShare = null,
+      p50Ms = null,
+      p99Ms = null,
+    } = byKey.get(keyOf(call)) ?? {};
+    return { ...call, requestsPerSecond, errorShare, p50Ms, p99Ms };
+  });
+}
+
 /** A monitored node, by which its machine or its pod is found. */
 export interface MonitoredAddress {
   /** `host:port`, or only the host. */

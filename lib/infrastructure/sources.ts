@@ -31,6 +31,7 @@ export interface Growth {
   /** The part of it in the last 15 seconds, or in the last interval of a counter that is scraped less often. */
   readonly recent: number;
   readonly spanMs: Ms;
+  readonly lastAt: Ms;
 }
 
 /** Where metrics come from. */
@@ -67,7 +68,8 @@ const growthOf = ({ labels, samples }: FoundSeries, at: Ms): Growth => {
     if (first < 0) first = i;
     last = i;
   }
-  return { labels, increase, recent, spanMs: (instants[last] ?? 0) - (instants[first] ?? 0) };
+  const lastAt = instants[last] ?? at;
+  return { labels, increase, recent, spanMs: lastAt - (instants[first] ?? at), lastAt };
 };
 
 const sourceOf = (samples: Samples, at: Ms, bounds: Partial<EvalOptions>, isOwn: Accepts): Source => ({

@@ -6,6 +6,7 @@ import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
+import { milliseconds } from '#lib/http/time-range.ts';
 
 import type { Selected } from '../infrastructure.ts';
 import { workloadId } from '../workloads.ts';
@@ -19,6 +20,7 @@ export const INFRASTRUCTURE_QUERY = {
   only: choice(['hosts'], '`hosts`: no workloads and calls'),
   q: text('only workloads whose name contains this'),
   limit: count(60, 1000, 'how many of each list at most; absent: 60'),
+  rangeMs: milliseconds('what the rates, error shares and durations of calls cover; absent: five minutes'),
 };
 
 const selectedBy = (
@@ -43,6 +45,7 @@ export const readInfrastructure = async (
     query.at,
     selectedBy(query, state),
     query.limit,
+    query.rangeMs,
   );
   const byInstance = new Map(
     [...state.nodes.values()].flatMap(({ status: { id, labels } }) =>

@@ -40,7 +40,7 @@ export type WorkloadDto = z.infer<typeof WorkloadSchema>;
 const CallSchema = z.object({
   from: callEnd,
   to: callEnd,
-  /** Over the last five minutes, like the other numbers. */
+  /** Over `rangeMs` or the last five minutes, like the other numbers. */
   requestsPerSecond: z.number().nullable(),
   /** Null: unknown, or no request got a response. */
   errorShare: share,

@@ -1,7 +1,7 @@
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { QueryRunner } from '#lib/query/service/query-runner.ts';
 
-import { infrastructureAt, partOf } from '../infrastructure.ts';
+import { callsOver, infrastructureAt, partOf } from '../infrastructure.ts';
 import type { Infrastructure, InfrastructurePart, Selected } from '../infrastructure.ts';
 import type { Samples } from '../sources.ts';
 
@@ -40,12 +40,23 @@ export const createInfrastructure = (samples: Samples, runner: QueryRunner, cloc
     /**
      * @param at null: now
      * @param limit the most elements of each list
+     * @param rangeMs what the numbers of calls cover; null: five minutes
      */
-    read: async (at: Ms | null, selected: Selected, limit: number): Promise<InfrastructurePart> => {
+    read: async (
+      at: Ms | null,
+      selected: Selected,
+      limit: number,
+      rangeMs: Ms | null = null,
+    ): Promise<InfrastructurePart> => {
       const all = await (at === null ? readNow() : readAt(at));
       const part = partOf(all, selected, limit);
       if (part.calls.length === 0) return part;
-      return { ...part, calls: await runner.run(BOUNDS, () => all.withDurations(part.calls)) };
+      const calls = await runner.run(BOUNDS, (memory) =>
+        rangeMs === null
+          ? all.withDurations(part.calls)
+          : callsOver(samples, part.calls, all.at, rangeMs, memory),
+      );
+      return { ...part, calls };
     },
   };
 };

@@ -146,6 +146,32 @@ test('the pages fit every width in both languages', async ({ page, context }) =>
     }
 });
 
+test('long names stay different at the ends of lines, and leave the alerts room at 1024 px', async ({
+  page,
+}) => {
+  const expr = 'quorate_node_suspicion_phi{node=~"prod.*"}';
+  await product.change('POST /api/rules', {
+    group: 'own',
+    name: 'EtcdMemberHasAnUnusuallyLongAlertName',
+    expr,
+  });
+  await page.setViewportSize({ width: 1024, height: 900 });
+  await openPage(
+    page,
+    `${product.url}/explore?range=5m&expr=${encodeURIComponent(`sum by (node) (${expr})`)}`,
+  );
+  await expect(page.getByTestId('explore-chart').locator('[data-name]')).toHaveCount(3);
+  expect(await layoutFaultsOf(page, '[data-testid=explore-chart]')).toEqual([]);
+  await openPage(page, `${product.url}/alerts`);
+  const table = page.getByTestId('alerts');
+  await table
+    .getByRole('button', { name: /UnusuallyLong/ })
+    .first()
+    .click();
+  await expect(table).toContainText(nameOf(1));
+  expect(await table.locator('..').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});
+
 test('a member that is down loses uptime, and shows the evidence', async ({ page }) => {
   await openPage(page, product.url + MEMBER);
   etcd.kill(nameOf(1));

@@ -45,7 +45,7 @@ export const LastNotification = ({ alert }: { alert: AlertDto }) => {
     );
   if (notification === null) return <span className="text-ink-3">{t('alerts.not-notified')}</span>;
   return (
-    <span className="inline-flex items-center gap-1.5">
+    <span className="inline-flex flex-wrap items-center gap-x-3">
       {notification.state === 'sent' ? (
         <span>{t('alerts.sent', { time: notification.at === null ? '' : clock(notification.at) })}</span>
       ) : notification.state === 'failed' ? (
@@ -53,7 +53,7 @@ export const LastNotification = ({ alert }: { alert: AlertDto }) => {
       ) : (
         <span className="text-ink-2">{t('alerts.waits')}</span>
       )}
-      <span className="ml-1.5 text-ink-3">{notification.receiver}</span>
+      <span className="text-ink-3">{notification.receiver}</span>
     </span>
   );
 };

@@ -49,7 +49,7 @@ const Name = ({
       {...button}
     >
       {children}
-      <Icon size={12} strokeWidth={1.5} className="text-ink-3" aria-hidden="true" />
+      <Icon size={12} strokeWidth={1.5} className="flex-none text-ink-3" aria-hidden="true" />
     </button>
   );
 };
@@ -82,18 +82,20 @@ const Cells = ({
       <td>
         <AlertMark alert={alert} />
       </td>
-      <td className={isFolded ? 'pl-4' : ''}>{children}</td>
-      <td>{where}</td>
+      <td className={isFolded ? 'wrap pl-4' : 'wrap'}>{children}</td>
+      <td className="wrap">{where}</td>
       <td className="num">{value}</td>
       <td className="text-ink-2">{alert.limit ?? ''}</td>
       <td>
-        {clock(alert.since)}
-        <span className="ml-2 text-ink-3">
-          <Elapsed alert={alert} />
+        <span className="flex flex-wrap gap-x-2">
+          {clock(alert.since)}
+          <span className="text-ink-3">
+            <Elapsed alert={alert} />
+          </span>
         </span>
       </td>
       <td className={`num ${isRestless ? 'text-suspect-ink' : ''}`}>{fired24h}</td>
-      <td className="pl-4">
+      <td className="wrap pl-4">
         <LastNotification alert={notified} />
       </td>
     </>

@@ -15,6 +15,7 @@ import type { EventDto } from '#lib/events/api/schema.ts';
 import { stepOf } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import { measureText, tickText } from '#lib/view/format/measure.ts';
+import { nameFitter } from '#lib/view/format/name-fitter.ts';
 
 import type { ChartLine } from './chart-lines.ts';
 
@@ -24,6 +25,9 @@ const TOP = 28;
 const MARK_Y = 14;
 /** Room for the names and last values of the lines. */
 const ENDS = 176;
+/** The same if a name is long, or a line has the time of its end instead of a value. */
+const WIDE_ENDS = 260;
+const SHORT_NAME = 10;
 const END_HEIGHT = 15;
 /** With more lines, names at their ends would have no room. */
 const MAX_ENDS = 16;
@@ -172,6 +176,11 @@ const spread = (wanted: readonly number[], bottom: number): number[] => {
   return placed;
 };
 
+const hasEnded = ({ values }: ChartLine): boolean => values.slice(-2).every((value) => value === null);
+
+const endsWidth = (lines: readonly ChartLine[]): number =>
+  lines.some((line) => line.name.length > SHORT_NAME || hasEnded(line)) ? WIDE_ENDS : ENDS;
+
 /** The name and the last value of each line, beside its end, without overlaps. */
 const Ends = ({
   lines,
@@ -201,15 +210,17 @@ const Ends = ({
     bottom,
   );
   const left = plot.scale.right + 8;
+  const width = endsWidth(lines);
+  const shorten = nameFitter(lines.map(({ name }) => name));
   return ends.map(({ line, last }, i) => {
     const y = heights[i] ?? 0;
-    const isOver = last < line.values.length - 2;
-    const value = isOver
+    const value = hasEnded(line)
       ? t('explore.ended', { endedAt: clock(grid.from + last * grid.stepMs) })
       : measureText(line.values[last] ?? null, line.unit, lang);
-    const room = ENDS - 34 - textWidth(value, 12);
-    const most = Math.max(1, Math.floor(room / 7.4));
-    const name = `${line.letter} ${line.name}`.trim();
+    const room = width - 34 - textWidth(value, 12);
+    const label = (name: string): string => `${line.letter} ${name}`.trim();
+    // Bold text is as wide as larger plain text.
+    const name = shorten(line.name, (text) => textWidth(label(text), 13.7) <= room);
     return (
       <g key={line.key} fontSize="12">
         <path
@@ -218,11 +229,11 @@ const Ends = ({
           strokeWidth="2.5"
           {...(line.isDashed ? { strokeDasharray: '5 3' } : {})}
         />
-        <text x={left + 18} y={y + 4} fill="var(--ink)" fontWeight="600">
-          {name.length > most ? `${name.slice(0, most - 1)}…` : name}
+        <text x={left + 18} y={y + 4} fill="var(--ink)" fontWeight="600" data-name={label(line.name)}>
+          {label(name)}
           <title>{line.labels}</title>
         </text>
-        <text x={left + ENDS - 10} y={y + 4} textAnchor="end" fill="var(--ink-2)">
+        <text x={left + width - 10} y={y + 4} textAnchor="end" fill="var(--ink-2)">
           {value}
         </text>
       </g>
@@ -260,7 +271,12 @@ export const ValueChart = ({
   const [least = 0, most = 0] = values.domain();
   const ticks = values.ticks(5).map((value) => ({ value, text: tickText(value, unit, lang, most - least) }));
   const left = Math.max(LEFT, ...ticks.map(({ text }) => Math.ceil(textWidth(text, 11)) + 12));
-  const scale = timeScale(grid.from, grid.to, left, Math.max(left + 1, width - (hasEnds ? ENDS : 34)));
+  const scale = timeScale(
+    grid.from,
+    grid.to,
+    left,
+    Math.max(left + 1, width - (hasEnds ? endsWidth(lines) : 34)),
+  );
   const plot: Plot = {
     scale,
     x: (step) => scale.x(grid.from + step * grid.stepMs),

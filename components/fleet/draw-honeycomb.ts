@@ -99,7 +99,7 @@ const ring = (context: CanvasRenderingContext2D, hexagon: Hexagon, paint: Paint)
 interface Marks {
   readonly appearances: readonly HexagonAppearance[];
   readonly zones: readonly { readonly title: string; readonly note: string }[];
-  readonly captionText: (caption: Caption) => string;
+  readonly captionText: (caption: Caption, fits: (text: string) => boolean) => string;
   /** Places with emphasized names, because they contain abnormal nodes. */
   readonly loud: ReadonlySet<string>;
   readonly ringed: readonly string[];
@@ -130,12 +130,10 @@ export const drawHoneycomb = (
     const isLoud = marks.loud.has(caption.id);
     font(isLoud ? 600 : 400, 11);
     context.fillStyle = paint(isLoud ? '--ink' : '--ink-3');
-    context.fillText(
-      fitted(context, marks.captionText(caption), caption.width - 4),
-      caption.x + 1,
-      caption.y,
-    );
-    if (isLoud) context.fillRect(caption.x, caption.y + 7.5, caption.width - 4, 1.5);
+    const room = caption.width - 4;
+    const text = marks.captionText(caption, (each) => context.measureText(each).width <= room);
+    context.fillText(fitted(context, text, room), caption.x + 1, caption.y);
+    if (isLoud) context.fillRect(caption.x, caption.y + 7.5, room, 1.5);
   }
   const byAppearance = new Map<Appearance, Hexagon[]>();
   hexagons.forEach((hexagon, i) => {

@@ -3,10 +3,10 @@ import { useCallback, useMemo } from 'react';
 import type { Paint } from '#components/charts/use-canvas.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { shortNames } from '#lib/view/format/short-names.ts';
+import { nameFitter } from '#lib/view/format/name-fitter.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { hexagonAppearances } from '#lib/view/topology/hexagon-appearance.ts';
-import type { Caption, Honeycomb } from '#lib/view/topology/honeycomb.ts';
+import type { Honeycomb } from '#lib/view/topology/honeycomb.ts';
 import { isAbnormal } from '#lib/view/topology/appearance.ts';
 import type { Colouring } from '#lib/view/topology/appearance.ts';
 
@@ -16,8 +16,6 @@ import { useKept } from './use-kept.ts';
 
 /** The number of abnormal nodes from which a place's name is emphasized. */
 const LOUD_FROM = 3;
-/** A wide character of a caption, in pixels. */
-const CHAR_WIDTH = 7;
 
 /**
  * Returns a function that draws the map. It changes only if the map would look different, so that updates of the nodes
@@ -58,27 +56,17 @@ export const useDrawing = (
   );
   const loud = useKept(highlighted, highlighted.join('\n'));
   const ringed = useKept(marked, marked.join('\n'));
-  const captions = useMemo(() => {
-    const texts = honeycomb.captions.map(({ text }) => text);
-    const widths = new Set(honeycomb.captions.map(({ width }) => width));
-    const suffix = kind === 'run' ? 2 : 0;
-    return new Map(
-      [...widths].map((width) => [
-        width,
-        shortNames(texts, Math.max(5, Math.floor(width / CHAR_WIDTH) - suffix)),
-      ]),
-    );
-  }, [honeycomb, kind]);
+  const shorten = useMemo(() => nameFitter(honeycomb.captions.map(({ text }) => text)), [honeycomb]);
 
   return useCallback(
     (context: CanvasRenderingContext2D, paint: Paint): void =>
       drawHoneycomb(context, paint, honeycomb, {
         appearances,
         zones,
-        captionText: ({ text, width }: Caption) => placeName(captions.get(width)?.get(text) ?? text),
+        captionText: ({ text }, fits) => placeName(shorten(text, (name) => fits(placeName(name)))),
         loud: new Set(loud),
         ringed,
       }),
-    [honeycomb, appearances, captions, loud, placeName, ringed, zones],
+    [honeycomb, appearances, shorten, loud, placeName, ringed, zones],
   );
 };

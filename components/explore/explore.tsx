@@ -186,8 +186,9 @@ export const Explore = () => {
             {t('explore.explain')}
           </Button>
         )}
-        {grid !== null && view === 'graph' && <Cost answers={answers} grid={grid} />}
-        <span className="flex-1" />
+        <span className="flex flex-1 basis-36">
+          {grid !== null && view === 'graph' && <Cost answers={answers} grid={grid} />}
+        </span>
         <Segments
           label={t('explore.view')}
           values={VIEWS}

@@ -10,6 +10,7 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import type { NodeDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
+import { naturally } from '#lib/model/strings/natural.ts';
 
 import { PhiChart } from './phi-chart.tsx';
 
@@ -92,7 +93,7 @@ const Evidence = ({ node }: { node: NodeDto }) => {
         <section>
           <SectionHead title={t('ui.heard-by')} />
           <ul data-testid="heard-by">
-            {node.heardBy.map((peer) => (
+            {naturally(node.heardBy, (peer) => peer.node).map((peer) => (
               <li
                 key={`${peer.cluster} ${peer.node}`}
                 className="flex min-h-7 items-center gap-2 border-b border-line"

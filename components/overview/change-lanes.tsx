@@ -120,7 +120,8 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
             labelOf={({ cluster, title }) => cluster ?? title.text}
             scale={scale}
             y={ROW / 2}
-            line={[ROW / 2 + 8, bottom]}
+            // Only through the rows that have no text.
+            line={[ROW / 2 + 8, ROW * (log.timeline.hasTooManyAlerts ? 2 : 3)]}
           />
           <EventMarks
             events={log.events.events.filter((event) => !isLeader(event))}

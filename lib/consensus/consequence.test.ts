@@ -20,3 +20,9 @@ test('a reason that the consequence leaves out stands below it, and a short verd
   assert.equal(detailOf(refuses), refuses);
   assert.equal(detailOf(message('verdict.nodes-none', { name: 'web' })), null);
 });
+
+test('below the consequence of a partition stand only its numbers', () => {
+  const params = { name: 'kv', lack: 'majority', reach: 'leader', alive: 3, voters: 5, quorumSize: 3 };
+  const detail = detailOf({ code: 'verdict.at-risk', params });
+  assert.equal(detail && renderText(detail, 'en'), '3 of 5 voters reach the leader, 3 required.');
+});

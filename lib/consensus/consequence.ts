@@ -52,6 +52,8 @@ export const consequenceOf = ({ code, params }: Text): Text => {
 export const detailOf = (sentence: Text): Text | null => {
   const { code, params } = sentence;
   if (code === 'verdict.place-gone') return { code: 'why.place-gone', params };
+  if (code === 'verdict.at-risk' && params.lack === 'majority' && (params.reach ?? 'up') !== 'up')
+    return { code: 'why.in-reach', params };
   const isCounted =
     COUNTS_ONLY.includes(code) &&
     (params.lack ?? params.rule) === 'majority' &&

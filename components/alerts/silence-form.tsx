@@ -14,6 +14,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { SilenceDraftDto, SilenceDto, SilencePreviewDto } from '#lib/alerting/silences/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { localInput } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { AlertMark } from './marks.tsx';
 
@@ -113,7 +114,7 @@ const SilenceForm = ({
   const [matchers, setMatchers] = useState(given);
   const [span, setSpan] = useState<Span>(silence === null ? '2h' : 'until');
   const [until, setUntil] = useState(() =>
-    localInput(silence === null ? new Date(Date.now() + SPANS['2h']) : new Date(silence.endsAt)),
+    localInput(silence === null ? new Date(serverNow() + SPANS['2h']) : new Date(silence.endsAt)),
   );
   const [start, setStart] = useState(() =>
     silence?.state === 'pending' ? localInput(new Date(silence.startsAt)) : '',

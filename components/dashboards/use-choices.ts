@@ -6,6 +6,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { resolveVariables, withDependents } from '#lib/dashboards/choices.ts';
 import type { Variable } from '#lib/dashboards/dashboard.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { apiSource } from './api-source.ts';
 
@@ -24,7 +25,7 @@ export const useChoices = (variables: readonly Variable[], spanMs: number) => {
     ['variables', variables, variables.map(({ name }) => asked(name)), spanMs],
     null,
     () => {
-      const to = at?.getTime() ?? Date.now();
+      const to = at?.getTime() ?? serverNow();
       return resolveVariables(
         variables,
         asked,

@@ -18,6 +18,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
 import { unitOf } from '#lib/view/format/measure.ts';
 import { localInput } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { apiSource } from './api-source.ts';
 
@@ -70,7 +71,7 @@ export const usePanelData = (panel: Panel, { events: _events, ...scope }: PanelV
         ]
       : null,
     null,
-    () => loadPanel(panel, { ...scope, at: at?.getTime() ?? Date.now() }, apiSource, guessUnit),
+    () => loadPanel(panel, { ...scope, at: at?.getTime() ?? serverNow() }, apiSource, guessUnit),
     REFRESH_MS,
   );
   return { data: isLoading || error !== undefined ? undefined : data, error };

@@ -7,6 +7,7 @@ import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import { ApiError, getJson } from '#lib/view/client/http.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { syncClock } from '#lib/view/client/server-clock.ts';
 
 import { AlertsPanel } from './alerts-panel.tsx';
 import { overviewPage } from './addresses.ts';
@@ -55,11 +56,15 @@ interface PanelSnapshot {
   readonly receivedAt: number | null;
 }
 
-const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => ({
+const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => {
   // An embed has its token. The preview in the Embed dialog needs the reader's session instead.
-  data: await getJson(address, { credentials: address.startsWith('/embed/') ? 'omit' : 'same-origin' }),
-  receivedAt: Date.now(),
-});
+  const data = await getJson(address, {
+    credentials: address.startsWith('/embed/') ? 'omit' : 'same-origin',
+  });
+  const receivedAt = Date.now();
+  if (!data.past) syncClock(data.at, receivedAt);
+  return { data, receivedAt };
+};
 
 interface EmbedPanelProps {
   readonly lang: Lang;

@@ -4,11 +4,12 @@ import { createContext, use } from 'react';
 
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
-import { useClock } from '#components/shell/use-now.ts';
+import { useBrowserClock, useClock } from '#components/shell/use-now.ts';
 import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
+import { toServerTime } from '#lib/view/client/server-clock.ts';
 
 /** The metadata of a panel's snapshot: when it was received, and which past time it shows, if any. */
 export interface SnapshotState {
@@ -23,7 +24,7 @@ export interface SnapshotState {
 const SnapshotContext = createContext<SnapshotState | null>(null);
 export const SnapshotProvider = SnapshotContext.Provider;
 
-/** The reference time for ages: the panel's past time, or the browser's clock; 0 during server rendering. */
+/** The reference time for ages: the panel's past time, or the server's present; 0 during server rendering. */
 export const usePanelNow = (): number => {
   const clock = useClock();
   const pastAt = use(SnapshotContext)?.pastAt ?? null;
@@ -39,7 +40,7 @@ const WITH_DAY = 0;
 const Age = () => {
   const t = useTranslations();
   const lang = useLang();
-  const now = useClock();
+  const now = useBrowserClock();
   const snapshot = use(SnapshotContext);
   if (now === 0 || snapshot === null) return null;
   const { receivedAt, pastAt, refreshMs, isLost } = snapshot;
@@ -47,7 +48,9 @@ const Age = () => {
   if (receivedAt === null) return <span>{t('ui.connecting')}</span>;
   const ageMs = Math.max(0, now - receivedAt);
   return isLost || ageMs > (MISSED + 1) * refreshMs ? (
-    <b className="text-suspect-ink">{t('ui.stale', { sinceAt: new Date(receivedAt).toISOString() })}</b>
+    <b className="text-suspect-ink">
+      {t('ui.stale', { sinceAt: new Date(toServerTime(receivedAt)).toISOString() })}
+    </b>
   ) : (
     <span>{t('ui.age', { ageMs: Math.round(ageMs / 1000) * 1000 })}</span>
   );

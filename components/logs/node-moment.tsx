@@ -4,6 +4,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { NodeThen } from './node-then.tsx';
 import { ShortLines } from './short-lines.tsx';
@@ -26,7 +27,7 @@ export const NodeMoment = ({ node, at }: { node: string; at: string }) => {
       to: new Date(instant + AFTER_MS).toISOString(),
       limit: LINES,
     }),
-    { refreshInterval: () => (Date.now() - instant < 12 * REFRESH_MS ? REFRESH_MS : 0) },
+    { refreshInterval: () => (serverNow() - instant < 12 * REFRESH_MS ? REFRESH_MS : 0) },
   );
   return (
     <aside className="grid min-w-0 content-start gap-4" data-testid="node-moment">

@@ -2,6 +2,7 @@ import { useSearchParams } from 'next/navigation';
 import { useMemo } from 'react';
 
 import { parseInstant } from '#lib/model/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 /** The time that the page shows. It is part of the URL, so that a link shows the same to everyone. */
 export interface Instant {
@@ -12,20 +13,20 @@ export interface Instant {
   readonly isPast: boolean;
   /** Text in the URL that isn't a valid time, or is in the future. The page then shows the current time. */
   readonly rejected: { readonly text: string; readonly why: 'unreadable' | 'future' } | null;
-  /** The end of all displayed ranges: the page's time, or the browser's clock. */
+  /** The end of all displayed ranges: the page's time, or the server's present. */
   now(): number;
 }
 
-/** How far the browser's clock may be behind the monitor's. */
+/** How far the clock of whoever wrote a link may be ahead of the server's. */
 const SKEW_MS = 60_000;
 
 /** Parses the time from a URL. */
 export const readInstant = (written: string | null): Instant => {
-  const present = { at: null, text: null, isPast: false, now: () => Date.now() };
+  const present = { at: null, text: null, isPast: false, now: serverNow };
   if (written === null) return { ...present, rejected: null };
   const at = parseInstant(written);
   if (at === null) return { ...present, rejected: { text: written, why: 'unreadable' } };
-  if (at > Date.now() + SKEW_MS) return { ...present, rejected: { text: written, why: 'future' } };
+  if (at > serverNow() + SKEW_MS) return { ...present, rejected: { text: written, why: 'future' } };
   const date = new Date(at);
   return { at: date, text: date.toISOString(), isPast: true, rejected: null, now: () => at };
 };

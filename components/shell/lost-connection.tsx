@@ -2,10 +2,11 @@ import { useState } from 'react';
 
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
+import { toServerTime } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 import { useSnapshot } from './live.ts';
-import { StoppedProvider, useClock, useStoppedAt } from './use-now.ts';
+import { StoppedProvider, useBrowserClock, useStoppedAt } from './use-now.ts';
 
 /** Frames arrive every two seconds, even if nothing changes. */
 const MAX_QUIET_MS = 5000;
@@ -14,7 +15,7 @@ const MAX_CONNECTING_MS = 15_000;
 
 /** When the last live frame arrived, if frames have stopped; otherwise null. Always null for past times. */
 const useLostAt = (): number | null => {
-  const clock = useClock();
+  const clock = useBrowserClock();
   const { isPast } = useInstant();
   const { receivedAt } = useSnapshot();
   const isLive = !isPast && clock !== 0;
@@ -23,7 +24,7 @@ const useLostAt = (): number | null => {
   if (!isLive || liveSince === null) return null;
   if (receivedAt < liveSince && clock - liveSince <= MAX_CONNECTING_MS) return null;
   const lastAt = receivedAt === 0 ? performance.timeOrigin : receivedAt;
-  return clock - lastAt > MAX_QUIET_MS ? lastAt : null;
+  return clock - lastAt > MAX_QUIET_MS ? toServerTime(lastAt) : null;
 };
 
 /** The message that Quorate itself has no network; null if it has one. */

@@ -4,6 +4,7 @@ import { Button } from '#components/marks/button.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { localInput } from '#lib/view/format/time.ts';
 import { MAX_RANGE_MS, MIN_RANGE_MS } from '#lib/view/time-range.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { Overlay } from './dialog.tsx';
 import { Failure } from './failure.tsx';
@@ -24,8 +25,8 @@ const RangeForm = ({ onClose }: { onClose: () => void }) => {
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault();
     const from = Date.parse(written.from);
-    const to = Math.min(Date.now(), Date.parse(written.to));
-    if (from > Date.now()) setError(t('ui.time.future'));
+    const to = Math.min(serverNow(), Date.parse(written.to));
+    if (from > serverNow()) setError(t('ui.time.future'));
     else if (to - from >= MIN_RANGE_MS && to - from <= MAX_RANGE_MS) {
       zoomTo(from, to);
       onClose();

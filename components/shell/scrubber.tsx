@@ -6,6 +6,7 @@ import { address } from '#lib/view/api.ts';
 import type { EventDensityDto } from '#lib/events/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 import { useRange } from './time-range.ts';
@@ -84,12 +85,12 @@ export const Scrubber = () => {
 
   const settle = (value: number): void => {
     setGrip(null);
-    goTo(value >= Math.min(to, Date.now()) ? null : Math.max(from, value), 'replace');
+    goTo(value >= Math.min(to, serverNow()) ? null : Math.max(from, value), 'replace');
   };
   useEffect(() => {
     if (held === null) return;
     const rest = setTimeout(() => {
-      if (!goTo(held >= Date.now() ? null : held, 'replace')) setGrip(null); // the user stays: the drag ends
+      if (!goTo(held >= serverNow() ? null : held, 'replace')) setGrip(null); // the user stays: the drag ends
     }, REST_MS);
     return () => clearTimeout(rest);
   }, [held]);

@@ -10,6 +10,7 @@ import { Maintenance } from '#components/alerts/maintenance.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
+import { syncClock } from '#lib/view/client/server-clock.ts';
 
 import { Canary } from './canary.tsx';
 import { LazyOverlay, onDemand } from './on-demand.tsx';
@@ -224,6 +225,17 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
   );
 };
 
+/** Sets the clock by the time at which the server rendered the page. Scripts may start long after it arrived. */
+const syncWithPage = (first: FirstSnapshot | null): void => {
+  if (first === null || typeof window === 'undefined') return;
+  const [page] = performance.getEntriesByType('navigation');
+  const ageMs =
+    page instanceof PerformanceNavigationTiming && page.responseStart > 0
+      ? performance.now() - page.responseStart
+      : 0;
+  syncClock(first.status.at, Date.now() - Math.floor(ageMs));
+};
+
 /** Everything around a page: navigation, top bar, drawers, language and the live snapshot. */
 export const Shell = ({
   lang,
@@ -233,12 +245,15 @@ export const Shell = ({
   lang: Lang;
   first: FirstSnapshot | null;
   children: React.ReactNode;
-}) => (
-  <LangProvider value={lang}>
-    <FirstProvider value={first}>
-      <Timed>
-        <Frame>{children}</Frame>
-      </Timed>
-    </FirstProvider>
-  </LangProvider>
-);
+}) => {
+  useState(() => syncWithPage(first)); // once, before any child reads the clock
+  return (
+    <LangProvider value={lang}>
+      <FirstProvider value={first}>
+        <Timed>
+          <Frame>{children}</Frame>
+        </Timed>
+      </FirstProvider>
+    </LangProvider>
+  );
+};

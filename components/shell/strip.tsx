@@ -6,6 +6,7 @@ import { useReader } from '#components/accounts/reader.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { clockTime } from '#lib/view/format/time.ts';
+import { toServerTime } from '#lib/view/client/server-clock.ts';
 
 import { clusterHref, topologyHref } from './hrefs.ts';
 import { useInstant } from './instant.tsx';
@@ -14,7 +15,7 @@ import { useSnapshot } from './live.ts';
 import { LostBand } from './lost-connection.tsx';
 import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
 import { mayLeave } from './unsaved.ts';
-import { useClock, useStoppedAt } from './use-now.ts';
+import { useBrowserClock, useStoppedAt } from './use-now.ts';
 
 const STALE_MS = 10_000;
 
@@ -26,12 +27,12 @@ const wholeMinutes = (ms: number): number =>
 const SnapshotAge = () => {
   const t = useTranslations();
   const lang = useLang();
-  const now = useClock();
+  const now = useBrowserClock();
   const isLost = useStoppedAt() !== null;
   const { isPast } = useInstant();
   const { connected, rejected, receivedAt, at } = useSnapshot();
   if (isPast && now !== 0) {
-    const agoMs = at === null ? 0 : wholeMinutes(now - Date.parse(at));
+    const agoMs = at === null ? 0 : wholeMinutes(toServerTime(now) - Date.parse(at));
     return (
       <span role="status" aria-live="polite" data-testid="snapshot-age">
         {at === null ? (
@@ -61,7 +62,9 @@ const SnapshotAge = () => {
     <span role="status" aria-live="off" data-testid="snapshot-age">
       <span className="text-ink-3 max-xl:hidden">{t('ui.updated')} </span>
       {isStale ? (
-        <b className="text-suspect-ink">{t('ui.stale', { sinceAt: new Date(receivedAt).toISOString() })}</b>
+        <b className="text-suspect-ink">
+          {t('ui.stale', { sinceAt: new Date(toServerTime(receivedAt)).toISOString() })}
+        </b>
       ) : (
         <b>{t('ui.age', { ageMs: Math.round(ageMs / 100) * 100 })}</b>
       )}

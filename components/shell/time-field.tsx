@@ -7,6 +7,7 @@ import { glyphOf } from '#components/overview/event-list.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 import { onDemand } from './on-demand.tsx';
@@ -36,8 +37,8 @@ const Exact = ({ onGo }: { onGo: (at: number) => void }) => {
         event.preventDefault();
         const at = new Date(written).getTime();
         if (Number.isNaN(at)) return;
-        setFuture(at > Date.now());
-        if (at <= Date.now()) onGo(at);
+        setFuture(at > serverNow());
+        if (at <= serverNow()) onGo(at);
       }}
     >
       <label className="note" htmlFor="exact-instant">
@@ -156,7 +157,7 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
             <Exact onGo={go} />
             <div className="flex flex-wrap gap-1.5" role="group" aria-label={t('ui.time.presets')}>
               {PRESETS_MS.map((spanMs) => (
-                <Button key={spanMs} onClick={() => go(Date.now() - spanMs)}>
+                <Button key={spanMs} onClick={() => go(serverNow() - spanMs)}>
                   {t('ui.time.ago', { spanMs })}
                 </Button>
               ))}

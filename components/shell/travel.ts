@@ -3,6 +3,7 @@ import type { EventDto } from '#lib/events/api/schema.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { formatRange, rangeBetween } from '#lib/view/time-range.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { readInstant } from './instant.tsx';
 import { mayLeave } from './unsaved.ts';
@@ -79,7 +80,7 @@ const beforeZoom = new Map<string | null, Readonly<Record<'at' | 'range', string
 
 /** Shows the range between two times. The later one becomes the page's time. */
 export const zoomTo = (a: Ms, b: Ms, others: Params = {}): void => {
-  const { to, spanMs } = rangeBetween(a, b, Date.now());
+  const { to, spanMs } = rangeBetween(a, b, serverNow());
   const at = chosenInstant();
   beforeZoom.set(
     iso(to),

@@ -1,5 +1,7 @@
 import { createContext, use, useSyncExternalStore } from 'react';
 
+import { toServerTime } from '#lib/view/client/server-clock.ts';
+
 import { useInstant } from './instant.tsx';
 
 let now = 0;
@@ -21,11 +23,19 @@ const subscribe = (listener: () => void): (() => void) => {
   };
 };
 
-/** The browser's clock, updated every second; 0 during server rendering. */
-export const useClock = (): number =>
+/** The browser's clock, for the age of what it received. Updated every second; 0 during server rendering. */
+export const useBrowserClock = (): number =>
   useSyncExternalStore(
     subscribe,
     () => now,
+    () => 0,
+  );
+
+/** The server's clock, updated every second; 0 during server rendering. */
+export const useClock = (): number =>
+  useSyncExternalStore(
+    subscribe,
+    () => (now === 0 ? 0 : toServerTime(now)),
     () => 0,
   );
 
@@ -34,7 +44,7 @@ const StoppedContext = createContext<number | null>(null);
 export const StoppedProvider = StoppedContext.Provider;
 export const useStoppedAt = (): number | null => use(StoppedContext);
 
-/** The time that ages refer to and charts end at: the page's time, or the browser's clock; 0 on the server. */
+/** The time that ages refer to and charts end at: the page's time, or the server's present; 0 on the server. */
 export const useNow = (): number => {
   const clock = useClock();
   const { at } = useInstant();

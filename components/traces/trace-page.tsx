@@ -20,6 +20,7 @@ import { address } from '#lib/view/api.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 import type { TraceWindow } from '#lib/view/traces/duration-scale.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { ActivityStrip } from './activity-strip.tsx';
 import { mayGrow } from './may-grow.ts';
@@ -159,7 +160,7 @@ export const TracePage = ({
   const { data, error, mutate } = useJson(address('/api/traces/{trace}', { trace: id }), {
     ...(first === null ? {} : { fallbackData: first }),
     revalidateOnFocus: false,
-    refreshInterval: (latest) => (latest !== undefined && mayGrow(latest, Date.now()) ? REFRESH_MS : 0),
+    refreshInterval: (latest) => (latest !== undefined && mayGrow(latest, serverNow()) ? REFRESH_MS : 0),
   });
   const changed = useCallback(() => void mutate(), [mutate]);
   if (error instanceof ApiError && error.status === 404)

@@ -10,6 +10,8 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 
+import { syncClock } from './server-clock.ts';
+
 /** The state that every page shows. Each frame creates a new object, so that React detects the change. */
 export interface Snapshot {
   /** Null until the first frame. */
@@ -123,6 +125,7 @@ let openedFor: Lang | null = null;
 const listeners = new Set<() => void>();
 
 const set = (next: Snapshot): void => {
+  if (next.at !== null && next.at !== snapshot.at) syncClock(next.at, next.receivedAt);
   snapshot = next;
   for (const listener of listeners) listener();
 };

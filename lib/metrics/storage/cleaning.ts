@@ -34,7 +34,7 @@ const cleanBlock = async (db: DatabaseSync, block: number, deleted: Spans): Prom
   const write = db.prepare('UPDATE page SET n = ?, crc = ?, data = ? WHERE block = ? AND page = ?');
   const gone = new Set<number>();
   let count = 0;
-  for (const page of pagesWith(pageStartsOf(db, block), wanted)) {
+  for (const [page] of pagesWith(pageStartsOf(db, block), wanted)) {
     await nextTurn();
     const row = read.get(block, page);
     const before = count;

@@ -18,15 +18,16 @@ import { openForReading } from '#lib/storage/sqlite/reading.ts';
 import { crc32c } from '../tsdb/crc32c.ts';
 import type { StoredExemplar } from '../tsdb/exemplars.ts';
 import type { SeriesTest } from '../tsdb/matcher.ts';
-import { decodePage } from '../tsdb/page.ts';
+import { openPage } from '../tsdb/page.ts';
+import type { OpenPage } from '../tsdb/page.ts';
 import type { RefSet } from '../tsdb/ref-set.ts';
 import { decodeRefs } from '../tsdb/refs.ts';
-import { seriesInfo } from '../tsdb/series-index.ts';
 import type { SeriesInfo, StoredSeries } from '../tsdb/series-index.ts';
-import { decodeSeries } from '../tsdb/series-list.ts';
 import { heldAtSteps, TIER_WINDOWS_MS } from '../tsdb/thinning.ts';
 import type { Tomb } from '../tsdb/tomb.ts';
+import { prepareEnded } from './ended-series.ts';
 import { isImported } from './imported-block.ts';
+import { createReadCache } from './read-cache.ts';
 import {
   bytesOf,
   LabelsSchema,
@@ -122,6 +123,8 @@ interface Block {
   readonly id: number;
   /** How far its samples are thinned: a place in `TIER_WINDOWS_MS`. */
   readonly tier: number;
+  /** Differs from block to block, and after samples were deleted. */
+  readonly version: string;
 }
 
 const DAY_MS = 86_400_000;
@@ -138,8 +141,6 @@ const bestOf = <T extends { readonly tier: number; readonly day: string }>(block
   return blocks.filter(({ tier, day }) => tier === best.get(day));
 };
 
-const SERIES_BETWEEN_RESTS = 8;
-const LISTS_BETWEEN_RESTS = 10;
 const LOCKED_MS = 5000;
 /** A month of blocks. */
 const KNOWN_BLOCKS = 64;
@@ -148,28 +149,25 @@ const KNOWN_BLOCKS = 64;
  * Adds a page's samples of the requested series.
  * @returns the number of samples read
  */
-function* addPage(
-  page: Parameters<typeof decodePage>[0],
-  found: ReadonlyMap<number, SampleColumns>,
+const addPage = (
+  page: OpenPage,
+  wanted: readonly number[],
+  found: Map<number, SampleColumns>,
   span: SampleSpan,
   tier: number,
-): Generator<null, number> {
-  const windowMs = TIER_WINDOWS_MS[tier] ?? 0;
-  let series = 0;
-  let read = 0;
-  for (const [ref, samples] of decodePage(page)) {
-    if ((series += 1) % SERIES_BETWEEN_RESTS === 0) yield null;
-    const columns = found.get(ref);
-    if (columns === undefined) continue;
-    columns.append(tier === 0 ? samples : heldAtSteps(samples, windowMs, span), span);
+): number => {
+  let [read, index] = [0, 0];
+  for (const ref of wanted) {
+    index = page.refs.indexOf(ref, Math.max(0, index));
+    if (index < 0) continue;
+    const samples = page.read(index);
+    const columns = found.get(ref) ?? new SampleColumns();
+    columns.append(tier === 0 ? samples : heldAtSteps(samples, TIER_WINDOWS_MS[tier] ?? 0, span), span);
+    found.set(ref, columns);
     read += samples.length;
   }
   return read;
-}
-
-const endedLists = (where: string): string =>
-  `SELECT id, last_ms, data FROM ended
-   WHERE ${where} (last_ms, id) > (?, ?) ORDER BY last_ms, id LIMIT ${LISTS_BETWEEN_RESTS}`;
+};
 
 /** Queries read the same blocks again and again, so it remembers where their pages start. */
 const createPageStarts = () => {
@@ -246,20 +244,23 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
       }
     };
     const rows = head
-      .prepare('SELECT id, file, tier, min_ms FROM block WHERE max_ms >= ? AND min_ms <= ? ORDER BY min_ms')
+      .prepare(
+        'SELECT id, file, tier, min_ms, samples FROM block WHERE max_ms >= ? AND min_ms <= ? ORDER BY min_ms',
+      )
       .all(sqlMs(from), sqlMs(to))
       .map((row) => ({
         id: Number(row.id),
         file: String(row.file),
         tier: Number(row.tier),
+        version: `${String(row.file)} ${Number(row.id)} ${Number(row.samples)}`,
         // Imported blocks have other samples than our own of that day.
         day: `${Math.floor(Number(row.min_ms) / DAY_MS)} ${isImported(Number(row.id))}`,
       }));
-    const blocks = bestOf(rows).flatMap(({ id, file, tier }) => {
+    const blocks = bestOf(rows).flatMap(({ id, file, tier, version }) => {
       const known = open.get(file);
       const db = known === undefined ? fileOf(file) : known;
       open.set(file, db);
-      return db === null ? [] : [{ db, file, id, tier }];
+      return db === null ? [] : [{ db, file, id, tier, version }];
     });
     return { blocks, close: () => open.forEach((db) => db?.close()) };
   };
@@ -273,28 +274,12 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
       return null;
     }
   };
-  const endedSince = head.prepare(endedLists(''));
-  const endedWithName = head.prepare(endedLists('first_name <= ? AND last_name >= ? AND'));
+  const ended = prepareEnded(head);
+  const cachedPage = createReadCache<OpenPage>(({ bytes }) => bytes);
   const overlapping = head.prepare('SELECT max(max_ms) AS at FROM block WHERE max_ms >= ? AND min_ms <= ?');
   return {
     recover: () => recover(head),
-    *ended(from, test) {
-      for (let last = { at: sqlMs(from), id: -1 }; ;) {
-        const rows =
-          test.name === null
-            ? endedSince.all(last.at, last.id)
-            : endedWithName.all(test.name, test.name, last.at, last.id);
-        for (const row of rows) {
-          for (const series of decodeSeries(bytesOf(row.data)))
-            if (test.acceptsName(series.labels.__name__ ?? '') && test.acceptsLabels(series.labels))
-              yield seriesInfo(series);
-          yield null;
-        }
-        const end = rows.at(-1);
-        if (end === undefined) return;
-        last = { at: Number(end.last_ms), id: Number(end.id) };
-      }
-    },
+    ended: (from, test) => ended(sqlMs(from), test),
     *samples(refs, span, damaged, most = Number.POSITIVE_INFINITY) {
       const wanted = [...refs].sort((a, b) => a - b);
       const found = new Map(wanted.map((ref) => [ref, new SampleColumns()]));
@@ -308,10 +293,12 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
             pages: pagesWith(startsOf(each), wanted),
             pageData: db.prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?'),
           }));
-          for (const page of block?.pages ?? []) {
+          for (const [page, own] of block?.pages ?? []) {
             try {
-              const row = block?.pageData.get(id, page);
-              read += yield* addPage(pageOfRow(row), found, span, tier);
+              const open = cachedPage(`${each.version} ${page}`, () =>
+                openPage(pageOfRow(block?.pageData.get(id, page))),
+              );
+              read += addPage(open, own, found, span, tier);
             } catch (cause) {
               damaged(`page ${page} of block ${id} is damaged: ${failed(each.file, cause)}`);
             }

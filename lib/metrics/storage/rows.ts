@@ -67,16 +67,17 @@ export const pageStartsOf = (db: DatabaseSync, block: number): PageStarts => {
 };
 
 /**
- * The pages that may contain one of the series. A page ends where the next one starts.
+ * The pages that may contain some of the series, each with those. A page ends where the next one starts.
  * @param wanted series references in ascending order
  */
-export const pagesWith = ({ pages, refs }: PageStarts, wanted: readonly number[]): number[] => {
+export const pagesWith = ({ pages, refs }: PageStarts, wanted: readonly number[]): Map<number, number[]> => {
+  const found = new Map<number, number[]>();
   let next = 0;
-  const found: number[] = [];
-  for (const [i, page] of pages.entries()) {
-    while (next < wanted.length && (wanted[next] ?? 0) < (refs[i] ?? 0)) next += 1;
-    if (next === wanted.length) break;
-    if ((wanted[next] ?? 0) < (refs[i + 1] ?? Number.POSITIVE_INFINITY)) found.push(page);
+  for (let i = 0; i < pages.length && next < wanted.length; i += 1) {
+    while ((wanted[next] ?? Infinity) < (refs[i] ?? 0)) next += 1;
+    const first = next;
+    while ((wanted[next] ?? Infinity) < (refs[i + 1] ?? Infinity)) next += 1;
+    if (next > first) found.set(pages[i] ?? 0, wanted.slice(first, next));
   }
   return found;
 };

@@ -91,6 +91,12 @@ export class Reader {
   get position(): number {
     return this.#at;
   }
+  set position(at: number) {
+    this.#at = at;
+  }
+  skipVarints(count: number): void {
+    for (let left = count; left > 0;) if (this.byte() < 0x80) left -= 1;
+  }
   varint(): number {
     const first = this.byte();
     if (first < 0x80) return first; // most values are this small

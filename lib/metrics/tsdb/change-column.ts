@@ -68,9 +68,11 @@ const readIntegers = ({ forms, planes }: Streams<Reader>, count: number): number
   const integers = [integer];
   if (count === 1) return integers;
   const least = forms.signed();
-  const words = readPlanes(planes, count - 1, forms.byte());
-  for (let i = 0; i < words.length; i += 2) {
-    integer += (words[i] ?? 0) + (words[i + 1] ?? 0) * WORD + least;
+  const bytes = planes.take(forms.byte() * (count - 1));
+  for (let i = 1; i < count; i += 1) {
+    let above = 0;
+    for (let at = bytes.length - count + i; at >= 0; at -= count - 1) above = above * 256 + (bytes[at] ?? 0);
+    integer += above + least;
     integers.push(integer);
   }
   return integers;
@@ -160,4 +162,15 @@ export const readChanges = (from: Streams<Reader>, count: number): number[] => {
     while (values.length < end) values.push(value);
   }
   return values;
+};
+
+/** Moves on as `readChanges` would, without creating anything. */
+export const skipChanges = ({ forms, gaps, planes }: Streams<Reader>, count: number): void => {
+  if (count === 0) return;
+  const form = forms.byte();
+  const changes = form >= ALL_CHANGE ? count : forms.varint();
+  if (changes < count) gaps.skipVarints(changes - 1);
+  if (form % ALL_CHANGE === DOUBLES) return planes.skip(8 * changes);
+  forms.skipVarints(Math.min(2, changes));
+  if (changes > 1) planes.skip(forms.byte() * (changes - 1));
 };

@@ -5,7 +5,7 @@ import { columnsOf, PointColumns, SampleColumns } from '#lib/model/series/points
 import type { Sample } from '#lib/model/series/sample.ts';
 
 import { Reader, Writer } from './byte-stream.ts';
-import { changesIn, readChanges, writeChanges } from './change-column.ts';
+import { changesIn, readChanges, skipChanges, writeChanges } from './change-column.ts';
 import type { ChangedNumbers, Streams } from './change-column.ts';
 import { readHistograms, writeHistograms } from './histogram-column.ts';
 import { decodeRowPage } from './row-page.ts';
@@ -20,7 +20,7 @@ export interface Page {
 }
 
 export const PAGE_SERIES = 128;
-/** A page is read as a whole. This many samples are decoded in a few milliseconds. */
+/** A page is decompressed as a whole. This many samples are decoded in a few milliseconds. */
 export const MAX_PAGE_SAMPLES = 65_536;
 
 /** A number at every scrape of a clock, as changes. */
@@ -103,25 +103,42 @@ const writeOthers = ({ forms, gaps }: Streams<Writer>, samples: SampleColumns): 
 
 const readSamples = (from: Streams<Reader>, instants: readonly number[]): SampleColumns => {
   const { forms, gaps } = from;
-  const others = new Map<number, number>();
-  let at = 0;
-  for (let left = forms.varint(); left > 0; left -= 1) {
-    at += forms.varint();
-    others.set(at, forms.byte());
-  }
-  if (others.size === 0)
+  const count = forms.varint();
+  if (count === 0)
     return new SampleColumns(new PointColumns(instants.slice(), readChanges(from, instants.length)));
-  const histograms = readHistograms(gaps, [...others.values()].filter((kind) => kind === HISTOGRAM).length);
-  const numbers = readChanges(from, instants.length - others.size);
-  const samples = new SampleColumns();
-  let [nextNumber, nextHistogram] = [0, 0];
-  for (const [i, instant] of instants.entries()) {
-    const kind = others.get(i);
-    if (kind === undefined) samples.push(instant, numbers[nextNumber++] ?? 0, false);
-    else if (kind === STALE) samples.push(instant, Number.NaN, true);
-    else samples.push(instant, histograms[nextHistogram++] ?? Number.NaN, false);
+  const others: number[] = [];
+  const stale = new Set<number>();
+  while (others.length < count) {
+    const at = (others.at(-1) ?? 0) + forms.varint();
+    others.push(at);
+    if (forms.byte() === STALE) stale.add(at);
   }
-  return samples;
+  const places = others.filter((at) => !stale.has(at));
+  const histograms = readHistograms(gaps, places.length).map(
+    (histogram, i) => [places[i] ?? 0, histogram] as const,
+  );
+  const numbers = readChanges(from, instants.length - count);
+  const values: number[] = [];
+  for (let i = 0, passed = 0; i < instants.length; i += 1) {
+    const isOther = passed < count && others[passed] === i;
+    values.push(isOther ? Number.NaN : (numbers[i - passed] ?? 0));
+    if (isOther) passed += 1;
+  }
+  return new SampleColumns(
+    new PointColumns(instants.slice(), values, places.length === 0 ? null : new Map(histograms)),
+    stale,
+  );
+};
+
+const skipSamples = (from: Streams<Reader>, length: number): void => {
+  const others = from.forms.varint();
+  let histograms = 0;
+  for (let left = others; left > 0; left -= 1) {
+    from.forms.skipVarints(1);
+    if (from.forms.byte() === HISTOGRAM) histograms += 1;
+  }
+  if (histograms > 0) readHistograms(from.gaps, histograms);
+  skipChanges(from, length - others);
 };
 
 /**
@@ -162,30 +179,69 @@ export const encodePage = (
   return { firstRef: series[0]?.ref ?? 0, count: series.length, crc: null, data };
 };
 
+/** A decompressed page. It has most series of a target, and a query usually needs one of them. */
+export interface OpenPage {
+  /** In ascending order. */
+  readonly refs: readonly number[];
+  /** About how much memory it holds. */
+  readonly bytes: number;
+  /** Decodes the series at an index of `refs`. The caller may change the result. */
+  read(index: number): SampleColumns;
+}
+
+const openRowPage = (data: Uint8Array, crc: number): OpenPage => {
+  const series = [...decodeRowPage(data, crc)];
+  return {
+    refs: series.map(([ref]) => ref),
+    bytes: series.reduce((sum, [, samples]) => sum + 16 * samples.length, data.length),
+    read: (index) => columnsOf(series[index]?.[1] ?? []),
+  };
+};
+
+/** Finds where each series of a page starts. @throws Error if the checksum doesn't match */
+export const openPage = (page: Pick<Page, 'crc' | 'data'>): OpenPage => {
+  if (page.crc !== null) return openRowPage(page.data, page.crc);
+  const bytes = new Uint8Array(zstdDecompressSync(page.data)); // copied out of its chunk
+  const all = new Reader(bytes);
+  const sizes = [all.varint(), all.varint(), all.varint()] as const;
+  const from = {
+    forms: new Reader(all.take(sizes[0])),
+    gaps: new Reader(all.take(sizes[1])),
+    planes: new Reader(all.take(sizes[2])),
+  };
+  const { forms, gaps, planes } = from;
+  const clocks: (readonly number[])[] = [];
+  const refs: number[] = [];
+  /** For each series: its clock, and its positions in the three streams. */
+  const starts = new Uint32Array(4 * forms.varint());
+  for (let at = 0, ref = 0; at < starts.length; at += 4) {
+    refs.push((ref += forms.varint()));
+    const clock = (forms.varint() || clocks.push(readInstants(from))) - 1;
+    const instants = clocks[clock];
+    if (instants === undefined) throw new RangeError('a series of a page has no timestamps');
+    starts[at] = clock;
+    starts[at + 1] = forms.position;
+    starts[at + 2] = gaps.position;
+    starts[at + 3] = planes.position;
+    skipSamples(from, instants.length);
+  }
+  return {
+    refs,
+    bytes: clocks.reduce((sum, { length }) => sum + 8 * length, bytes.length + 2 * starts.byteLength),
+    read: (index) => {
+      forms.position = starts[4 * index + 1] ?? 0;
+      gaps.position = starts[4 * index + 2] ?? 0;
+      planes.position = starts[4 * index + 3] ?? 0;
+      return readSamples(from, clocks[starts[4 * index] ?? 0] ?? []);
+    },
+  };
+};
+
 /**
- * Decodes the series of a page by reference, one at a time.
+ * Decodes all series of a page by reference, one at a time.
  * @throws Error if the checksum doesn't match
  */
 export function* decodePage(page: Pick<Page, 'crc' | 'data'>): Generator<readonly [number, SampleColumns]> {
-  if (page.crc !== null) {
-    yield* decodeRowPage(page.data, page.crc);
-    return;
-  }
-  const all = new Reader(zstdDecompressSync(page.data));
-  const [forms, gaps, planes] = [all.varint(), all.varint(), all.varint()];
-  const from = {
-    forms: new Reader(all.take(forms)),
-    gaps: new Reader(all.take(gaps)),
-    planes: new Reader(all.take(planes)),
-  };
-  const clocks: (readonly number[])[] = [];
-  let ref = 0;
-  for (let left = from.forms.varint(); left > 0; left -= 1) {
-    ref += from.forms.varint();
-    const known = from.forms.varint();
-    if (known === 0) clocks.push(readInstants(from));
-    const instants = known === 0 ? clocks.at(-1) : clocks[known - 1];
-    if (instants === undefined) throw new RangeError('a series of a page has no timestamps');
-    yield [ref, readSamples(from, instants)];
-  }
+  const { refs, read } = openPage(page);
+  for (const [index, ref] of refs.entries()) yield [ref, read(index)];
 }

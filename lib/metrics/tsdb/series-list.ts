@@ -46,10 +46,7 @@ const textsOf = (bytes: Uint8Array): readonly string[] => {
   return texts;
 };
 
-/** @throws Error if the data is damaged */
-export const decodeSeries = (data: Uint8Array): StoredSeries[] => {
-  const reader = new Reader(zstdDecompressSync(data));
-  const texts = textsOf(reader.take(reader.varint()));
+const readSeries = (reader: Reader, texts: readonly string[]): StoredSeries[] => {
   const text = (): string => texts[reader.varint()] ?? '';
   const labels = (): Labels => {
     const found: Record<string, string> = {};
@@ -68,3 +65,19 @@ export const decodeSeries = (data: Uint8Array): StoredSeries[] => {
     return { ref, clock: kind === 0 ? null : lastClock, report: kind === 2, labels: labels() };
   });
 };
+
+/**
+ * Reads the names and values of all labels in a list, which often show that it has no series of a query.
+ * @throws Error if the data is damaged
+ */
+export const openSeries = (
+  data: Uint8Array,
+): { readonly texts: readonly string[]; read(): StoredSeries[] } => {
+  const bytes = zstdDecompressSync(data);
+  const reader = new Reader(bytes);
+  const texts = textsOf(reader.take(reader.varint()));
+  return { texts, read: () => readSeries(new Reader(bytes, reader.position), texts) };
+};
+
+/** @throws Error if the data is damaged */
+export const decodeSeries = (data: Uint8Array): StoredSeries[] => openSeries(data).read();

@@ -6,14 +6,14 @@ services:
     hostname: quorate-a
     environment: { QUORATE_REPLICA_URL: 'http://a:9320' }
     ports: !override ['127.0.0.1:9320:9320']
-    volumes: ['a:/var/lib/quorate']
+    volumes: ['data-a:/var/lib/quorate']
   b:
     extends: { file: compose.yml, service: quorate }
     hostname: quorate-b
     environment: { QUORATE_REPLICA_URL: 'http://b:9320' }
     ports: !override ['127.0.0.1:9321:9320']
-    volumes: ['b:/var/lib/quorate']
+    volumes: ['data-b:/var/lib/quorate']
 
 volumes:
-  a:
-  b:
+  data-a:
+  data-b:

@@ -107,8 +107,9 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
     /**
      * Reports what is wrong with them, since a standby has no alerts of its own.
      * @param hasDatabase whether this replica has it; if not, that has its own alert
+     * @param isActing if not, it only notes who is well, so that the time counts from there after a takeover
      */
-    report: (hasDatabase: boolean): void => {
+    review: (hasDatabase: boolean, isActing: boolean): void => {
       for (const peer of peers) {
         const [state, { name, url }] = [stateOf(peer), peer.member];
         const reason = {
@@ -118,7 +119,8 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
           'same-name': `The one at ${url} has the name of another; give each its own self.name.`,
         }[state];
         if (reason === null) peer.wellAt = processMs();
-        else if (state === 'same-name' || processMs() - peer.wellAt >= MISSING_MS)
+        if (!isActing) continue;
+        if (reason !== null && (state === 'same-name' || processMs() - peer.wellAt >= MISSING_MS))
           reportTrouble({ kind: 'replica', subject: name, reason, lastsMs: TROUBLE_MS });
         for (const trouble of state === 'silent' ? [] : (peer.status?.troubles ?? []))
           reportTrouble({ ...trouble, subject: `${trouble.subject} (${name})`, lastsMs: TROUBLE_MS });

@@ -166,8 +166,8 @@ export class Replica {
       const askedAt = processMs();
       const peers = await this.#peers.ask(this.#lastRead.members.get());
       this.#election.step({ kind: 'peers', askedAt, peers });
-      if (this.isActing()) this.#peers.report(this.#election.state().hasDatabase);
-      else if (peers.every(({ isSole }) => !isSole)) threads.prepare();
+      this.#peers.review(this.#election.state().hasDatabase, this.isActing());
+      if (!this.isActing() && peers.every(({ isSole }) => !isSole)) threads.prepare();
     });
     loop(TERM_MS, async () => {
       if (this.#terms.has(this.#election.office())) return;

@@ -4,7 +4,7 @@ import type { Reading } from '#lib/config/reading.ts';
 import { remoteKeys, serverOf } from '#lib/config/remote-keys.ts';
 import type { RemoteServer } from '#lib/config/remote-keys.ts';
 import { hashParts } from '#lib/model/alerts/fingerprint.ts';
-import { maskUrl } from '#lib/model/rights/secret.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
@@ -48,16 +48,18 @@ const MIN_DELAY_MS: Ms = 30_000;
 /** For a batch to be sent and become searchable. */
 const INGEST_MS: Ms = 15_000;
 
-const replicatedKeys = z.object({
-  storage: z.object({ postgres: z.object({ url: z.string().default('') }) }),
-  global: z.object({ external_labels: z.unknown().optional() }).nullish(),
-});
-
-/** Monitors with the same database are replicas. External labels tell sites apart whose databases have equal URLs. */
-export const defaultReplicaGroup = (written: unknown): string | null => {
-  const { data } = replicatedKeys.safeParse(written);
-  if (data === undefined) return null;
-  return hashParts([maskUrl(data.storage.postgres.url), JSON.stringify(data.global?.external_labels ?? {})]);
+/**
+ * Makes the monitors of one database a replica group, unless the file names one. External labels tell sites apart that
+ * were set up from one backup.
+ * @param databaseId is stored in the database, since its URL may differ between replicas; undefined: there is none
+ */
+export const withReplicaGroup = <T extends { metricStore: MetricStore | null; externalLabels: Labels }>(
+  config: T,
+  databaseId: string | undefined,
+): T => {
+  if (databaseId === undefined || config.metricStore?.replicaGroup !== null) return config;
+  const replicaGroup = hashParts([databaseId, labelsKey(config.externalLabels)]);
+  return { ...config, metricStore: { ...config.metricStore, replicaGroup } };
 };
 
 export const metricStore = (
@@ -71,7 +73,8 @@ export const metricStore = (
   const at = ['read_from', 'metrics', 0];
   const names = writes.map(({ name }) => name);
   const writtenBy = entry.written_by ?? names;
-  const replicaGroup = entry.replica_group ?? defaultReplicaGroup(reading.writtenAt([]));
+  const replicaGroup = entry.replica_group ?? null;
+  const isReplica = replicaGroup !== null || reading.writtenAt(['storage', 'postgres']) != null;
   for (const [i, name] of writtenBy.entries())
     if (!names.includes(name))
       problems.push(places([...at, 'written_by', i], `no entry of remote_write has the name ${name}`));
@@ -81,7 +84,7 @@ export const metricStore = (
     warnings.push(
       places(at, 'queries won’t find this monitor’s samples there; add remote_write, or set written_by: []'),
     );
-  if (entry.replica_label !== undefined && (replicaGroup === null || entry.type === 'victoriametrics'))
+  if (entry.replica_label !== undefined && (!isReplica || entry.type === 'victoriametrics'))
     warnings.push(
       places(
         [...at, 'replica_label'],

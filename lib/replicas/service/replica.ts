@@ -128,6 +128,11 @@ export class Replica {
     return this.#terms.current;
   }
 
+  /** The same on all replicas that have read the database. It is no secret. */
+  databaseId(): string {
+    return createHmac('sha256', this.#key()).update('database').digest('hex');
+  }
+
   /** Whether it has the leader's part, with or without the database. */
   isLeading(): boolean {
     return this.term.role !== 'standby' && this.#election.state().role !== 'standby';

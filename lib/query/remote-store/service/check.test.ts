@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { defaultReplicaGroup, replicaLabels } from '#lib/metrics/config/metric-store.ts';
+import { replicaLabels, withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
@@ -61,13 +61,20 @@ test('a warning of Thanos means a partial response, unless it is about the expre
 });
 
 test('monitors are replicas if database and external labels are the same', () => {
-  const groupOf = (url: string, site: string) =>
-    defaultReplicaGroup({ storage: { postgres: { url } }, global: { external_labels: { site } } });
-  const group = groupOf('postgres://q:old@db/q', 'a');
-  assert.equal(groupOf('postgres://q:new@db/q', 'a'), group);
-  assert.notEqual(groupOf('postgres://q:old@db/q', 'b'), group);
-  assert.notEqual(groupOf('postgres://q:old@db/other', 'a'), group);
-  assert.equal(defaultReplicaGroup({ storage: {} }), null);
+  const groupOf = (database: string | undefined, labels: string, more = '') => {
+    const loaded = loadConfig(
+      `global: { external_labels: { ${labels} } }\nread_from: { metrics: [{ type: mimir, url: 'http://m', ${more} }] }`,
+      'q.yml',
+    );
+    assert.ok(loaded.ok);
+    return withReplicaGroup(loaded.config, database).metricStore?.replicaGroup;
+  };
+  const group = groupOf('one', 'site: a, tier: b');
+  assert.equal(groupOf('one', 'tier: b, site: a'), group);
+  assert.notEqual(groupOf('one', 'site: c, tier: b'), group);
+  assert.notEqual(groupOf('other', 'site: a, tier: b'), group);
+  assert.equal(groupOf('one', '', 'replica_group: named'), 'named');
+  assert.equal(groupOf(undefined, ''), null);
 });
 
 test('wrong entries of read_from.metrics say what to change', () => {

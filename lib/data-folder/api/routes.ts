@@ -57,6 +57,7 @@ export const backupRoutes = [
     summary:
       'Checks the uploaded backup, and restarts with its data. The replaced data stays in the data folder',
     access: 'administer',
+    isSelfAudited: true, // in the restored log
     body: z.strictObject({ bytes: z.int().min(1).describe('the size of the backup') }),
     handle: async ({ request, body }) => {
       requireTrusted(request);

@@ -158,5 +158,14 @@ test(
         const found = discoveries.groupsOf(entryOf(role)).flatMap(({ targets }) => targets);
         return found.find((target) => target.startsWith(TARGETS[role])) ?? null;
       });
+
+    const pair = '--set=replicas=2,config.storage.postgres.url=postgres://quorate@db/quorate';
+    helm('upgrade', 'quorate', '--namespace', namespace, '--kubeconfig', admin, pair);
+    const grown = (await apps.readNamespacedStatefulSet(ours)).spec;
+    assert.equal(grown?.replicas, 2);
+    assert.deepEqual(
+      grown.template.spec?.containers[0]?.env?.map(({ name, value }) => value ?? name),
+      ['POD_IP', 'http://$(POD_IP):9320'],
+    );
   },
 );

@@ -130,6 +130,8 @@ export interface MonitorOptions {
   readonly name: string;
   /** Unique per start; event keys start with it. */
   readonly boot: string;
+  /** Nodes may push to a leader that this replica doesn't reach. Absent: false. */
+  readonly isInterim?: boolean;
 }
 
 export interface Monitor {

@@ -33,11 +33,16 @@ type Said = 'ok' | 'refused' | 'nothing';
 /** A monitor with scripted probe results. It has no clock except the times of its inputs. */
 const begin = (
   probeResults: (node: string, at: Ms) => Said,
-  { past = null, from = 0, config = CONFIG }: { past?: Past | null; from?: Ms; config?: string } = {},
+  {
+    past = null,
+    from = 0,
+    config = CONFIG,
+    isInterim = false,
+  }: { past?: Past | null; from?: Ms; config?: string; isInterim?: boolean } = {},
 ) => {
   const loaded = loadConfig(config, 'q.yml');
   assert.ok(loaded.ok);
-  const monitor = createMonitor({ name: 'm', boot: `b${from}` });
+  const monitor = createMonitor({ name: 'm', boot: `b${from}`, isInterim });
   const lines: string[] = [];
   /** How often each metric was written. */
   const written = new Map<string | undefined, number>();
@@ -145,6 +150,26 @@ const from =
   (start: Ms, end = Infinity) =>
   (node: string, at: Ms): boolean =>
     node === 'n3' && at >= start && at < end;
+
+test('an interim replica judges only the nodes that have pushed to it', () => {
+  const config = 'heartbeats: [{ name: edge, push: { interval: 1s } }]';
+  const pushFor = (monitor: ReturnType<typeof begin>, seconds: number, ...nodes: string[]): string[] =>
+    Array.from({ length: seconds }).flatMap(() => {
+      for (const node of nodes) monitor.push(node, {});
+      return monitor.run(1000);
+    });
+  const leader = begin(() => 'ok', { config });
+  pushFor(leader, 5, 'dead', 'dying', 'elsewhere', 'here');
+  pushFor(leader, 60, 'dying', 'elsewhere', 'here');
+  const interim = begin(() => 'ok', { config, past: leader.past(), from: 70_000, isInterim: true });
+  const states = () =>
+    Object.fromEntries(interim.snapshot().nodes.map(({ status }) => [status.id, status.state]));
+  const events = [...pushFor(interim, 5, 'dying', 'here'), ...pushFor(interim, 60, 'here')];
+  assert.deepEqual(states(), { dead: 'down', dying: 'down', elsewhere: 'unknown', here: 'up' });
+  assert.equal(events.filter((line) => line.includes('elsewhere')).length, 1, 'it was never suspect');
+  pushFor(interim, 1, 'elsewhere');
+  assert.equal(states().elsewhere, 'up');
+});
 
 test('a killed member is certainly down as soon as it refuses connections', () => {
   const isGone = from(20_000);

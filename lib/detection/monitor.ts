@@ -47,7 +47,7 @@ const pushJobsOf = (config: MonitorConfig | null, names: readonly string[]) =>
  * and groups to events and series. A part that needs something from an earlier one requests a probe, or marks the
  * plan as stale for the next tick.
  */
-export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
+export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions): Monitor => {
   const output = createOutput(name, boot);
   const versions = createVersions();
   const pools = createPools();
@@ -61,7 +61,7 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const isolation = createIsolation(output, health, nodes);
   const witnesses = createWitnesses();
   const parts = { witnesses, output, failures, registry, health, isolation, derivedMetrics, versions };
-  const nodeEvaluator = createNodeEvaluator(parts);
+  const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const clusterEvaluator = createClusterEvaluator(parts);
   const memberReports = createMemberReports(output, registry);
   const periodicSeries = createPeriodicSeries(parts);

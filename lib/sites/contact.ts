@@ -75,6 +75,10 @@ export class Contact {
     return false;
   }
 
+  isHeard(): boolean {
+    return this.#heard !== null;
+  }
+
   /** @param before null: the site had never reported */
   standing(before: Remembered | null, now: Moment): Standing {
     const isOverdue = this.#isOverdue(before, now);

@@ -11,6 +11,13 @@ export const isUnprovenSeed = ({ groups }: MonitoredNode, nodes: NodeRegistry['n
       plan.members.every(({ node }) => nodes.get(node)?.runtime.lastHeard() === null),
   );
 
+/** Whether a node pushes, but hasn't done so here since the start. One that was down before stays down. */
+export const mayPushElsewhere = ({ runtime, decision, groups }: MonitoredNode): boolean =>
+  runtime.plan.liveness === null &&
+  runtime.last() === null &&
+  decision.state !== 'down' &&
+  groups.every(({ plan }) => plan.system === 'heartbeats');
+
 const isMissedByPeers = ({ groups, runtime }: MonitoredNode): boolean =>
   groups.some((group) =>
     group.numbers().peers.some(({ to, up, by }) => to === runtime.plan.id && by === 'member' && up === false),

@@ -18,7 +18,7 @@ import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import { probeKey, provesHostOf } from '../plan.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
-import { isUnprovenSeed, isUnreadable } from '../clusters/unreadable.ts';
+import { isUnprovenSeed, isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import type { Decision } from './verdict.ts';
@@ -43,6 +43,8 @@ export interface NodeEvaluator {
 
 /** The other parts of the monitor that evaluations use. */
 export interface EvaluatorOptions {
+  /** See `MonitorOptions`. */
+  readonly isInterim?: boolean;
   readonly output: Output;
   readonly failures: Failures;
   readonly registry: NodeRegistry;
@@ -59,6 +61,13 @@ const CONFIRM_MS = 250;
 /** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
 const CONFIRM_RESETS = 10;
 const HOST_ANSWERS_MS = 3000;
+
+const PUSHES_ELSEWHERE: Decision = {
+  state: 'unknown',
+  flags: [],
+  certainty: { kind: 'certain', confidence: 1 },
+  failure: { kind: 'unreached', error: 'its heartbeats may go to another replica' },
+};
 
 const utf8 = new TextDecoder();
 
@@ -152,6 +161,7 @@ const adopt = (
 const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decision => {
   const { registry, health, isolation, witnesses } = options;
   const { runtime } = entry;
+  if (options.isInterim === true && mayPushElsewhere(entry) && runtime.isSilent(at)) return PUSHES_ELSEWHERE;
   const isSilent = runtime.isSilent(at);
   const witnessed = isSilent ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
   // While no node is heard, keep the last reports of the peers.

@@ -16,12 +16,22 @@ import { openHub } from './hub.ts';
 /** A hub with the site `edge`, in virtual time. */
 const setUp = async (t: TestContext) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-hub-'));
-  const world = { ms: 0, isActive: true };
+  const world = { ms: 0, isActive: true, isInterim: false };
   const clock = { wall: () => 1e12 + world.ms, mono: () => world.ms };
   const open = async () => {
     const objects = await openObjects(folder);
     const tokens = openReporterTokens(objects, clock.wall);
-    return { objects, tokens, hub: openHub({ objects, tokens, clock, isActive: () => world.isActive }) };
+    return {
+      objects,
+      tokens,
+      hub: openHub({
+        objects,
+        tokens,
+        clock,
+        isActive: () => world.isActive,
+        isInterim: () => world.isInterim,
+      }),
+    };
   };
   let running = await open();
   t.after(() => running.objects.flush().then(() => rmSync(folder, { recursive: true })));
@@ -89,6 +99,17 @@ test('the time in which the hub was stopped, a standby or frozen makes a site un
   report();
   world.ms += 600_000;
   assert.deepEqual([after(20), after(10)], ['silent unknown', 'silent unknown alerts']);
+});
+
+test('an interim replica alerts only about the sites that have reported to it', async (t) => {
+  const { report, after, restart, world } = await setUp(t);
+  report();
+  after(1);
+  await restart();
+  world.isInterim = true;
+  assert.equal(after(100), 'awaited unknown');
+  report();
+  assert.equal(after(45), 'silent unknown alerts');
 });
 
 test('a hub that is still taking its sites back after a start doesn’t alert about the rest', async (t) => {

@@ -38,10 +38,12 @@ export interface HubOptions {
   readonly clock: Clock;
   /** False on a standby, which neither gets nor sends reports. */
   readonly isActive: () => boolean;
+  /** Whether sites may report to a leader that this replica doesn't reach. Those that it hasn't heard stay awaited. */
+  readonly isInterim: () => boolean;
 }
 
 /** The sites that report to this instance. Their summaries are only in memory: sites repeat them on request. */
-export const openHub = ({ objects, tokens, clock, isActive }: HubOptions) => {
+export const openHub = ({ objects, tokens, clock, isActive, isInterim }: HubOptions) => {
   const records = objects.collection({ name: 'site_contact', schema: contactRecord, idOf: ({ id }) => id });
   const contacts = new Map<string, Contact>();
   let last: Moment = { wall: clock.wall(), mono: clock.mono(), listened: 0 };
@@ -111,6 +113,7 @@ export const openHub = ({ objects, tokens, clock, isActive }: HubOptions) => {
         contacts.clear();
         return [];
       }
+      if (isInterim()) for (const [id, contact] of contacts) if (!contact.isHeard()) contacts.delete(id);
       remember();
       return list().map(({ name, state, isOverdue, isDuplicated }) => ({
         name,

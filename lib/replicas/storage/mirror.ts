@@ -23,6 +23,10 @@ type Tables = readonly (readonly [table: keyof Schema, rows: readonly object[]])
 const markOf = async (db: Kysely<Schema>): Promise<string> =>
   JSON.stringify([
     await db.selectFrom('event').select('key').orderBy('id', 'desc').limit(1).execute(),
+    await db
+      .selectFrom('pool')
+      .select(sql`sum(octet_length(state))`.as('bytes'))
+      .execute(),
     await db.selectFrom('ping').select('record').orderBy('id').execute(),
     await db
       .selectFrom('outbox')

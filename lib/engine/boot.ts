@@ -16,6 +16,7 @@ import { openMainStores } from '#lib/data-folder/main-stores.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
+import { withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownReplicaUrl } from '#lib/replicas/config/replica-url.ts';
@@ -222,6 +223,7 @@ export const startEngine = async (
     connector,
     clock: systemClock,
     isActive: () => replica?.isLeading() ?? true,
+    isInterim: () => replica?.term.role === 'interim',
   });
   const logLink = createAnnouncement(accounts, LISTEN);
   const announce = (externalUrl: string | null): void => {
@@ -244,7 +246,7 @@ export const startEngine = async (
     const config = sample.config();
     return config === null ? configManager.current() : withSample(configManager.current(), config);
   };
-  const current = (): Config => added.beside(given());
+  const current = (): Config => withReplicaGroup(added.beside(given()), replica?.databaseId());
   const targets = createTargetCommands({
     added,
     connector,

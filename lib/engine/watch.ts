@@ -34,6 +34,8 @@ export interface WatchOptions {
   readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
   readonly loopCounters: SharedArrayBuffer;
+  /** See `MonitorOptions`. */
+  readonly isInterim?: boolean;
   /** It runs without the other threads, and keeps nothing. Absent: false. */
   readonly isObserver?: boolean;
   /** Observers report to another replica. Absent: false. */
@@ -92,12 +94,12 @@ export const createWatch = (
   proberOf: typeof createProber = createProber,
   outbox = createOutbox(options.boot),
 ) => {
-  const { isObserver = false } = options;
+  const { isObserver = false, isInterim = false } = options;
   let config = options.config;
   let discovered = new Map(options.found);
   let keptAt = clock.mono();
 
-  const monitor = createMonitor({ name: options.monitor, boot: options.boot });
+  const monitor = createMonitor({ name: options.monitor, boot: options.boot, isInterim });
   const diagnoser = createDiagnoser(monitor.state);
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();

@@ -46,6 +46,8 @@ export interface WatchOptions {
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const RESTORE_WAIT_MS = 5000;
 const KEEP_MS = 3_600_000;
+/** Nodes that add themselves by pushing must outlast a crash, but thousands may come one by one. */
+const KEEP_PUSHED_MS = 3000;
 const STOP_MS = 1000;
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
@@ -97,7 +99,7 @@ export const createWatch = (
   const { isObserver = false, isInterim = false } = options;
   let config = options.config;
   let discovered = new Map(options.found);
-  let keptAt = clock.mono();
+  let keepAt = clock.mono() + KEEP_MS;
 
   const monitor = createMonitor({ name: options.monitor, boot: options.boot, isInterim });
   const diagnoser = createDiagnoser(monitor.state);
@@ -157,7 +159,7 @@ export const createWatch = (
   });
 
   const keepLearned = (): Promise<void> => {
-    keptAt = clock.mono();
+    keepAt = clock.mono() + KEEP_MS;
     return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
   const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
@@ -187,12 +189,14 @@ export const createWatch = (
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
     const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
-    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
+    const effects = step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
+    if (effects.probes !== null && startup.hasPast() && config.heartbeats.some(({ push }) => push !== null))
+      keepAt = Math.min(keepAt, began.mono + KEEP_PUSHED_MS);
     startup.planWhenReady();
     observers.review(began.mono);
     if (!isObserver)
       for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
-    if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
+    if (clock.mono() >= keepAt) void keepLearned();
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };

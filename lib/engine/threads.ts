@@ -145,6 +145,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     config: watched(),
     isStandby: options.term()?.role === 'standby',
     found: discovered().heartbeats,
+    isReplica: options.postgres !== null,
     isInterim: options.term()?.role === 'interim',
     loopCounters,
   });

@@ -34,6 +34,8 @@ export interface WatchOptions {
   readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
   readonly loopCounters: SharedArrayBuffer;
+  /** Absent: false. */
+  readonly isReplica?: boolean;
   /** See `MonitorOptions`. */
   readonly isInterim?: boolean;
   /** It runs without the other threads, and keeps nothing. Absent: false. */
@@ -45,10 +47,17 @@ export interface WatchOptions {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const RESTORE_WAIT_MS = 5000;
+/** A takeover without the stored state would forget which nodes are down. */
+const REPLICA_RESTORE_WAIT_MS = 60_000;
 const KEEP_MS = 3_600_000;
 /** Nodes that add themselves by pushing must outlast a crash, but thousands may come one by one. */
 const KEEP_PUSHED_MS = 3000;
 const STOP_MS = 1000;
+
+const restoreWaitMs = ({ isObserver = false, isReplica = false }: WatchOptions): number => {
+  if (isObserver) return 0;
+  return isReplica ? REPLICA_RESTORE_WAIT_MS : RESTORE_WAIT_MS;
+};
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
@@ -247,7 +256,7 @@ export const createWatch = (
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
         seeds.sync(config);
-        const wait = setTimeout(() => startup.begin(null), isObserver ? 0 : RESTORE_WAIT_MS);
+        const wait = setTimeout(() => startup.begin(null), restoreWaitMs(options));
         ticks.start();
         const end = (): void => {
           clearTimeout(wait);

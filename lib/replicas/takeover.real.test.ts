@@ -14,12 +14,15 @@ import { eventually, freePort, startProduct } from '../../e2e/product.ts';
 import type { Product } from '../../e2e/product.ts';
 import type { ReplicaDto } from './api/schema.ts';
 
+const PUSH_TOKEN = 'a-long-token-for-pushes';
+
 const configOf = (name: string, database: string, port: number): string => `
 self: { name: ${name} }
 auth: { accounts: true }
 storage: { postgres: { url: '${database}' } }
 global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
 scrape_configs: [{ job_name: app, static_configs: [{ targets: ['127.0.0.1:${port}'] }] }]
+heartbeats: [{ name: batch, push: { interval: 1h, token: ${PUSH_TOKEN} } }]
 notify:
   route: { receiver: hook, group_by: ['...'], group_wait: 0s, group_interval: 1s }
   receivers: [{ name: hook, webhook_configs: [{ url: 'http://127.0.0.1:${port}/hook' }] }]
@@ -100,6 +103,13 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
       await ask(b, '/api/rules', { group: 'app', name: 'Broken', expr: 'broken == 1' });
       await ask(b, '/api/silences', silence);
       embed = JSON.parse(await ask(b, '/api/embeds', { panel: 'overview' })).path.replace('?', '/data?');
+      const { pingUrl } = JSON.parse(await ask(b, '/api/watchdogs', { name: 'job', periodMs: 3_600_000 }));
+      await ask(b, `${new URL(pingUrl).pathname}/fail`);
+      await fetch(`${b.url}/api/heartbeats/worker`, {
+        method: 'POST',
+        headers: { authorization: `Bearer ${PUSH_TOKEN}`, 'content-type': 'application/json' },
+        body: '{}',
+      });
       await app.set('one', 'firing');
       const { alerts }: { alerts: { id: string }[] } = JSON.parse(await ask(b, '/api/alerts?state=firing'));
       await ask(b, '/api/alerts/acknowledge', { alerts: alerts.map(({ id }) => id), by: 'admin' });
@@ -118,13 +128,20 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
   );
 
   await t.test(
-    'after a kill, the standby has the login, the silence, the acknowledgement and the embed',
+    'after a kill, the standby has the login, silence, acknowledgement, embed, ping and pushing node',
     async () => {
+      const stored = `select from quorate.pool where state like '%worker%'`;
+      await eventually(
+        'the node is stored',
+        async () => (await postgres.query(stored, database.settings.database)).length > 0,
+      );
       await a.stop('SIGKILL');
       await app.set('two', 'firing');
       await lists(b, 'b leader ok, a standby silent');
       assert.match(await ask(b, '/api/silences'), /Planned/);
       assert.match(await ask(b, '/api/alerts'), /"acknowledgement":\{"by":"admin"/);
+      assert.match(await ask(b, '/api/watchdogs'), /"state":"failed"/);
+      await eventually('the node', async () => (await ask(b, '/api/nodes')).includes('"worker"'));
       assert.equal((await fetch(b.url + embed)).status, 200);
       assert.deepEqual(app.about('one'), ['one firing']);
     },

@@ -64,6 +64,9 @@ const TERM_MS: Ms = 100;
 const FOLLOW_MS: Ms = 2000;
 const CALL_MS: Ms = 5000;
 
+/** Troubles that a standby doesn't pass on, since the leader finds them itself. */
+const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set(['database', 'replica', 'metrics-copies']);
+
 const ROLE_TEXTS = {
   leader: 'this replica is the leader',
   interim: 'this replica reaches neither the database nor a leader, and notifies from what it last read',
@@ -119,7 +122,7 @@ export class Replica {
       reach: this.#reach,
       troubles:
         this.term.role === 'standby'
-          ? options.troubles().filter(({ kind }) => kind !== 'database' && kind !== 'replica')
+          ? options.troubles().filter(({ kind }) => !SEEN_BY_LEADER.has(kind))
           : [],
     }));
   }

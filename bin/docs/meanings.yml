@@ -215,6 +215,7 @@ series:
   quorate_node_silent_seconds: How long it has been silent, by `monitor`.
   quorate_node_time_to_down_seconds: The time until silence makes it down.
   quorate_node_withheld: 1 while it is on hold.
+  quorate_node_unobserved: Only with `via`. 1 while its [alerts wait for the observer](../observers.md#alerts-without-an-observer). `cluster` is its cluster or job.
   quorate_probe_success: 1 if the last probe succeeded, by `monitor`.
   quorate_probe_duration_seconds: The round trip of the last probe, by `monitor`.
   quorate_certificate_expiry_timestamp_seconds: When the `certificate` (`server` or `client`) expires.
@@ -224,6 +225,7 @@ series:
   quorate_cluster_missing_members: Members that are [missing](../membership.md#missing-members) from its expected size.
   quorate_cluster_unreadable_members: Members that Quorate can’t read.
   quorate_cluster_unknown: 1 if Quorate can’t tell whether it works.
+  quorate_cluster_unobserved: Only with `via`. 1 while its [alerts wait for the observer](../observers.md#alerts-without-an-observer).
   quorate_cluster_writes_refused: 1 while its `system` refuses all or some writes. The other labels say why.
   quorate_cluster_has_leader: 1 if it has one leader. Absent while that is unknown.
   quorate_cluster_leader_info: Always 1, with the leader as `node`.

@@ -16,6 +16,7 @@ import { createNodeEvaluator } from './nodes/node-evaluator.ts';
 import { createOutput } from './output.ts';
 import type { Output } from './output.ts';
 import { createPeriodicSeries } from './series/periodic-series.ts';
+import { isGroupUnobserved, isNodeUnobserved } from './series/unobserved.ts';
 import { createSelfMonitoring } from './self/self-monitoring.ts';
 import { createPlanning } from './planning.ts';
 import { createPools } from './suspicion/pools.ts';
@@ -52,14 +53,17 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
   const versions = createVersions();
   const pools = createPools();
   const health = createSelfMonitoring(output);
-  const derivedMetrics = createDerivedMetrics(name, output);
+  const witnesses = createWitnesses();
+  const derivedMetrics = createDerivedMetrics(name, output, {
+    node: (entry, at) => isNodeUnobserved(entry, witnesses, at),
+    group: (group): boolean | null => isGroupUnobserved(group, nodes, witnesses, evaluatedAt),
+  });
   const pushes = createPushes();
   const planning = createPlanning(pushes);
   const registry = createNodeRegistry({ output, versions, pools, derivedMetrics, health });
   const { nodes, groups } = registry;
   const failures = createFailures(name, output, nodes);
   const isolation = createIsolation(output, health, nodes);
-  const witnesses = createWitnesses();
   const parts = { witnesses, output, failures, registry, health, isolation, derivedMetrics, versions };
   const nodeEvaluator = createNodeEvaluator(parts);
   const clusterEvaluator = createClusterEvaluator(parts);
@@ -98,9 +102,10 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
+    const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
+    if (isDue) evaluatedAt = at.mono;
     // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
-    if (witnesses.hasChanged(at.mono) || at.mono - evaluatedAt >= EVALUATION_MS) {
-      evaluatedAt = at.mono;
+    if (witnesses.hasChanged(at.mono) || isDue || (isFull && isolation.isIsolated())) {
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull);
     }

@@ -8,7 +8,7 @@ import type { HeartbeatTarget, LiveChanges, LiveCluster, NodeDetail } from './li
 import type { NodeRuntime } from './nodes/node-runtime.ts';
 import type { MonitorState } from './state.ts';
 import { isAlive } from './witnesses.ts';
-import { judgedNodeOf, silentSince } from './nodes/monitored-node.ts';
+import { judgedNodeOf, silentSince, unwitnessedMs } from './nodes/monitored-node.ts';
 
 const mostSuspectOf = ({ nodes, due }: MonitorState, group: Group, at: Ms): LiveCluster['mostSuspect'] => {
   let mostSuspect: { readonly runtime: NodeRuntime; readonly phi: number } | null = null;
@@ -77,7 +77,11 @@ export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDe
     silentMs: detail.silentMs,
     hears: isAlive(decision.state),
   };
-  return { ...detail, observers: runtime.plan.via === undefined ? [own, ...others] : others };
+  return {
+    ...detail,
+    silentMs: unwitnessedMs(entry, at.mono) ?? detail.silentMs,
+    observers: runtime.plan.via === undefined ? [own, ...others] : others,
+  };
 };
 
 /** A page of a cluster's replication groups; null: it has none. */

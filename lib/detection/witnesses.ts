@@ -82,6 +82,11 @@ export const createWitnesses = () => {
   return {
     fresh,
     linkOf,
+    /** For how long its reports have come without a gap; 0: they don't, or don't count yet. */
+    steadyMs: (observer: string, at: Ms): Ms => {
+      const { steadyAt = -Infinity, since = 0 } = contacts.get(observer) ?? {};
+      return at - steadyAt < FRESH_MS ? Math.max(0, steadyAt - since) : 0;
+    },
     /** Whether the link to any observer has changed since the last call. */
     hasChanged: (at: Ms): boolean => {
       const before = links;
@@ -134,6 +139,16 @@ export const createWitnesses = () => {
       }
       return isPending ? 'pending' : null;
     },
+    /** When an observer last heard a node, and whether that one calls it down; null: none has heard it. */
+    latest: (node: NodePlan, at: Ms): { readonly heardAt: Ms; readonly isDown: boolean } | null =>
+      fresh(at)
+        .flatMap(({ madeAt, nodes }) => {
+          const seen = nodes.get(placeOf(node));
+          return seen?.silentMs == null
+            ? []
+            : { heardAt: madeAt - seen.silentMs, isDown: seen.decision.state === 'down' };
+        })
+        .toSorted((a, b) => b.heardAt - a.heardAt)[0] ?? null,
     /** The status of a node that only `observer` probes; null: it stays as it is. */
     relayed: (observer: string, node: NodePlan, at: Ms): Sighting | null => {
       const link = linkOf(observer, at);

@@ -85,10 +85,18 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     return drafts.some((draft) => draft.kind === 'leader.elected');
   };
 
+  /** Whether an observer has changed the state of a node since we lost our network. */
+  const isNews = ({ node }: { readonly node: string }): boolean => {
+    const { nodes, monitor } = output.projection();
+    const isWitnessed = registry.nodes.get(node)?.witnessedAt != null;
+    return isWitnessed && (nodes.get(node)?.since ?? 0) > (monitor.isolatedSince ?? Infinity);
+  };
+
   /** Whether nothing new can be known of a group for now. */
   const isPaused = ({ plan, status }: Group, at: Instant): boolean => {
     const node = registry.nodes.get(plan.members[0]?.node ?? '')?.runtime.plan;
-    if (node?.via === undefined || node.pool !== plan.id) return isolation.holds();
+    if (node?.via === undefined || node.pool !== plan.id)
+      return isolation.holds() && !plan.members.some(isNews);
     const link = witnesses.linkOf(node.via, at.mono);
     if (link !== 'silent') return link === 'late';
     // The members' responses from a returning observer count before its verdicts do.

@@ -20,6 +20,8 @@ export class MonitoredNode {
   readonly isLocal: boolean;
   decision: Decision;
   withheld = false;
+  /** When an observer last heard it while we didn't; null: none has since our last heartbeat. */
+  witnessedAt: Ms | null = null;
   /**
    * Whether it was up without any suspicion or flag at its last evaluation, and no peers report on it. Evaluating it again
    * changes nothing until a heartbeat is late.
@@ -86,6 +88,7 @@ export class MonitoredNode {
     const runtime = this.#runtime;
     for (const answer of this.backlog.take(this.index)) {
       this.resets = 0;
+      this.witnessedAt = null;
       this.#clock.answered(answer);
       runtime.record(answer);
       this.#vitals.heard(answer.monoAt, runtime.silenceMs(answer.monoAt));
@@ -98,9 +101,15 @@ export class MonitoredNode {
 export const heardBeforeSilence = (runtime: NodeRuntime, at: Ms): Ms | null =>
   (runtime.phi(at) ?? 0) >= SILENCE_STANDS_OUT_PHI ? runtime.lastHeard() : null;
 
+/** For how long no observer has heard a node that we lost first; null: one still does, or none did. */
+export const unwitnessedMs = ({ witnessedAt, withheld }: MonitoredNode, at: Ms): Ms | null =>
+  witnessedAt === null || withheld ? null : at - witnessedAt;
+
 /** Since when a node has been silent, by the wall clock; null: its silence is too short to be shown. */
-export const silentSince = ({ runtime }: MonitoredNode, at: Ms, atWall: Ms): Ms | null => {
-  const silentMs = heardBeforeSilence(runtime, at) === null ? null : runtime.silenceMs(at);
+export const silentSince = (entry: MonitoredNode, at: Ms, atWall: Ms): Ms | null => {
+  const { runtime } = entry;
+  const silentMs =
+    unwitnessedMs(entry, at) ?? (heardBeforeSilence(runtime, at) === null ? null : runtime.silenceMs(at));
   return silentMs === null ? null : Math.round(atWall - silentMs);
 };
 

@@ -22,7 +22,7 @@ import { isUnprovenSeed, isUnreadable } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import type { Decision } from './verdict.ts';
-import { heardBeforeSilence } from './monitored-node.ts';
+import { heardBeforeSilence, unwitnessedMs } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
 /** Evaluates nodes by their heartbeats and their silence, and emits state transitions. */
@@ -153,7 +153,12 @@ const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decisi
   const { registry, health, isolation, witnesses } = options;
   const { runtime } = entry;
   const isSilent = runtime.isSilent(at);
-  const witnessed = isSilent ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
+  const isIsolated = isolation.isIsolated();
+  const witnessed =
+    isSilent || isIsolated ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
+  const latest =
+    witnessed === 'heard' || entry.witnessedAt !== null ? witnesses.latest(runtime.plan, at) : null;
+  if (latest !== null) entry.witnessedAt = Math.max(entry.witnessedAt ?? -Infinity, latest.heardAt);
   // While no node is heard, keep the last reports of the peers.
   if (!isolation.holds()) {
     const refuses = runtime.last()?.outcome === 'refused';
@@ -161,6 +166,11 @@ const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decisi
       witnessed === 'heard' ||
       (isSilent &&
         entry.groups.some((group) => group.peersHear(runtime.plan.id, at, runtime.unheardMs(at), refuses)));
+  }
+  // Only an observer that went on hearing it decides for us: any other may have lost the same network.
+  if (isIsolated && latest !== null && latest.heardAt >= (entry.witnessedAt ?? 0) - 2 * runtime.plan.etaMs) {
+    entry.withheld = !latest.isDown && (witnessed === 'heard' || entry.withheld);
+    if (latest.isDown) runtime.missedElsewhere();
   }
   const holds = witnessed === 'pending' || health.holds(at) || isolation.holds();
   return runtime.evaluate(at, entry.withheld, holds, isUnreadable(entry, registry.nodes, at));
@@ -191,7 +201,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     registry.due().include(entry);
     if (decision === before) return;
     const transition = nodeTransition(runtime.plan, before, decision, {
-      silentMs: Math.round(runtime.silenceMs(at) ?? 0),
+      silentMs: Math.round(unwitnessedMs(entry, at) ?? runtime.silenceMs(at) ?? 0),
       phi: level,
       downLimit: runtime.downLimit(),
     });
@@ -209,6 +219,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   };
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {
+    entry.witnessedAt = null;
     entry.vitals.heard(heardAt, entry.runtime.silenceMs(heardAt));
     const restarted = entry.runtime.heard(heardAt, incarnation, !entry.withheld);
     const { id, name } = entry.runtime.plan;

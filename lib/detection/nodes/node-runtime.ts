@@ -162,6 +162,11 @@ export class NodeRuntime {
     this.#evidence.reset();
   }
 
+  /** An observer calls it down while we have no network. */
+  missedElsewhere(): void {
+    this.#verdict.missedElsewhere();
+  }
+
   /** Takes the verdict of the observer that probes it instead of us. */
   adopt(sighting: Sighting): Decision {
     this.#adopted = sighting;

@@ -50,6 +50,8 @@ export interface Verdict {
   restarted(at: Ms): void;
   /** The process is certainly gone: it refuses connections while its host responds, or reset one, then refused. */
   crashed(at: Ms): void;
+  /** Another monitor has found it DOWN, and we can't judge its silence. */
+  missedElsewhere(): void;
   evaluate(observed: Observed): Decision;
   /** The silence at which the node becomes DOWN, and which of the two limits applies. */
   downAfter(timeToDownPhi: Ms): { readonly silenceMs: Ms; readonly by: 'phi' | 'max-silence' };
@@ -185,6 +187,7 @@ export const createVerdict = (
       certain = true;
       recovery = null;
     },
+    missedElsewhere: () => becomes('down', downAt),
     evaluate: (observed) => {
       judgeSilence(observed);
       const flags = flagsOf(observed);

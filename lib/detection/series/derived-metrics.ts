@@ -29,8 +29,14 @@ const isSame = (known: Labels, name: string, more: Labels): boolean => {
   return known.__name__ === name && Object.keys(known).length === count;
 };
 
+/** Whether the observer of a target with `via` leaves its state open; null: it has none. */
+interface Unobserved {
+  readonly node: (entry: MonitoredNode, at: Ms) => boolean | null;
+  readonly group: (group: Group) => boolean | null;
+}
+
 /** Writes derived metrics as series, and marks those without a current value as stale. */
-export const createDerivedMetrics = (monitor: string, output: Output) => {
+export const createDerivedMetrics = (monitor: string, output: Output, unobserved?: Unobserved) => {
   const written = new Map<string, Written>();
   const writtenOf = (subject: string): Written => {
     const last = written.get(subject) ?? { labelSets: [] };
@@ -86,15 +92,31 @@ export const createDerivedMetrics = (monitor: string, output: Output) => {
         expiries: entry.expiries,
         isSecondary: entry.runtime.plan.isSecondary === true,
       };
-      put(entry.series.written, nodeSeries(readout, entry.series.labelSets));
+      const values = nodeSeries(readout, entry.series.labelSets);
+      // In the same batch, so that no rule sees the other series without it.
+      const isUnobserved = unobserved?.node(entry, at) ?? null;
+      if (isUnobserved !== null)
+        values.unshift({
+          labels: {
+            ...entry.series.labelSets[0],
+            __name__: 'quorate_node_unobserved',
+            cluster: entry.runtime.plan.pool,
+          },
+          value: Number(isUnobserved),
+        });
+      put(entry.series.written, values);
       entry.peakPhi = null;
       entry.seriesAt = at;
       entry.seriesPhi = phi;
     },
     writeGroup: (group: Group): void => {
       const status = group.status();
-      if (status === null) return;
+      const isUnobserved = unobserved?.group(group) ?? null;
+      if (status === null && isUnobserved === null) return;
       batch(`c:${group.plan.id}`, (out) => {
+        if (isUnobserved !== null)
+          out('quorate_cluster_unobserved', { cluster: group.plan.id }, Number(isUnobserved));
+        if (status === null) return;
         clusterSeries({ status, ...group.numbers(), mostSuspect: null }, group.leaderChanges(), out);
         consumerSeries(status.id, group.consumers(), out);
         memberSeries(status, group.metrics(), out);

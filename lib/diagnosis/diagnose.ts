@@ -37,7 +37,11 @@ const isSamePlace = (a: Cause, b: Cause): boolean =>
  * When a cause started to silence nodes: when the first of its nodes fell silent or, for a fault of the monitor,
  * when the last node did. Returns `at` if no node is silent.
  */
-const silentSince = ({ subjects, others }: Cause, snapshots: readonly Snapshot[], at: Ms): Ms => {
+const silentSince = ({ kind, subjects, others }: Cause, snapshots: readonly Snapshot[], at: Ms): Ms => {
+  // A node was alive for as long as any monitor heard it.
+  const views = SILENT_KINDS.includes(kind) ? snapshots.flatMap(({ nodes }) => nodes) : [];
+  const silencesOf = (node: string): Ms[] =>
+    views.flatMap(({ id, silentMs }) => (id === node ? (silentMs ?? []) : []));
   const silences = snapshots.flatMap(({ monitor, nodes }) =>
     others.length === 0 && subjects.includes(monitor.id)
       ? nodes
@@ -46,7 +50,7 @@ const silentSince = ({ subjects, others }: Cause, snapshots: readonly Snapshot[]
           .slice(0, 1)
       : nodes
           .filter(({ id }) => subjects.includes(id) || others.includes(id))
-          .map(({ silentMs }) => silentMs ?? 0),
+          .map(({ id, silentMs }) => Math.min(silentMs ?? 0, ...silencesOf(id))),
   );
   return at - Math.max(0, ...silences);
 };

@@ -190,6 +190,10 @@ test('keeps an incident open while the level of its cluster is unknown', () => {
   setLevel('kv', 'unknown');
   pass(120);
   assert.equal(projection.incidents.get('1')?.endedAt, null);
+  setNode('kv-1', 'up');
+  setLevel('kv', 'degraded');
+  pass(2);
+  assert.equal(projection.incidents.get('1')?.endedAt, null);
   setLevel('kv', 'healthy');
   pass(61);
   assert.equal(projection.incidents.size, 0);

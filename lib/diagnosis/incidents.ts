@@ -49,12 +49,30 @@ const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Tro
 
 const allTroubles = (projection: Projection, at: Ms): Trouble[] => {
   const { isolatedSince } = projection.monitor;
-  // An offline monitor knows only about its own problem.
-  if (isolatedSince !== null) return [{ cluster: null, nodes: [], since: isolatedSince }];
-  return [...projection.clusters.values()]
+  const troubles = [...projection.clusters.values()]
     .flatMap((cluster) => troublesOf(projection, cluster, at))
     .toSorted((a, b) => a.since - b.since);
+  if (isolatedSince === null) return troubles;
+  // An offline monitor knows only about its own problem, and the failures that observers have reported since.
+  const isReported = ({ cluster, nodes }: Trouble): boolean =>
+    (cluster?.level === 'lost' && cluster.since > isolatedSince) ||
+    nodes.some(({ state, since }) => state === 'down' && since > isolatedSince);
+  return [{ cluster: null, nodes: [], since: isolatedSince }, ...troubles.filter(isReported)];
 };
+
+/** Whether an incident without current problems may go on unseen, as after a restart or behind a silent observer. */
+const isInDoubt = (incident: Status, { clusters, nodes, monitor: { isolatedSince } }: Projection): boolean =>
+  incident.clusters.some((id) => {
+    const { level, quorum = null, since = 0 } = clusters.get(id) ?? {};
+    // An offline monitor learns of a recovery only from observers.
+    if (isolatedSince !== null) return level !== 'healthy' || since <= isolatedSince;
+    // A new level takes some seconds to count as a problem.
+    if (incident.endedAt === null && quorum !== null && level !== 'healthy') return true;
+    return (
+      level === 'unknown' ||
+      (level !== 'healthy' && incident.nodes.some((node) => nodes.get(node)?.state === 'unknown'))
+    );
+  });
 
 const isOfMonitor = ({ clusters, nodes }: Status): boolean => clusters.length + nodes.length === 0;
 
@@ -324,7 +342,6 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
     failedDomains(projection.nodes.values(), isBad),
     () => String((count += 1)),
   );
-  const isBlind = projection.monitor.isolatedSince !== null;
   /** An incident with the clusters and nodes of those merged into it. */
   const whole = (status: Status): Status =>
     [...before.values()]
@@ -340,11 +357,7 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
   const known = [...before].flatMap(([id, status]): EventDraft[] => {
     const into = joined.get(id);
     if (into !== undefined) return [draftOf('closed', status, { into })];
-    // An offline monitor can't tell whether the incident is over.
-    if (isBlind && !isOfMonitor(status)) return [];
-    // A cluster whose level is unknown, as after a restart, hasn't recovered.
-    if (!parts.has(id) && status.clusters.some((each) => projection.clusters.get(each)?.level === 'unknown'))
-      return [];
+    if (!parts.has(id) && isInDoubt(status, projection)) return [];
     const now = continued(whole(status), parts.get(id) ?? [], projection, at);
     if (now.endedAt !== null && (id === closing || at - now.endedAt >= QUIET_MS))
       return [draftOf('closed', now, detailOf(projection.incidents.get(id)))];

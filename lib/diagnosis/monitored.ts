@@ -1,7 +1,7 @@
 import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
 import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
-import { heardBeforeSilence } from '#lib/detection/nodes/monitored-node.ts';
+import { heardBeforeSilence, unwitnessedMs } from '#lib/detection/nodes/monitored-node.ts';
 import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import { provesHostOf } from '#lib/detection/plan.ts';
 import type { NodePlan } from '#lib/detection/plan.ts';
@@ -90,7 +90,8 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
     const { id, host } = monitored.runtime.plan;
     const node = observedNode(monitored, hosts.get(host) ?? [], clockOf(id), state, at);
     // While the monitor is offline, nodes keep their last known state, which isn't current evidence.
-    if (isolatedSince === null) return node;
+    if (isolatedSince === null || monitored.runtime.plan.via !== undefined)
+      return { ...node, silentMs: unwitnessedMs(monitored, at) ?? node.silentMs };
     const heardAt = monitored.runtime.lastHeard();
     return { ...node, phi: null, hostAnswers: null, silentMs: heardAt === null ? null : at - heardAt };
   };
@@ -107,7 +108,7 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
         rack: null,
         zone: null,
         canaryAnswers:
-          isolatedSince === null && (via === undefined || state.witnesses.linkOf(via, at) === 'current'),
+          via === undefined ? isolatedSince === null : state.witnesses.linkOf(via, at) === 'current',
         isDelayed,
       },
       id,
@@ -120,7 +121,7 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
         return [heard.has(node) ? { ...seen, accepts: null } : seen];
       }),
       snapshot:
-        adapter === null || status === null || isolatedSince !== null
+        adapter === null || status === null || (isolatedSince !== null && via === undefined)
           ? null
           : { status, stalled: commit?.advancing === false, members: indexes, peers },
       electionTimeoutMs,

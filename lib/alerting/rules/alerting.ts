@@ -8,7 +8,6 @@ import type { Task } from '#lib/model/task.ts';
 import { advanceBy } from './holding.ts';
 import type { Reading } from './holding.ts';
 import { overlay, withoutName } from './labelset.ts';
-import type { SampleCheck } from './missing-samples.ts';
 import type { Alert, Rule } from './rule.ts';
 
 /** After a longer outage, pending alerts aren't restored (Prometheus's `--rules.alert.for-outage-tolerance`). */
@@ -62,6 +61,9 @@ export interface Observed {
 
 /** Adds what no rule can know to an alert. @param before its result at the previous evaluation */
 export type Enrich = (alert: Alert, before: Alert | null) => Alert;
+
+/** Why an alert that its expression no longer returns may not have ended; null: it has. */
+export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | null>;
 
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 
@@ -145,12 +147,13 @@ function* readOthers(
   return read;
 }
 
-/** Keeps the alerts that the expression may only have left out because this replica lacks samples. */
-function* markUnknown(read: Map<string, Read>, open: readonly Alert[], check: SampleCheck): Task<void> {
+/** Keeps the alerts that the expression may only have left out for lack of samples. */
+function* markUnknown(read: Map<string, Read>, open: readonly Alert[], doubt: Doubt): Task<void> {
   for (const alert of open) {
     const [reading = 'missing', entry = null] = read.get(alert.id) ?? [];
     const mayEnd = reading === 'missing' && entry === null;
-    if (mayEnd && (yield* check.lacksSamples(alert))) read.set(alert.id, ['unknown', null]);
+    const reason = mayEnd ? yield* doubt(alert) : null;
+    if (reason !== null) read.set(alert.id, [reason, null]);
     yield;
   }
 }
@@ -201,7 +204,6 @@ const transition = (before: Alert | null, after: Alert | null): AlertTransition[
  * @param limit maximum number of pending and firing alerts; 0: no limit. Exceeding it is an error that removes all
  * alerts
  * @param observed null: the rule has neither a resolve condition nor a policy for missing data
- * @param check null: there are no other replicas
  */
 export function* evaluateAlerts(
   rule: Rule,
@@ -212,7 +214,7 @@ export function* evaluateAlerts(
   limit = 0,
   observed: Observed | null = null,
   enrich: Enrich = (alert) => alert,
-  check: SampleCheck | null = null,
+  doubt: Doubt | null = null,
 ): Task<AlertsEvaluated> {
   const active = new Map<string, Active>();
   const failed = (error: string): AlertsEvaluated => ({
@@ -240,11 +242,11 @@ export function* evaluateAlerts(
     state === 'resolved' || active.has(id) ? [] : [id],
   );
   const read = new Map(observed === null ? [] : yield* readOthers(rule, observed, open, at, templates));
-  if (check !== null)
+  if (doubt !== null)
     yield* markUnknown(
       read,
       open.flatMap((id) => before.get(id) ?? []),
-      check,
+      doubt,
     );
   for (const [id, entry] of active) read.set(id, ['holds', entry]);
   for (const id of new Set([...before.keys(), ...read.keys()])) {

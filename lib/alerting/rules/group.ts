@@ -1,11 +1,11 @@
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { QueryResult } from '#lib/query/promql/value.ts';
+import type { QueryResult, VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
-import type { AlertTransition, Observed, Enrich, Templates } from './alerting.ts';
+import type { AlertTransition, Doubt, Observed, Enrich, Templates } from './alerting.ts';
 import { conditionsOf, withoutConditions } from './conditions.ts';
 import { withoutName } from './labelset.ts';
 import { SampleCheck } from './missing-samples.ts';
@@ -14,6 +14,7 @@ import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
 import type { RuleSample, SeriesSet } from './series.ts';
+import { createUnobservedCheck } from './unobserved.ts';
 
 /** Per rule, in groups without a limit: a rule that reads its own output can double it at each evaluation. */
 const MAX_SERIES = 100_000;
@@ -41,6 +42,8 @@ export interface GroupSurroundings {
   readonly runsSince?: Ms;
   /** Absent: there are no other replicas. */
   readonly inheritance?: Inheritance | undefined;
+  /** Absent: alerts don't wait for observers, as in unit tests of rules. */
+  readonly sourcesOf?: Inheritance['sourcesOf'];
 }
 
 /** The state of a rule between two evaluations. */
@@ -111,13 +114,26 @@ function* observe(
   return { missingData, present, resolving, vanished, isWarmingUp, next };
 }
 
+const doubtOf = (rule: Rule, at: Ms, { query, inheritance, sourcesOf }: GroupSurroundings): Doubt => {
+  function* vectorAt(expr: string, when: Ms): Task<readonly VectorSample[]> {
+    return vectorOf(yield* query(expr, when));
+  }
+  const isUnobserved = sourcesOf && createUnobservedCheck(rule, at, vectorAt, sourcesOf, inheritance);
+  const check = inheritance && new SampleCheck(rule, at, vectorAt, inheritance);
+  return function* doubt(alert) {
+    if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
+    return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
+  };
+};
+
 function* make(
   rule: Rule,
   group: RuleGroup,
   before: RuleState,
   at: Ms,
-  { query, templates, enrich, inheritance, runsSince = -Infinity }: GroupSurroundings,
+  around: GroupSurroundings,
 ): Task<Made> {
+  const { query, templates, enrich, runsSince = -Infinity } = around;
   try {
     const vector = vectorOf(yield* query(rule.expr, at - group.queryOffsetMs));
     const limit = group.limit === 0 ? MAX_SERIES : group.limit;
@@ -137,16 +153,6 @@ function* make(
       at - runsSince < WARM_UP_MS,
     );
     const plain = { ...rule, annotations: withoutConditions(rule.annotations) };
-    const check =
-      inheritance &&
-      new SampleCheck(
-        rule,
-        at - group.queryOffsetMs,
-        function* vectorAt(expr, when) {
-          return vectorOf(yield* query(expr, when));
-        },
-        inheritance,
-      );
     const made = yield* evaluateAlerts(
       plain,
       vector,
@@ -156,7 +162,7 @@ function* make(
       limit,
       observed,
       enrich,
-      check,
+      doubtOf(rule, at - group.queryOffsetMs, around),
     );
     return {
       ...made,

@@ -67,9 +67,10 @@ const advance = (before: Holding | null, holds: boolean, at: Ms, rule: Holds): H
 /**
  * What an evaluation says about a series: the rule's expression returns it, it is good again, it is `between` the
  * rule's condition and its resolve condition, or it is `missing`. `empty` is for the alert of a rule that has no
- * series at all, which has no time limit. It is `unknown` if this replica lacks the samples, whatever the rule's policy.
+ * series at all, which has no time limit. It is `unknown` if this replica lacks the samples, whatever the rule's policy,
+ * and `unobserved`, without a time limit, until the observer of its target knows the state again.
  */
-export type Reading = 'holds' | 'ended' | 'between' | 'missing' | 'empty' | 'unknown';
+export type Reading = 'holds' | 'ended' | 'between' | 'missing' | 'empty' | 'unknown' | 'unobserved';
 
 /**
  * Advances an alert like `advance`, for a rule that may have a resolve condition and a policy for missing data.
@@ -86,7 +87,7 @@ export const advanceBy = (
   const by = reading === 'between' ? 'resolve-condition' : 'no-data';
   const held = before?.held?.by === by ? before.held : ({ by, since: at } as const);
   const hold = (holding: Holding): Holding => ({ ...holding, keptSince: null, held });
-  if (reading === 'between' && before?.state === 'firing') return hold(before);
+  if ((reading === 'between' || reading === 'unobserved') && before?.state === 'firing') return hold(before);
   if (reading === 'empty') return hold(holdOn(before, at, rule));
   const isMissing = reading === 'missing' && missingData !== 'resolve';
   if (isMissing && at - held.since < MISSING_KEPT_MS) {

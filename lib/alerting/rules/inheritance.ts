@@ -1,6 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Inheritance } from './missing-samples.ts';
+import { sourcesIn } from './rule.ts';
 import type { Alert, Rule } from './rule.ts';
 
 /** Keeps track of the alerts that a replica has taken over. */
@@ -12,10 +13,7 @@ export const createInheritance = (since: Ms, rules: () => Iterable<Rule>) => {
     since,
     isInherited,
     isUnconfirmed: (alert) => isInherited(alert) && inherited.get(alert.id)?.isConfirmed === false,
-    sourcesOf: (metric) =>
-      [...rules()].flatMap(({ kind, name, expr, enabled }) =>
-        kind === 'record' && enabled && name === metric ? expr : [],
-      ),
+    sourcesOf: (metric) => sourcesIn(rules(), metric),
   };
   return {
     ...known,

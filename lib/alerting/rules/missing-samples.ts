@@ -27,11 +27,13 @@ export interface Inheritance {
 }
 
 /** Series that an expression reads, and how far back. */
-interface Need {
+export interface Need {
   readonly selector: VectorSelector;
   readonly backMs: Ms;
   /** The alert may not depend on them, as on one side of `or`. */
   readonly isOptional: boolean;
+  /** It is read through a recording rule. Absent: false. */
+  readonly isSource?: boolean;
 }
 
 type Evidence = 'none' | 'lacking' | 'enough';
@@ -74,7 +76,7 @@ const needsOf = (expr: Expr, backMs: Ms, isOptional: boolean): Need[] => {
 };
 
 /** A recorded series is only as complete as those that it was computed from. */
-const allNeedsOf = (expr: string, { sourcesOf }: Inheritance): Need[] => {
+export const allNeedsOf = (expr: string, sourcesOf: Inheritance['sourcesOf']): Need[] => {
   const needs = needsOf(parsePromql(expr), 0, false);
   const followed = new Set<string>();
   for (const {
@@ -83,10 +85,17 @@ const allNeedsOf = (expr: string, { sourcesOf }: Inheritance): Need[] => {
   } of needs) {
     if (followed.has(name)) continue;
     followed.add(name);
-    needs.push(...sourcesOf(name).flatMap((source) => needsOf(parsePromql(source), backMs, true)));
+    for (const source of sourcesOf(name))
+      for (const need of needsOf(parsePromql(source), backMs, true)) needs.push({ ...need, isSource: true });
   }
   return needs;
 };
+
+/** The labels that an alert has from its series. */
+export const seriesLabelsOf = ({ labels }: Alert, rule: Rule): Labels =>
+  Object.fromEntries(
+    Object.entries(labels).filter(([name]) => name !== 'alertname' && !Object.hasOwn(rule.labels, name)),
+  );
 
 /** Finds the samples that agree with labels in all names that both have. */
 const indexOf = (samples: readonly VectorSample[]): ((labels: Labels) => readonly VectorSample[]) => {
@@ -126,7 +135,7 @@ export class SampleCheck {
   *lacksSamples(alert: Alert): Task<boolean> {
     const isUnconfirmed = this.#inheritance.isUnconfirmed(alert);
     if (alert.state === 'pending' && !isUnconfirmed) return false;
-    this.#needs ??= allNeedsOf(this.#rule.expr, this.#inheritance);
+    this.#needs ??= allNeedsOf(this.#rule.expr, this.#inheritance.sourcesOf);
     let hasAny = this.#needs.length === 0;
     for (const need of this.#needs) {
       const evidence = yield* this.#evidence(need, alert);
@@ -159,11 +168,7 @@ export class SampleCheck {
   *#evidence({ selector: parsed, backMs }: Need, alert: Alert): Task<Evidence> {
     const [at, selector] = [this.#at, printExpr(parsed)];
     const { since, isInherited, isUnconfirmed } = this.#inheritance;
-    const labels = Object.fromEntries(
-      Object.entries(alert.labels).filter(
-        ([name]) => name !== 'alertname' && !Object.hasOwn(this.#rule.labels, name),
-      ),
-    );
+    const labels = seriesLabelsOf(alert, this.#rule);
     const heldSince = alert.held?.by === 'no-data' ? alert.held.since : null;
     const isSettled = parsed.name.startsWith('quorate_') && at - since >= OWN_SERIES_MS;
     if ((yield* this.#find(selector, at, labels)).length === 0) {

@@ -95,6 +95,12 @@ export const labelsWithin = (
   ...rule.labels,
 });
 
+/** The expressions of the rules that record a metric. */
+export const sourcesIn = (rules: Iterable<Rule>, metric: string): string[] =>
+  [...rules].flatMap(({ kind, name, expr, enabled }) =>
+    kind === 'record' && enabled && name === metric ? expr : [],
+  );
+
 /** One label set of an alerting rule whose expression holds or held. */
 export interface Alert extends Holding {
   /** `<rule id>/<fingerprint of the labels>`. */

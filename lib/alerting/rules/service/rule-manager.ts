@@ -13,6 +13,7 @@ import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
 import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
 import type { QueryFunc, RuleState } from '../group.ts';
 import { createInheritance } from '../inheritance.ts';
+import { sourcesIn } from '../rule.ts';
 import type { Alert, Rule, RuleGroup } from '../rule.ts';
 import { alertSamples, endedSeries, seriesOf } from '../series.ts';
 import type { RuleSample } from '../series.ts';
@@ -232,6 +233,7 @@ export class RuleManager {
         templates: this.#options.templates(),
         enrich: this.#options.enrich,
         inheritance: this.#inheritance,
+        sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),
       }),
       () => signal.throwIfAborted(),

@@ -45,6 +45,15 @@ const rules = builtinRules.rules
     { ...rule, id: 'near', name: 'Near', expr: 'sum(quorate_node_state{state="down",node=~"n.*"}) > 0' },
   ]);
 
+const surroundingsOf = (samples: ReturnType<typeof createTestSamples>): GroupSurroundings => ({
+  // The newest samples arrive only after a rule's own query.
+  query: (text, at) => instantQuery(parsePromql(text), samples, text.includes('unobserved') ? at : at - 1000),
+  write: () => {},
+  mono: () => 0,
+  templates: { expand: (_name, text) => done(text) },
+  sourcesOf: () => [],
+});
+
 /** What the observer says of the nodes that aren't up; null: it is silent. */
 type Seen = Readonly<Record<string, NodeState>> | null;
 
@@ -58,15 +67,7 @@ const start = (first: Seen = {}) => {
   const heardAt = new Map<string, number>();
   const resolved: string[] = [];
   const projection = () => monitor.state.projection();
-  const around: GroupSurroundings = {
-    // The newest samples arrive only after a rule's own query.
-    query: (text, at) =>
-      instantQuery(parsePromql(text), samples, text.includes('unobserved') ? at : at - 1000),
-    write: () => {},
-    mono: () => 0,
-    templates: { expand: (_name, text) => done(text) },
-    sourcesOf: () => [],
-  };
+  const around = surroundingsOf(samples);
   const step = (input: Input): void => {
     const { series, failures } = monitor.step(input, { wall: now, mono: now });
     assert.deepEqual(failures, []);
@@ -162,6 +163,19 @@ void test('alerts and incidents outlast an observer’s silence and both restart
   assert.deepEqual(held(), [undefined, undefined]);
   run(15, {});
   assert.deepEqual([resolved, failing()], [['NodeDown', 'Any'], []]);
+});
+
+void test('ObserverSilent outlasts the first seconds after a start, in which its series is missing', () => {
+  const samples = createTestSamples();
+  samples.append(
+    { __name__: 'quorate_monitor_trouble', kind: 'observer' },
+    { at: 0, value: 1, stale: false },
+  );
+  const around = { ...surroundingsOf(samples), runsSince: 600_000 };
+  const fired = runSync(evaluateGroup(builtinRules, 1000, new Map(), around)).rules;
+  const changesAt = (at: number) =>
+    runSync(evaluateGroup(builtinRules, at, fired, around)).transitions.map(({ to }) => to);
+  assert.deepEqual([changesAt(605_000), changesAt(635_000)], [[], ['resolved']]);
 });
 
 void test('a silent observer keeps no alert about other targets', () => {

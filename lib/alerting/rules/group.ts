@@ -14,7 +14,7 @@ import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
 import type { RuleSample, SeriesSet } from './series.ts';
-import { createUnobservedCheck } from './unobserved.ts';
+import { createUnobservedCheck, isObserverAwaited } from './unobserved.ts';
 
 /** Per rule, in groups without a limit: a rule that reads its own output can double it at each evaluation. */
 const MAX_SERIES = 100_000;
@@ -114,13 +114,18 @@ function* observe(
   return { missingData, present, resolving, vanished, isWarmingUp, next };
 }
 
-const doubtOf = (rule: Rule, at: Ms, { query, inheritance, sourcesOf }: GroupSurroundings): Doubt => {
+const doubtOf = (
+  rule: Rule,
+  at: Ms,
+  { query, inheritance, sourcesOf, runsSince = -Infinity }: GroupSurroundings,
+): Doubt => {
   function* vectorAt(expr: string, when: Ms): Task<readonly VectorSample[]> {
     return vectorOf(yield* query(expr, when));
   }
   const isUnobserved = sourcesOf && createUnobservedCheck(rule, at, vectorAt, sourcesOf, inheritance);
   const check = inheritance && new SampleCheck(rule, at, vectorAt, inheritance);
   return function* doubt(alert) {
+    if (isObserverAwaited(alert, at - runsSince)) return 'unobserved';
     if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
     return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
   };

@@ -35,6 +35,13 @@ const RECORDED_MS: Ms = 300_000;
 const IN_TRANSIT_MS: Ms = 15_000;
 const MINUTE_MS: Ms = 60_000;
 
+/** After a start or a takeover, it may take this long until an observer's silence shows in a series. */
+const AWAITED_MS: Ms = 30_000;
+
+/** Whether an alert says that an observer is silent, and it is too early to tell if it still is. */
+export const isObserverAwaited = ({ labels }: Alert, runningMs: Ms): boolean =>
+  labels.alertname === 'ObserverSilent' && runningMs < AWAITED_MS;
+
 const markerOf = (metric: string, labels: Labels): Marker | null => {
   const [prefix, word] = metric.split('_');
   if (prefix !== 'quorate' || OF_IGNORANCE.has(metric)) return null;

@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { json } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 
-import { NewReporterSchema } from '#lib/accounts/api/schema.ts';
 import { eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { ClusterSchema, NodeSchema } from '#lib/status/schema.ts';
 
 import { ReceiptSchema } from '../report.ts';
+import { addObserver, startObserver } from '../testdata/observer.ts';
 import { HearingsSchema } from './schema.ts';
 
 const REPORT = 'POST /api/observer-reports';
@@ -26,15 +24,13 @@ const quorate = await startQuorate({
 });
 after(() => Promise.all([quorate.stop(), target.stop()]));
 
-const add = async (name: string): Promise<string> =>
-  (await read(NewReporterSchema, 'POST /api/observers', { body: { name } })).token;
 const hears = async (cluster: string) =>
   (await read(HearingsSchema, `GET /api/observer-reports?cluster=${cluster}`)).hearings.map(
     (each) => each.hears,
   );
 
 void test('an observer gets and reports only its own targets, and each report counts once', async () => {
-  const headers = { authorization: `Bearer ${await add('lima')}` };
+  const headers = { authorization: `Bearer ${await addObserver('lima')}` };
   assert.equal((await send(REPORT, { body: EMPTY })).status, 401);
   assert.equal((await send('GET /api/nodes', { headers })).status, 403);
   const added = { kind: 'tcp', name: 'from-ui', address: target.address, scheme: 'http', path: '/' };
@@ -54,22 +50,7 @@ void test('an observer gets and reports only its own targets, and each report co
 });
 
 void test('a target behind an observer is up, and unknown with an alert once the token is revoked', async (t) => {
-  const api = await serve(async (request, response) => {
-    const headers = { authorization: request.headers.authorization ?? '' };
-    const answer = await send(`POST ${request.url}`, {
-      headers,
-      body: await json(request).catch(() => null),
-    });
-    response.writeHead(answer.status).end(await answer.text());
-  });
-  const observer = spawn(process.execPath, ['bin/quorate.ts', 'observe', '--url', `http://${api.address}`], {
-    env: { NODE_ENV: 'test', QUORATE_TOKEN: await add('oslo') },
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
-  t.after(() => {
-    observer.kill();
-    return api.stop();
-  });
+  t.after(await startObserver('oslo'));
   const shows = (state: string, level: string): Promise<boolean> =>
     eventually(
       state,

@@ -16,7 +16,8 @@ const namesInCode = (): string[] => [
   ...new Set(
     globSync(WRITERS, { cwd: ROOT })
       .filter((file) => !/\.test\.ts$|testdata/.test(file))
-      .flatMap((file) => readFileSync(path.join(ROOT, file), 'utf8').match(NAME) ?? []),
+      .flatMap((file) => readFileSync(path.join(ROOT, file), 'utf8').match(NAME) ?? [])
+      .map((name) => name.replace(/_bucket$/, '')),
   ),
 ];
 

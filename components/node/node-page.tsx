@@ -90,7 +90,10 @@ const Facts = ({ node }: { node: NodeDto }) => {
               : t('ui.started', {
                   agoMs: now === 0 ? 0 : Math.max(0, now - Date.parse(node.incarnation.startedAt)),
                 })}{' '}
-          <span className="font-mono text-12 text-ink-3">{node.incarnation.id?.slice(0, 8)}</span>
+          {/* Without an id of its own, a process is known by its start. */}
+          {node.incarnation.id?.startsWith('began ') === false && (
+            <span className="font-mono text-12 text-ink-3">{node.incarnation.id.slice(0, 8)}</span>
+          )}
         </Fact>
       )}
     </dl>

@@ -1,3 +1,5 @@
+import { setTimeout } from 'node:timers/promises';
+
 import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
@@ -9,8 +11,12 @@ import { loginUrl, mayOpenPage } from '#lib/accounts/api/login-page.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 
+/** Next.js loads this file and then the first page. Timers and other requests get a turn in between. */
+const afterLoading = setTimeout(0);
+
 /** Who may open and frame our pages. `lib/engine/api/listener.ts` checks requests of the API. */
-export const proxy = (request: NextRequest): NextResponse => {
+export const proxy = async (request: NextRequest): Promise<NextResponse> => {
+  await afterLoading;
   const { origin, pathname } = request.nextUrl; // without the sub-path, unlike `request.url`
   const malformed = malformedPath(pathname);
   if (malformed !== null) return NextResponse.json(malformed, { status: 400 });

@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { setTimeout } from 'node:timers/promises';
 
 import { respondToApi, respondToTail } from '#lib/engine/api/listener.ts';
 import { isTail } from '#lib/logs/api/loki/web-socket.ts';
@@ -12,6 +13,8 @@ import { createWebServer, openSamplePort } from '#lib/engine/web-server.ts';
 import { prepareWorkers } from '#lib/engine/workers.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { acceptWebSockets } from '#lib/http/server.ts';
+import { SERVER_CODE } from '#lib/pages/server-code.ts';
+import { shareWithPages } from '#lib/pages/server.ts';
 import { builtCommit, DIST, ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { startLog } from '#lib/runtime/log/log.ts';
 
@@ -24,9 +27,11 @@ const dev = process.env.NODE_ENV === 'development';
 const hostname = LISTEN.replaceAll(/^\[|\]?:\d+$/g, '');
 const port = Number(LISTEN.split(':').at(-1));
 
-/** Loading Next.js takes as long as all the rest, so it waits for the first page. */
+/** Loading Next.js takes as long as all the rest, so it waits for the first page, and lets timers run between its steps. */
 const loadPages = async (): Promise<Handler> => {
+  shareWithPages(SERVER_CODE);
   const { default: next } = await import('next');
+  await setTimeout(0);
   // Next.js takes all WebSockets of the server that it is given. Only hot reloading needs them.
   const app = next({
     dev,
@@ -36,6 +41,7 @@ const loadPages = async (): Promise<Handler> => {
     httpServer: dev ? server : createServer(),
   });
   await app.prepare();
+  await setTimeout(0);
   return app.getRequestHandler();
 };
 let pages: Promise<Handler> | null = null;

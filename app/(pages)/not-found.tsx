@@ -1,10 +1,11 @@
 import Link from 'next/link';
 
-import { renderText } from '#lib/messages/render.ts';
 import { readPreferences } from '#lib/pages/page.ts';
+import { server } from '#lib/pages/server.ts';
 
 export default async function NotFound() {
   const { lang } = await readPreferences();
+  const { renderText } = server();
   return (
     <>
       <h1 className="verdict mb-4">{renderText({ code: 'ui.not-found', params: {} }, lang)}</h1>

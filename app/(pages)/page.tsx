@@ -9,7 +9,7 @@ export default async function OverviewPage({ searchParams }: PageProps<'/'>) {
   const { lang } = await readPreferences();
   const first = await readFirst(lang);
   if (first !== null && !first.status.configured && !first.status.isHub)
-    return <FirstStart systems={systemNames()} />;
+    return <FirstStart systems={await systemNames()} />;
   const { at } = await searchParams;
   const time = typeof at === 'string' ? at : null;
   return <Overview firstServices={{ at: time, read: await readFirstServices(time) }} />;

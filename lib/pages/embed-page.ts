@@ -3,20 +3,16 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
-import { frameKey, isUnsigned } from '#lib/embeds/api/access.ts';
-import { readFramedEmbed } from '#lib/embeds/api/embed.ts';
-import { embedOptions, embedTheme } from '#lib/embeds/api/options.ts';
 import type { EmbedTheme } from '#lib/embeds/api/options.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
-import { problemOf } from '#lib/http/problem.ts';
-import { langIn } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { address } from '#lib/view/api.ts';
 import type { Address } from '#lib/view/api.ts';
 
 import { readAcceptedLang } from './page.ts';
+import { server } from './server.ts';
 
 interface EmbedPage {
   readonly theme: EmbedTheme;
@@ -45,21 +41,22 @@ export const readEmbedPage = async (panel: string, search: Search): Promise<Embe
     const [text] = typeof value === 'string' ? [value] : (value ?? []);
     if (text !== undefined) query.set(name, text);
   }
-  const lang = langIn(query.get('lang') ?? '') ?? (await readAcceptedLang());
+  const lang = server().langIn(query.get('lang') ?? '') ?? (await readAcceptedLang());
   query.set('lang', lang);
   const engine = engineOrNull();
-  if (isUnsigned(query) && engine !== null) query.set('frame', frameKey(engine, panel, query));
+  if (server().isUnsigned(query) && engine !== null)
+    query.set('frame', server().frameKey(engine, panel, query));
   const page = {
-    isUnsigned: isUnsigned(query),
-    theme: embedTheme(query),
+    isUnsigned: server().isUnsigned(query),
+    theme: server().embedTheme(query),
     isFitted: query.has('fit'),
     lang,
     address: address('/embed/{panel}/data', { ...Object.fromEntries(query), panel }),
   };
   try {
-    const first = await readFramedEmbed(panel, query, lang, await headers());
-    return { ...page, refreshMs: embedOptions(query, lang).refreshMs, first, problem: null };
+    const first = await server().readFramedEmbed(panel, query, lang, await headers());
+    return { ...page, refreshMs: server().embedOptions(query, lang).refreshMs, first, problem: null };
   } catch (cause) {
-    return { ...page, refreshMs: WHENEVER_MS, first: null, problem: problemOf(cause).body.message };
+    return { ...page, refreshMs: WHENEVER_MS, first: null, problem: server().problemOf(cause).body.message };
   }
 };

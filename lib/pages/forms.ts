@@ -1,3 +1,15 @@
-/** What pages need for their forms. */
-export { receiverForms } from '#lib/alerting/receivers/api/receivers.ts';
-export { systemNames } from '#lib/targets/api/targets.ts';
+// What pages need for their forms.
+import { connection } from 'next/server';
+
+import { server } from './server.ts';
+import type { ServerCode } from './server.ts';
+
+export const receiverForms = async (): Promise<ServerCode['receiverForms']> => {
+  await connection();
+  return server().receiverForms;
+};
+
+export const systemNames = async (): Promise<ReturnType<ServerCode['systemNames']>> => {
+  await connection();
+  return server().systemNames();
+};

@@ -3,39 +3,34 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
 
-import { sessionOf } from '#lib/accounts/api/accounts.ts';
-import { authenticate, cookieIn } from '#lib/accounts/api/authenticate.ts';
-import { mayReadPages } from '#lib/accounts/api/login-page.ts';
 import type { SessionDto } from '#lib/accounts/api/schema.ts';
-import { readRule } from '#lib/alerting/rules/api/rules.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
-import { problemOf } from '#lib/http/problem.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
-import { AT, parseQuery } from '#lib/http/query.ts';
-import { langIn } from '#lib/http/request.ts';
-import { readIncident } from '#lib/incidents/api/incidents.ts';
-import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
-import { readTrace } from '#lib/traces/api/traces.ts';
+
+import { server } from './server.ts';
 
 /** The language and theme from the cookies, or else the browser's preferences. */
 export const readPreferences = async (): Promise<{ lang: Lang; theme: 'light' | 'dark' | 'auto' }> => {
   const sent = await headers();
   // Not `cookies()`, which prefers another application's cookie for `/` to ours for a sub-path.
   const cookies = sent.get('cookie');
-  const lang = langIn(`${cookieIn(cookies, 'lang') ?? ''},${sent.get('accept-language') ?? ''}`) ?? 'en';
-  const theme = cookieIn(cookies, 'theme');
+  const lang =
+    server().langIn(`${server().cookieIn(cookies, 'lang') ?? ''},${sent.get('accept-language') ?? ''}`) ??
+    'en';
+  const theme = server().cookieIn(cookies, 'theme');
   return { lang, theme: theme === 'dark' || theme === 'light' ? theme : 'auto' };
 };
 
 /** Who opens a page. */
-export const readReader = async (): Promise<SessionDto> =>
-  sessionOf(authenticate({ headers: await headers() }));
+export const readReader = async (): Promise<SessionDto> => {
+  const request = { headers: await headers() };
+  return server().sessionOf(server().authenticate(request));
+};
 
 /** The name of the OpenID provider; null: there is none. */
 export const readProvider = async (): Promise<string | null> => {
@@ -44,8 +39,10 @@ export const readProvider = async (): Promise<string | null> => {
 };
 
 /** The browser's language, for pages that don't read cookies. */
-export const readAcceptedLang = async (): Promise<Lang> =>
-  langIn((await headers()).get('accept-language') ?? '') ?? 'en';
+export const readAcceptedLang = async (): Promise<Lang> => {
+  const sent = await headers();
+  return server().langIn(sent.get('accept-language') ?? '') ?? 'en';
+};
 
 /**
  * Whether the user who opens a page may read its data. `proxy.ts` also asks this, but Next renders the 404 page for unknown
@@ -53,14 +50,17 @@ export const readAcceptedLang = async (): Promise<Lang> =>
  */
 const mayRead = async (): Promise<boolean> => {
   const request = { headers: await headers() };
-  return engineOrNull() !== null && mayReadPages(request);
+  return engineOrNull() !== null && server().mayReadPages(request);
 };
 
 /** Data to show before the live stream's first frame; null while the engine starts, or if the reader must log in. */
 export const readFirst = async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto } | null> => {
   if (!(await mayRead())) return null;
   try {
-    const [status, clusters] = await Promise.all([readStatus({ lang }), readClusters({ lang })]);
+    const [status, clusters] = await Promise.all([
+      server().readStatus({ lang }),
+      server().readClusters({ lang }),
+    ]);
     return { status, clusters };
   } catch {
     return null;
@@ -75,7 +75,10 @@ export const readFirstServices = async (at: string | null): Promise<Infrastructu
   if (!(await mayRead())) return null;
   try {
     const query = new URLSearchParams({ limit: '5', ...(at === null ? {} : { at }) });
-    return await promptOr(readInfrastructure(parseQuery(INFRASTRUCTURE_QUERY, query)), null);
+    return await promptOr(
+      server().readInfrastructure(server().parseQuery(server().INFRASTRUCTURE_QUERY, query)),
+      null,
+    );
   } catch {
     return null; // an invalid time, which the page reports
   }
@@ -87,7 +90,9 @@ const TRACE_MS = 300;
 /** A trace, so that the first HTML already says which hop failed. Null: unknown, or not in time. */
 export const readFirstTrace = async (id: string): Promise<TraceDto | null> => {
   if (!(await mayRead())) return null;
-  const read = readTrace(id, new AbortController().signal).catch(() => null);
+  const read = server()
+    .readTrace(id, new AbortController().signal)
+    .catch(() => null);
   return within(TRACE_MS, read, () => null);
 };
 
@@ -102,10 +107,10 @@ const isFound = async (at: string | null, read: (at: Ms | null) => Promise<unkno
   if (!(await mayRead())) return true;
   const look = async (): Promise<boolean> => {
     try {
-      await read(parseQuery(AT, new URLSearchParams(at === null ? {} : { at })).at);
+      await read(server().parseQuery(server().AT, new URLSearchParams(at === null ? {} : { at })).at);
       return true;
     } catch (cause) {
-      return problemOf(cause).body.code !== 'not-found';
+      return server().problemOf(cause).body.code !== 'not-found';
     }
   };
   return within(FOUND_MS, look(), () => true);
@@ -113,10 +118,10 @@ const isFound = async (at: string | null, read: (at: Ms | null) => Promise<unkno
 
 /** Whether a cluster exists, now or at a past time. The functions below do the same for other resources. */
 export const isKnownCluster = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => readCluster(id, { lang: 'en', at: past }));
+  isFound(at, (past) => server().readCluster(id, { lang: 'en', at: past }));
 export const isKnownNode = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => readNode(id, { lang: 'en', at: past }));
+  isFound(at, (past) => server().readNode(id, { lang: 'en', at: past }));
 export const isKnownRule = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => readRule(id, past));
+  isFound(at, (past) => server().readRule(id, past));
 export const isKnownIncident = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => readIncident(id, { lang: 'en', at: past }));
+  isFound(at, (past) => server().readIncident(id, { lang: 'en', at: past }));

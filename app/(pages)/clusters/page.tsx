@@ -2,7 +2,7 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 
 import { readFirst, readPreferences } from '#lib/pages/page.ts';
-import { renderText } from '#lib/messages/render.ts';
+import { server } from '#lib/pages/server.ts';
 
 export const metadata = { title: 'Consensus' };
 
@@ -17,7 +17,7 @@ export default async function ClustersRoute({ searchParams }: PageProps<'/cluste
       if (typeof value === 'string') query.set(name, value);
     redirect(`/clusters/${encodeURIComponent(first.id)}${query.size === 0 ? '' : `?${query.toString()}`}`);
   }
-  const say = (code: string): string => renderText({ code, params: {} }, lang);
+  const say = (code: string): string => server().renderText({ code, params: {} }, lang);
   return (
     <>
       <h1 className="verdict">{say('consensus.nothing')}</h1>

@@ -10,5 +10,5 @@ export default async function RuleRoute({ params, searchParams }: PageProps<'/ru
   const id = decodeURIComponent((await params).rule);
   const { at } = await searchParams;
   if (id !== 'new' && !(await isKnownRule(id, typeof at === 'string' ? at : null))) notFound();
-  return <RulePage id={id} receiverForms={receiverForms} />;
+  return <RulePage id={id} receiverForms={await receiverForms()} />;
 }

@@ -3,6 +3,6 @@ import { receiverForms } from '#lib/pages/forms.ts';
 
 export const metadata = { title: 'Notifications' };
 
-export default function NotificationsPage() {
-  return <Receivers forms={receiverForms} />;
+export default async function NotificationsPage() {
+  return <Receivers forms={await receiverForms()} />;
 }

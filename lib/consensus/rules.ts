@@ -239,7 +239,7 @@ const GO_UNITS: Readonly<Record<string, number>> = {
   us: 1e-3,
   ns: 1e-6,
 };
-const GO_DURATION = /^(?:\d+(?:\.\d+)?(?:h|ms?|s|[µμu]s|ns))+$/;
+const GO_DURATION = /^(?:\d+(?:\.\d+)?(?:h|ms?|s|[µ\u03bcu]s|ns))+$/;
 
 const goDuration = (text: string): number | null =>
   GO_DURATION.test(text)

@@ -32,7 +32,7 @@ const shown = (value: TextParam): string | number =>
   value === null ? '?' : typeof value === 'string' ? isolated(value) : Number(value);
 
 /** A Chinese unit needs no space before Chinese text; a Latin one does. */
-const CHINESE_UNIT = /(\d\u00a0(?:天|小时|分钟|秒)) (?=[\u3400-\u9fff])/g;
+const CHINESE_UNIT = /(\d\u00a0(?:\u5929|\u5c0f\u65f6|\u5206\u949f|\u79d2)) (?=[\u3400-\u9fff])/g; // 天, 小时, 分钟, 秒
 
 /** Not every system numbers its leaders' terms. */
 const NO_TERM = '\uE000';

@@ -7,7 +7,8 @@ import { after, test } from 'node:test';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
-import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
+import { isPassing } from '../notify/service/delivery.ts';
+import { createNotificationSender } from '../notify/service/notification-sender.ts';
 import { previewOf } from './service/receiver-preview.ts';
 import { startDestinations } from './testdata/destinations.ts';
 import { firing, flood, resolved, startVendor } from './testdata/vendor.ts';

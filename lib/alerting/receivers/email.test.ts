@@ -9,7 +9,8 @@ import type { TestContext } from 'node:test';
 import { SMTPServer } from 'smtp-server';
 import type { SMTPServerOptions } from 'smtp-server';
 
-import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
+import { isPassing } from '../notify/service/delivery.ts';
+import { createNotificationSender } from '../notify/service/notification-sender.ts';
 import { firing } from './testdata/vendor.ts';
 
 /** A real SMTP server on loopback. @returns its port, and the messages that it accepted */

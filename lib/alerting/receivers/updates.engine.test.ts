@@ -3,7 +3,8 @@ import { after, test } from 'node:test';
 
 import type { WebhookPayload } from '../notify/payload.ts';
 import type { Delivery, Posted } from '../notify/service/delivery.ts';
-import { createNotificationSender, isPassing } from '../notify/service/notification-sender.ts';
+import { isPassing } from '../notify/service/delivery.ts';
+import { createNotificationSender } from '../notify/service/notification-sender.ts';
 import { startChat } from './testdata/chat.ts';
 import { firing, flood } from './testdata/vendor.ts';
 

@@ -27,3 +27,11 @@ export interface Posted {
   readonly isTemporary?: boolean;
   readonly post?: Receipt['post'];
 }
+
+/**
+ * Whether a failed message can be retried, like Alertmanager's `Retrier`: there was no response, the server failed
+ * (5xx), or it is rate limiting (429, or an error code of its own). Any other response is about the message or its address, so a retry would
+ * give the same result.
+ */
+export const isPassing = ({ status, isTemporary }: Posted): boolean =>
+  isTemporary ?? (status === null || status >= 500 || status === 429);

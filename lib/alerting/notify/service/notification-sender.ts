@@ -11,15 +11,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import type { IncidentMessage } from '../incident-message.ts';
+import { isPassing } from './delivery.ts';
 import type { Delivery, Posted } from './delivery.ts';
-
-/**
- * Whether a failed message can be retried, like Alertmanager's `Retrier`: there was no response, the server failed
- * (5xx), or it is rate limiting (429, or an error code of its own). Any other response is about the message or its address, so a retry would
- * give the same result.
- */
-export const isPassing = ({ status, isTemporary }: Posted): boolean =>
-  isTemporary ?? (status === null || status >= 500 || status === 429);
 
 const errorText = (cause: unknown, timeoutMs: Ms): string =>
   cause instanceof Error && cause.name === 'TimeoutError'

@@ -15,7 +15,7 @@ import { mayRepeat } from '../payload.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Receiver } from '../route.ts';
 import type { Posted } from './delivery.ts';
-import { isPassing } from './notification-sender.ts';
+import { isPassing } from './delivery.ts';
 import type { NotificationSender } from './notification-sender.ts';
 import type { ResponseLinks } from './response-links.ts';
 

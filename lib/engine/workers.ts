@@ -2,17 +2,18 @@ import { Worker } from 'node:worker_threads';
 
 import { entryFile } from '#lib/runtime/installation.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
-import { sharingUsage } from '#lib/runtime/shared-usage.ts';
+import { MEMORY, sharingUsage } from '#lib/runtime/shared-usage.ts';
 
 type WorkerName = Exclude<ThreadName, 'main'>;
-
-/** By default, V8 lets the young generation grow to 192 MB per thread before it collects. */
-const NEW_OBJECTS = { maxYoungGenerationSizeMb: 48 };
 
 const newWorker = (name: WorkerName): Worker =>
   sharingUsage(
     name,
-    () => new Worker(entryFile(`lib/engine/${name}-thread.ts`), { name, resourceLimits: NEW_OBJECTS }),
+    () =>
+      new Worker(entryFile(`lib/engine/${name}-thread.ts`), {
+        name,
+        resourceLimits: { maxYoungGenerationSizeMb: MEMORY.youngMb[name] },
+      }),
   );
 
 const prepared = new Map<WorkerName, Worker>();

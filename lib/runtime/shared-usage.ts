@@ -5,6 +5,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 
 import { THREADS } from './loop-heartbeat.ts';
 import type { ThreadName } from './loop-heartbeat.ts';
+import { memoryPlan } from './memory-plan.ts';
 
 /** What the process may use of the machine, and how much all its threads use now. */
 
@@ -43,6 +44,7 @@ const shared: Shared = inherited ?? {
 setEnvironmentData(KEY, shared);
 
 export const MACHINE = shared.limits;
+export const MEMORY = memoryPlan(MACHINE);
 
 const indexOf = (resource: Resource, thread: ThreadName): number =>
   RESOURCES.indexOf(resource) * THREADS.length + THREADS.indexOf(thread);

@@ -5,6 +5,7 @@ import { encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import type { Page } from '#lib/metrics/tsdb/page.ts';
 import type { ClosedSegment } from '#lib/metrics/tsdb/segments.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { MEMORY } from '#lib/runtime/shared-usage.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 
 import type { SealedBlock } from '../storage/writer.ts';
@@ -20,10 +21,9 @@ const ENTRIES_PER_SERIES = 6;
  */
 const ENDED_SERIES = 20_000;
 const ENDED_MS = 5 * 60_000;
-/**
- * Limit for closed segments while the disk accepts no blocks, about 400 MB. Beyond it, the oldest segment is lost.
- */
-const MAX_WAITING_ENTRIES = 20_000_000;
+const ENTRY_BYTES = 20;
+/** Limit for closed segments while the disk accepts no blocks. Beyond it, the oldest segment is lost. */
+const MAX_WAITING_ENTRIES = Math.min(400e6, MEMORY.workingBytes) / ENTRY_BYTES;
 const PAGES_AT_ONCE = 4;
 
 const blockOf = async (segment: ClosedSegment, throughSeq: number): Promise<SealedBlock> => {

@@ -1,8 +1,8 @@
-import { getHeapStatistics } from 'node:v8';
-
 import { LRUCache } from 'lru-cache';
 
-const MAX_BYTES = Math.min(64 * 2 ** 20, Math.floor(getHeapStatistics().heap_size_limit / 16));
+import { MEMORY } from '#lib/runtime/shared-usage.ts';
+
+const MAX_BYTES = Math.min(64 * 2 ** 20, Math.floor(MEMORY.workingBytes / 16));
 /** Longer than the usual intervals of rules and dashboards. */
 const KEPT_MS = 150_000;
 

@@ -1,0 +1,34 @@
+import type { ThreadName } from './loop-heartbeat.ts';
+
+const MIB = 1024 * 1024;
+/** Node.js, and the code of all threads and of the pages. */
+const FIXED_BYTES = 256 * MIB;
+/** Of the rest. Series and request bodies need the other part. */
+const WORKING_SHARE = 0.6;
+/** Rules must run even in a container that is too small. */
+const MIN_WORKING_BYTES = 128 * MIB;
+
+/** How the threads share the memory of the process. V8 sizes each heap as if it were the only one. */
+export interface MemoryPlan {
+  /** What queries, rules and the caches of samples take their shares of. */
+  readonly workingBytes: number;
+  /** For new objects, in MiB. A busy thread soon uses all of it; with less, it collects more often. */
+  readonly youngMb: Readonly<Record<Exclude<ThreadName, 'main'>, number>>;
+  /** The heap for reading and testing rule files, in MiB. */
+  readonly sandboxMb: number;
+}
+
+/** @param limits the memory of the container or machine, and Node's limit for one heap */
+export const memoryPlan = (limits: {
+  readonly memoryBytes: number;
+  readonly heapBytes: number;
+}): MemoryPlan => {
+  const { memoryBytes, heapBytes } = limits;
+  const spare = Math.max(MIN_WORKING_BYTES, Math.floor((memoryBytes - FIXED_BYTES) * WORKING_SHARE));
+  const busy = memoryBytes < 1024 * MIB ? 12 : 48;
+  return {
+    workingBytes: Math.min(heapBytes, spare),
+    youngMb: { data: busy, telemetry: busy, watch: 12, store: 6, history: 6 },
+    sandboxMb: Math.min(512, Math.floor(spare / MIB)),
+  };
+};

@@ -288,6 +288,7 @@ export const startEngine = async (
     isReplica: replica !== undefined,
     ruleSandbox,
     threads: threads.status,
+    isTelemetryUnused: threads.isTelemetryUnused,
     troubles: dataFolder.troubles,
     config: () => configStatusOf(configManager, current(), { listen: LISTEN, dataFolder: folder }),
     externalUrl: () => configManager.current().self.externalUrl,

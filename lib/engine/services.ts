@@ -66,6 +66,8 @@ export interface TelemetryServices {
     setAliases(aliases: readonly Alias[]): void;
     /** Whether the stored data was read, and the listeners for pushes were started. */
     isReady(): boolean;
+    /** Resolves when it is ready and knows the nodes: a log line gets the label of its node only when it arrives. */
+    prepared(): Promise<void>;
   };
   readonly traces: StoredTraces;
   readonly tracingApis: TracingApis;

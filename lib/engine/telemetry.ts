@@ -99,6 +99,7 @@ export const createTelemetry = (
     refusalOf: (authorization) => main().refusalOf(authorization),
   });
   let isReady = false;
+  let opening: Promise<unknown> = Promise.resolve();
   const services: TelemetryServices = {
     traces: allTraces,
     tracingApis: createTracingApis(allTraces),
@@ -107,6 +108,9 @@ export const createTelemetry = (
     senders: senders.service,
     telemetry: {
       isReady: () => isReady,
+      prepared: async () => {
+        await Promise.all([opening, senders.refreshed()]);
+      },
       setAliases: senders.setAliases,
       configure: (next) => {
         config = next;
@@ -127,7 +131,9 @@ export const createTelemetry = (
       else if (peer === 'data') traces.attach(port);
     },
     run: async (signal) => {
-      void Promise.allSettled([sources.listen(config.listenPush), logs.opened]).then(() => (isReady = true));
+      opening = Promise.allSettled([sources.listen(config.listenPush), logs.opened]).then(
+        () => (isReady = true),
+      );
       signal.addEventListener('abort', sources.close, { once: true });
       await Promise.all([traces, logs, spans, lines].map((each) => each.run(signal)));
     },

@@ -28,6 +28,9 @@ import { restartForTerm } from './restart.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
 import type { MainForTelemetry, TelemetryOptions } from './telemetry.ts';
+import { telemetryOnDemand } from './telemetry-on-demand.ts';
+import type { TelemetryOnDemand } from './telemetry-on-demand.ts';
+import { configuresTelemetry, storesTelemetry } from './unused-telemetry.ts';
 import type { WatchOptions } from './watch.ts';
 import { prepareWorkers, takeWorker } from './workers.ts';
 
@@ -56,7 +59,9 @@ export interface Threads {
   /** Starts `store`, `history` and `data`. */
   startStorage(): Promise<void>;
   startWatch(): Promise<void>;
+  /** Starts `telemetry` if traces or logs are configured or stored. Otherwise, their first use does. */
   startTelemetry(): Promise<void>;
+  isTelemetryUnused(): boolean;
   readonly eraser: SampleEraser;
   readonly forReplica: Omit<ReplicaThreads, 'onChange'>;
   /** What `watch` gets of the current configuration. */
@@ -152,13 +157,26 @@ export const createThreads = (options: ThreadsOptions): Threads => {
 
   /** Nobody waits for its start, so it may still be starting when all stop. */
   let telemetry: Promise<HostedThread> | null = null;
+  let onDemand: TelemetryOnDemand | null = null;
+  const startTelemetry = async (): Promise<void> => {
+    if (signal.aborted) return;
+    telemetry = start(
+      { name: 'telemetry', options: telemetryOptions, main: forTelemetry, isOptional: true },
+      ['data', 'watch'],
+    );
+    threads.set('telemetry', await telemetry);
+  };
+  const threadOf = async (name: string): Promise<HostedThread | undefined> => {
+    if (name === 'telemetry') await onDemand?.wake();
+    return threads.get(name);
+  };
   const vitals = followVitals(ownVitals, threads, signal);
 
   const services = connectServices({
     data: linkTo('data'),
     watch: linkTo('watch'),
     history: linkTo('history'),
-    telemetry: linkTo('telemetry'),
+    telemetry: () => onDemand?.remote ?? linkTo('telemetry')(),
   });
 
   return {
@@ -202,15 +220,13 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       threads.set('watch', await start({ name: 'watch', options: watchOptions }, ['data', 'telemetry']));
     },
     startTelemetry: async () => {
-      telemetry = start(
-        { name: 'telemetry', options: telemetryOptions, main: forTelemetry, isOptional: true },
-        ['data', 'watch'],
-      );
-      threads.set('telemetry', await telemetry);
+      if (configuresTelemetry(config()) || storesTelemetry(folder)) await startTelemetry();
+      else onDemand = telemetryOnDemand(startTelemetry, linkTo('telemetry'), aliases.list);
     },
+    isTelemetryUnused: () => telemetry === null,
     eraser: serviceOf('sample', linkTo('store')),
-    whileStopped: (name, work) =>
-      threads.get(name)?.whileStopped(PAUSE_MS, work) ??
+    whileStopped: async (name, work) =>
+      (await threadOf(name))?.whileStopped(PAUSE_MS, work) ??
       Promise.reject(refusal('not-ready', `${name} is still starting`)),
     status: () => [
       { name: 'main', alive: true, restarts: 0, loopDelayP99Ms: ownVitals().loopDelayP99Ms },
@@ -224,7 +240,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     ],
     vitals: () => vitals,
     stall: async (name, ms) => {
-      const remote = threads.get(name)?.remote();
+      const remote = (await threadOf(name))?.remote();
       if (remote === undefined) busyLoop(ms);
       else await remote.stall(ms);
     },

@@ -36,6 +36,7 @@ const requestsOf = async (
   node: NodeId,
   range: Pick<TraceQuery, 'from' | 'to' | 'isFailed'>,
 ): Promise<Requests> => {
+  if (live().isTelemetryUnused?.() === true) return { traces: [], hasMore: false };
   const { traces, senders } = live();
   const search = async (query: Pick<TraceQuery, 'node' | 'attributes'>): Promise<FoundTraces> =>
     traces.search({ ...range, ...query, limit: range.isFailed === true ? MAX_FAILED : MAX_TRACES });
@@ -75,6 +76,7 @@ export const readNodeSignals = async (
 ): Promise<NodeSignalsDto> => {
   const range = rangeOf(query);
   const linesOf = async (expression: string, limit: number): Promise<LogLineDto[]> => {
+    if (live().isTelemetryUnused?.() === true) return [];
     const found = await live().logs.query(
       { ...range, expression, limit, newestFirst: true, stepMs: HOUR_MS },
       signal,

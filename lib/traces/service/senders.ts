@@ -90,16 +90,17 @@ export const createSenders = (stored: Aliases, clock: Clock) => {
   /** Only without an address, which differs between spans of one source. */
   let bySource = new WeakMap<SpanSource, { readonly node: NodeId | null }>();
   let refreshedAt = Number.NEGATIVE_INFINITY;
+  let refreshing = Promise.resolve();
 
   const prepare = (): void => {
     lookup = createNodeLookup(nodes, aliases);
     bySource = new WeakMap();
   };
-  /** Asks for the nodes again if the list is old. Nobody waits for it, and nothing is asked while nothing is used. */
+  /** Asks for the nodes again if the list is old. Nothing is asked while nothing is used. */
   const refresh = (): void => {
     if (clock.mono() - refreshedAt < (nodes.length === 0 ? FIRST_MS : REFRESH_MS)) return;
     refreshedAt = clock.mono();
-    void (async () => {
+    refreshing = (async () => {
       nodes = await watch.remote().nodeNames();
       away = new Set(await watch.remote().awayNodes());
       prepare();
@@ -191,6 +192,8 @@ export const createSenders = (stored: Aliases, clock: Clock) => {
       refreshedAt = Number.NEGATIVE_INFINITY;
       refresh();
     },
+    /** Resolves when the last request for the nodes has ended. */
+    refreshed: (): Promise<void> => refreshing,
     /** The node that a span ran on. */
     nodeOf,
     /** The node behind an address that a client called. */

@@ -1,8 +1,8 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 import type { Config } from '#lib/settings/config.ts';
-import { JOURNALLED_FOLDERS } from '#lib/storage/contents.ts';
+import { JOURNAL, JOURNALLED_FOLDERS } from '#lib/storage/contents.ts';
 import type { Alias } from '#lib/traces/service/aliases.ts';
 
 import type { TelemetryServices } from './services.ts';
@@ -17,7 +17,10 @@ export const configuresTelemetry = ({ listenPush, forward, readFrom }: Config): 
 export const storesTelemetry = (folder: string): boolean =>
   [...JOURNALLED_FOLDERS, 'forward'].some((name) => {
     try {
-      return readdirSync(path.join(folder, name)).length > 0;
+      // Every start of the thread leaves an empty journal.
+      return readdirSync(path.join(folder, name)).some(
+        (file) => !JOURNAL.test(file) || statSync(path.join(folder, name, file)).size > 0,
+      );
     } catch (cause) {
       return !(cause instanceof Error && 'code' in cause && cause.code === 'ENOENT');
     }

@@ -36,6 +36,8 @@ export const SilenceSchema = z.object({
   comment: z.string(),
   /** Empty: it isn't a planned maintenance. */
   title: z.string(),
+  /** Only of a maintenance that has reserved nodes. One that is `held` after its end is overdue. */
+  reservation: z.enum(['held', 'released']).optional(),
 });
 export type SilenceDto = z.infer<typeof SilenceSchema>;
 

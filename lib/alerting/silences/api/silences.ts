@@ -32,6 +32,7 @@ const silenceDto = ({ id, version, draft }: Version<SilenceDraft>, at: Ms): Sile
   createdBy: visible(draft.createdBy),
   comment: visible(draft.comment),
   title: visible(draft.title ?? ''),
+  ...(draft.reservation && { reservation: draft.reservation.isReleased ? 'released' : 'held' }),
 });
 
 /** Sorts like Alertmanager: active silences by their end, pending ones by their start, expired ones latest first. */

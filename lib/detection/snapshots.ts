@@ -1,5 +1,6 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
@@ -16,6 +17,7 @@ const mostSuspectOf = ({ nodes, due }: MonitorState, group: Group, at: Ms): Live
   for (const { node } of group.plan.members) {
     const entry = nodes.get(node);
     if (entry === undefined || (mostSuspect !== null && due().isUnchanged(entry, at))) continue;
+    if (isMaintained(entry.decision)) continue;
     const { runtime } = entry;
     const phi = runtime.phi(at);
     if (phi === null || phi / runtime.downLimit() <= most) continue;

@@ -1,3 +1,4 @@
+import { shownValue } from '#lib/model/clusters/shown.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Lane, LaneKind, Segment } from './lane.ts';
@@ -5,7 +6,7 @@ import type { Lane, LaneKind, Segment } from './lane.ts';
 /** The values of a lane, best first. Roles have no order. */
 const VALUES: Readonly<Record<LaneKind, readonly string[]>> = {
   level: ['healthy', 'unknown', 'degraded', 'at-risk', 'lost'],
-  state: ['up', 'unknown', 'recovering', 'suspect', 'down'],
+  state: ['up', 'maintenance', 'unknown', 'recovering', 'suspect', 'down'],
   role: [],
   alert: ['suppressed', 'pending', 'info', 'warning', 'critical'],
 };
@@ -13,7 +14,7 @@ const VALUES: Readonly<Record<LaneKind, readonly string[]>> = {
 /** A firing alert ranks by its severity, or as `info` if that is unknown. */
 const valueOf = (kind: LaneKind, { value, detail }: Segment): string =>
   kind !== 'alert' || value !== 'firing'
-    ? value
+    ? shownValue({ value, detail })
     : detail.severity === 'critical' || detail.severity === 'warning'
       ? detail.severity
       : 'info';

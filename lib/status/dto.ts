@@ -9,6 +9,7 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -71,6 +72,9 @@ const membersOf = ({ status }: LiveCluster, { nodes }: Pick<State, 'nodes'>): No
 
 const stateOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): NodeState =>
   nodes.get(id)?.status.state ?? 'unknown';
+
+const maintenanceOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): { isMaintained?: true } =>
+  isMaintained(nodes.get(id)?.status) ? { isMaintained: true } : {};
 
 /**
  * What is known to be wrong. A cluster that is healthy again has recovered from everything but quiet problems,
@@ -153,7 +157,12 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     summary: {
       voters: status.members
         .filter((member) => member.membership === 'voter')
-        .map(({ node }) => ({ node, state: stateOf(node, shown), isCutOff: cutOff.includes(node) })),
+        .map(({ node }) => ({
+          node,
+          state: stateOf(node, shown),
+          isCutOff: cutOff.includes(node),
+          ...maintenanceOf(node, shown),
+        })),
       nodes: countStates(membersOf(cluster, shown)),
       mostSuspect:
         cluster.mostSuspect === null
@@ -248,6 +257,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         lastKnownIndex: seen?.lastKnownIndex ?? null,
         readError: visibleOrNull(member.readError),
         state: stateOf(member.node, shown),
+        ...maintenanceOf(member.node, shown),
         phi: shown.nodes.get(member.node)?.phi ?? null,
       };
     }),

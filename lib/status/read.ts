@@ -9,8 +9,9 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { shownState, STATE_RANK, verdictRank } from '#lib/model/clusters/shown.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
-import { LEVELS } from '#lib/model/clusters/node.ts';
+import { isMaintained, LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -34,7 +35,6 @@ import { snapshot } from './snapshot.ts';
 
 const SIX_HOURS_MS = 6 * 3_600_000;
 
-const RANK: Readonly<Record<Level, number>> = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, healthy: 4 };
 const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
 
 /** The level of each cluster over the six hours before `at`. */
@@ -83,7 +83,7 @@ const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
 /** Worst first, then by name, so that the order is stable. */
 export const sortClusters = ({ clusters }: Pick<ClustersState, 'clusters'>): LiveCluster[] =>
   [...clusters.values()].sort(
-    (a, b) => RANK[a.status.level] - RANK[b.status.level] || a.status.name.localeCompare(b.status.name),
+    (a, b) => verdictRank(a.status) - verdictRank(b.status) || a.status.name.localeCompare(b.status.name),
   );
 
 export const readClusters = async ({ lang, at = null }: ReadOptions): Promise<ClustersDto> => {
@@ -138,15 +138,15 @@ export interface NodeQuery extends ReadOptions {
   readonly cursor?: number | null;
 }
 
-const STATE_RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;
 /** φ if the node's silence stands out. Lower values change all the time, which would mix up the pages of a list. */
 const notablePhi = ({ phi }: LiveNode): number => (phi !== null && phi >= SILENCE_STANDS_OUT_PHI ? phi : 0);
 const SORTS = {
   worst: (a: LiveNode, b: LiveNode) =>
-    STATE_RANK[a.status.state] - STATE_RANK[b.status.state] || notablePhi(b) - notablePhi(a),
+    STATE_RANK[shownState(a.status)] - STATE_RANK[shownState(b.status)] || notablePhi(b) - notablePhi(a),
   name: () => 0,
   zone: (a: LiveNode, b: LiveNode) => (a.status.labels.zone ?? '').localeCompare(b.status.labels.zone ?? ''),
-  suspicion: (a: LiveNode, b: LiveNode) => (b.phi ?? -1) - (a.phi ?? -1),
+  suspicion: (a: LiveNode, b: LiveNode) =>
+    Number(isMaintained(a.status)) - Number(isMaintained(b.status)) || (b.phi ?? -1) - (a.phi ?? -1),
 } as const;
 export const SORT_NAMES = ['worst', 'name', 'zone', 'suspicion'] as const;
 

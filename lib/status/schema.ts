@@ -30,6 +30,8 @@ export type TermDto = z.infer<typeof TermSchema>;
 
 const level = z.enum(LEVELS);
 const nodeState = z.enum(NODE_STATES);
+/** Present while the node is in maintenance. */
+const isMaintained = z.boolean().optional();
 
 export const StatusSchema = z.object({
   at: instant,
@@ -136,6 +138,7 @@ export const ClusterRowSchema = z.object({
         state: nodeState,
         /** It is up, but doesn't count toward the quorum, because it isn't connected to those that do. */
         isCutOff: z.boolean(),
+        isMaintained,
       }),
     ),
     nodes: z.object({
@@ -268,6 +271,7 @@ export const ClusterSchema = ClusterRowSchema.extend({
       lastKnownIndex: integer64.nullable(),
       readError: z.string().nullable(),
       state: nodeState,
+      isMaintained,
       phi: z.number().nullable(),
     }),
   ),
@@ -399,6 +403,13 @@ export const NodeSchema = NodeRowSchema.extend({
   ),
 });
 export type NodeDto = z.infer<typeof NodeSchema>;
+
+export const NodeSourceSchema = z.object({
+  kind: z.enum(['pushed', 'configured', 'discovered', 'member', 'scraped']),
+  /** The cluster or job that has it. */
+  job: z.string(),
+  address: z.string().nullable(),
+});
 
 export const NodesSchema = z.object({
   at: instant,

@@ -5,6 +5,7 @@ import type { PeerLiveness } from '#lib/consensus/member-numbers.ts';
 import { projectionFromJson } from '#lib/events/projection.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
@@ -188,8 +189,8 @@ const mostSuspectAt = async (
   at: Ms,
 ): Promise<LiveCluster['mostSuspect']> => {
   const known = members.flatMap(({ node }) => {
-    const { phi = null, downLimit = null } = nodes.get(node) ?? {};
-    return phi === null || downLimit === null ? [] : [{ node, phi, downLimit }];
+    const { phi = null, downLimit = null, status } = nodes.get(node) ?? {};
+    return isMaintained(status) || phi === null || downLimit === null ? [] : [{ node, phi, downLimit }];
   });
   const [most] = known.toSorted((a, b) => b.phi / b.downLimit - a.phi / a.downLimit);
   return most === undefined ? null : { ...most, spark: sparkOf(await phiHistory(engine, most.node, at), at) };

@@ -9,6 +9,7 @@ import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { Ms } from '#lib/model/time.ts';
 import {
   readCluster,
@@ -96,6 +97,16 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
   return { panel: 'overview', ...frameOf(options, at), counts, clusters: withStrips(clusters, lanes) };
 };
 
+const maintenanceOf = (
+  { verdict, summary }: ClusterRowDto,
+  level: Level,
+): { maintenance?: 'partial' | 'down' } => {
+  if (summary.nodes.maintenance === 0 || (level !== 'healthy' && !isPlanned({ ...verdict, level })))
+    return {};
+  const { code, params } = verdict.sentence;
+  return { maintenance: code === 'verdict.nodes-maintained' && params.up === 0 ? 'down' : 'partial' };
+};
+
 /** What users of the clusters may know: no names of nodes, no causes. */
 const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => {
   const { at, clusters } =
@@ -111,10 +122,12 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
       const { share, observedMs, outages } = uptimeOf(
         strip.map(({ from, to, level }) => ({ from: Date.parse(from), to: Date.parse(to), value: level })),
       );
+      const level = observedLevel(cluster.verdict.level, strip, at);
       return {
         id: cluster.id,
         name: cluster.name,
-        level: observedLevel(cluster.verdict.level, strip, at),
+        level,
+        ...maintenanceOf(cluster, level),
         strip,
         uptime: share,
         observedMs,

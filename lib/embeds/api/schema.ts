@@ -48,6 +48,8 @@ const frame = {
 const availability = z.array(
   ClusterRowSchema.pick({ id: true, name: true }).extend({
     level: z.enum(LEVELS),
+    /** Some of its nodes are in maintenance, or it is `down` for it. Absent: none is, or something has failed besides. */
+    maintenance: z.enum(['partial', 'down']).optional(),
     strip: ClusterRowSchema.shape.summary.shape.strip,
     /** The share of the observed time in which it was available, from 0 to 1; null: it was never observed. */
     uptime: z.number().nullable(),

@@ -2,8 +2,11 @@ import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
+import { availabilityNews } from '#lib/model/clusters/availability.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
-import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+import { shownState, verdictRank } from '#lib/model/clusters/shown.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { embedProblem } from '../api/options.ts';
 import { observedLevel } from '../api/embed.ts';
@@ -12,7 +15,7 @@ import type { EmbedDto, EmbedOf } from '../api/schema.ts';
 /** What the image of a panel shows, without its layout. */
 
 /** The color of a mark. `strong` and `faint` aren't states: they are the roles of members. */
-export type Tone = 'ok' | 'suspect' | 'down' | 'unknown' | 'strong' | 'faint';
+export type Tone = 'ok' | 'suspect' | 'down' | 'unknown' | 'maintenance' | 'strong' | 'faint';
 
 /** A part of the panel's range. Healthy is thin, problems are tall. */
 export interface Band {
@@ -55,10 +58,9 @@ const LEVELS: Readonly<Record<Level, Pick<Band, 'tone' | 'height'>>> = {
   'at-risk': { tone: 'suspect', height: 0.7 },
   lost: { tone: 'down', height: 1 },
 };
-const WORST_FIRST: readonly Level[] = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'];
 
-const stateTone = (state: NodeRowDto['state']): Tone =>
-  state === 'up' ? 'ok' : state === 'down' || state === 'suspect' ? state : 'unknown';
+const stateTone = (state: ShownState): Tone =>
+  state === 'up' ? 'ok' : state === 'recovering' ? 'unknown' : state;
 const severityTone = (severity: string): Tone => (severity === 'critical' ? 'down' : 'suspect');
 const levelBands = (strip: ClusterRowDto['summary']['strip']): Band[] =>
   strip.map(({ from, to, level }) => ({ from, to, ...LEVELS[level] }));
@@ -82,21 +84,21 @@ export const zonedText = (at: string, precision: 'minute' | 'second'): string =>
 type Translate = (code: string, params?: TextDto['params']) => string;
 
 const uptimeSection = ({ clusters, at }: EmbedOf<'uptime' | 'status'>, t: Translate): Section => {
-  const worst = (['lost', 'unknown'] as const).find((bad) => clusters.some(({ level }) => level === bad));
-  const names = clusters.flatMap(({ name, level }) => (level === worst ? name : []));
+  const news = availabilityNews(clusters);
+  const names = news?.names ?? [];
   return {
     title: t('embed.panel.uptime'),
-    tone: clusters.length === 0 ? 'unknown' : LEVELS[worst ?? 'healthy'].tone,
+    tone: clusters.length === 0 ? 'unknown' : (news?.mark ?? 'ok'),
     sentence:
       clusters.length === 0
         ? t('ui.no-data')
-        : t(`embed.uptime.${worst ?? 'all'}`, {
+        : t(`embed.uptime.${news?.kind ?? 'all'}`, {
             names: names.join(', '),
             count: names.length || clusters.length,
           }),
     rows: [
-      ...clusters.map(({ name, level, strip, uptime }) => ({
-        tone: LEVELS[level].tone,
+      ...clusters.map(({ name, level, maintenance, strip, uptime }): Row => ({
+        tone: maintenance === undefined ? LEVELS[level].tone : 'maintenance',
         name,
         middle: levelBands(strip),
         // Rounded down, so that 100 % means that there was no outage.
@@ -157,11 +159,17 @@ const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Tr
 const verdictOf = ({ name, verdict }: Pick<ClusterRowDto, 'name' | 'verdict'>): Section => ({
   title: name,
   tone: LEVELS[verdict.level].tone,
-  sentence: [...(verdict.diagnosis?.news ?? []), verdict.sentence].map(({ text }) => text).join(' '),
+  sentence: [
+    ...(verdict.diagnosis?.news ?? []),
+    verdict.sentence,
+    ...(verdict.why?.code === 'why.maintenance' ? [verdict.why] : []),
+  ]
+    .map(({ text }) => text)
+    .join(' '),
 });
 
 const overviewSection = ({ clusters, at }: EmbedOf<'overview'>, t: Translate): Section => {
-  const sorted = WORST_FIRST.flatMap((level) => clusters.filter(({ verdict }) => verdict.level === level));
+  const sorted = clusters.toSorted((a, b) => verdictRank(a.verdict) - verdictRank(b.verdict));
   const [worst] = sorted;
   const head: Omit<Section, 'title'> =
     worst === undefined
@@ -183,19 +191,19 @@ const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Translate): Sectio
     })),
     ...cluster.members
       .toSorted((a, b) => Number(a.state === 'up') - Number(b.state === 'up'))
-      .map(({ node, state, role }) => ({
-        tone: stateTone(state),
+      .map(({ node, role, ...each }) => ({
+        tone: stateTone(shownState(each)),
         name: node,
         middle: t(`ui.role.${role}`),
-        value: t(`ui.state.${state}`),
+        value: t(`ui.state.${shownState(each)}`),
       })),
   ],
 });
 
 const leaderSection = ({ cluster, lanes }: EmbedOf<'leader'>, t: Translate): Section => ({
   ...verdictOf(cluster),
-  rows: cluster.members.map(({ node, state, role }) => ({
-    tone: stateTone(state),
+  rows: cluster.members.map(({ node, role, ...each }) => ({
+    tone: stateTone(shownState(each)),
     name: node,
     middle: (lanes.find(({ subject }) => subject === `${cluster.id}/${node}`)?.segments ?? []).flatMap(
       ({ from, to, value }): Band[] =>
@@ -214,10 +222,10 @@ const leaderSection = ({ cluster, lanes }: EmbedOf<'leader'>, t: Translate): Sec
 });
 
 const suspicionSection = ({ nodes, node, counts }: EmbedOf<'suspicion'>, t: Translate): Section => {
-  const rows = nodes.map(({ name, state, phi, downLimit }) => ({
-    tone: stateTone(state),
+  const rows = nodes.map(({ name, phi, downLimit, ...each }) => ({
+    tone: stateTone(shownState(each)),
     name,
-    middle: t(`ui.state.${state}`),
+    middle: t(`ui.state.${shownState(each)}`),
     value: `φ ${phiText(phi)} / ${phiText(downLimit)}`,
   }));
   const title = t('embed.suspicion');

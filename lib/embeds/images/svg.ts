@@ -20,6 +20,7 @@ const PALETTES = {
     suspect: '#c47d12',
     down: '#95030b',
     unknown: '#6c6d71',
+    maintenance: '#1e1470',
     strong: '#1c2b4a',
     faint: '#8292aa',
     series: ['#1511b8', '#28a168', '#9355db', '#878ca0', '#1e0e41', '#982b54'],
@@ -34,6 +35,7 @@ const PALETTES = {
     suspect: '#f0c81a',
     down: '#d32918',
     unknown: '#56646f',
+    maintenance: '#ae8efb',
     strong: '#d7e0ee',
     faint: '#61728c',
     series: ['#6f88fe', '#4cc87d', '#e1b0e5', '#ecedee', '#714cc9', '#cc5081'],
@@ -99,6 +101,7 @@ const wrapped = (text: string, size: number, width: number, lines: number): stri
 const SHAPES: Readonly<Partial<Record<Tone, string>>> = {
   suspect: '<path d="M0-5L5.5 4.5h-11z"/>',
   down: '<rect x="-4.5" y="-4.5" width="9" height="9"/>',
+  maintenance: '<path d="M0-5L5 0L0 5L-5 0z"/>',
   unknown: '<circle r="3.8" fill="none" stroke-width="1.5" stroke="currentColor"/>',
 };
 

@@ -69,6 +69,8 @@ export type Input =
   | { readonly kind: 'found'; readonly cluster: ClusterId; readonly found: Found | null }
   /** All nodes that are in maintenance now. */
   | { readonly kind: 'maintained'; readonly nodes: readonly NodeId[] }
+  /** A user retires a node that pushed without being configured. */
+  | { readonly kind: 'forgotten'; readonly node: NodeId }
   /** A user accepts a cluster without its missing members. */
   | { readonly kind: 'size-accepted'; readonly cluster: ClusterId; readonly actor: string | null }
   /** Something happened elsewhere in this process. Recorded here so that a single log holds all events in order. */

@@ -180,6 +180,10 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
         return planning.found(input.cluster, input.found);
       case 'maintained':
         return flagMaintenance(parts, new Set(input.nodes));
+      case 'forgotten':
+        pushes.forget(input.node);
+        planning.outdate();
+        return follow(at);
       case 'size-accepted':
         return clusterEvaluator.acceptSize(input.cluster, input.actor);
       case 'event':

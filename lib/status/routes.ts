@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { scopeOfNodes } from '#lib/alerting/api/cluster-scopes.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
@@ -25,6 +26,7 @@ import {
   ClustersSchema,
   HeartbeatTargetsSchema,
   NodeSchema,
+  NodeSourceSchema,
   NodesSchema,
   ReplicationGroupsSchema,
   StatusSchema,
@@ -90,6 +92,17 @@ export const stateRoutes = [
     query: { ...LANG, ...AT },
     answer: NodeSchema,
     handle: ({ params, query, lang }) => readNode(params.node, { lang, at: query.at }),
+  }),
+  route('get /api/nodes/{node}/source', {
+    summary: 'Why a node is monitored: it pushed, or the configuration, discovery or its cluster lists it',
+    answer: NodeSourceSchema,
+    handle: ({ params }) => live().detection.source(params.node),
+  }),
+  route('delete /api/nodes/{node}', {
+    summary:
+      'Forget a pushed node that is gone, until it pushes again; 409 says where to remove any other node',
+    clusterScope: ({ params }) => scopeOfNodes([params.node]),
+    handle: ({ params }) => live().detection.forget(params.node),
   }),
   ...profileRoutes,
   route('get /api/timeline', {

@@ -67,6 +67,8 @@ export interface Pushes {
    * @returns whether there is something to plan: a full job has room again, or a node has another interval or labels
    */
   refresh(at: Ms): boolean;
+  /** Forgets an unconfigured node until its next heartbeat. */
+  forget(node: NodeId): void;
   /** Forgets the unconfigured nodes of all other jobs. */
   keep(jobs: ReadonlySet<string>): void;
   /** Nodes that sent heartbeats without being configured, by job. */
@@ -241,6 +243,7 @@ export const createPushes = (): Pushes => {
       }
       return isStale;
     },
+    forget: (node) => byJob.forEach((nodes) => nodes.delete(node)),
     keep: (jobs) => byJob.forEach((nodes, job) => jobs.has(job) || nodes.clear()),
     nodes: () => byJob,
     restore: (saved, at) => {

@@ -37,9 +37,11 @@ export const createDeliveryWay = (outbox: Outbox, own: WatchPeer) => {
         isDelivering = false;
       }
     },
-    /** Stores what was learned, so that it survives a restart. Errors are ignored: it can be learned again. */
-    keep: async (learned: Readonly<Record<string, string>>): Promise<void> => {
-      await data?.remote.putPools(learned).catch(() => undefined);
-    },
+    /** Stores what was learned, so that it survives a restart. @returns whether it was stored */
+    keep: async (learned: Readonly<Record<string, string>>): Promise<boolean> =>
+      data?.remote.putPools(learned).then(
+        () => true,
+        () => false,
+      ) ?? false,
   };
 };

@@ -6,6 +6,7 @@ import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 import type { NodesConfig } from '../config/config.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
+import type { NodeSource } from '../nodes/source.ts';
 
 /** The current state of nodes and clusters, and the heartbeats that nodes push. */
 export interface DetectionService {
@@ -15,6 +16,10 @@ export interface DetectionService {
   heartbeatTargets(): HeartbeatTarget[];
   /** A page of a cluster's replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
+  /** @throws `not-found` */
+  source(node: NodeId): NodeSource;
+  /** Retires a pushed node that is gone. Resolves when that is stored. @throws `not-found`, `conflict` */
+  forget(node: NodeId): Promise<void>;
   /** Stops expecting the missing members of a cluster. */
   acceptSize(cluster: string, actor: string | null): void;
   /**

@@ -1,0 +1,42 @@
+import { message } from '#lib/messages/message.ts';
+import { renderText } from '#lib/messages/render.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { refusal } from '#lib/model/refusal.ts';
+
+import type { MonitorConfig } from '../monitor-config.ts';
+import type { NodePlan } from '../plan.ts';
+import type { MonitorState } from '../state.ts';
+
+/** Why a node is monitored, and so where it is removed. A `member` is listed by its cluster. */
+export interface NodeSource {
+  readonly kind: 'pushed' | 'configured' | 'discovered' | 'member' | 'scraped';
+  /** The cluster or job that has it. */
+  readonly job: string;
+  readonly address: string | null;
+}
+
+const kindOf = (config: MonitorConfig | null, { pool, address }: NodePlan): NodeSource['kind'] => {
+  const cluster = config?.clusters.find(({ name }) => name === pool);
+  if (cluster !== undefined) return cluster.seeds.length > 0 ? 'member' : 'configured';
+  const job = config?.heartbeats.find(({ name }) => name === pool);
+  if (job === undefined || job.isSecondary === true) return 'scraped';
+  if (address === null) return 'pushed';
+  return job.groups.some(({ targets }) => targets.some((each) => each === address))
+    ? 'configured'
+    : 'discovered';
+};
+
+/** @throws `not-found` */
+export const sourceOf = ({ nodes, config }: MonitorState, node: NodeId): NodeSource => {
+  const plan = nodes.get(node)?.runtime.plan;
+  if (plan === undefined) throw refusal('not-found', `no node is called "${node}"`);
+  return { kind: kindOf(config(), plan), job: plan.pool, address: plan.address };
+};
+
+/** @throws `conflict`, with what to do instead, unless the node came by its own heartbeats and is gone */
+export const assertForgettable = (state: MonitorState, node: NodeId): void => {
+  const { kind, job } = sourceOf(state, node);
+  const found = state.nodes.get(node)?.decision.state;
+  if (kind === 'pushed' && (found === 'down' || found === 'unknown')) return;
+  throw refusal('conflict', renderText(message(`forget.${kind}`, { node, job }), 'en'));
+};

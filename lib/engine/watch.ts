@@ -3,7 +3,9 @@ import type { MessagePort } from 'node:worker_threads';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
+import { sourceOf } from '#lib/detection/nodes/source.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
+import { createForget } from '#lib/detection/service/forget.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
@@ -70,7 +72,10 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
 };
 
 /** What pages read of a monitor. */
-const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, 'push' | 'acceptSize'> => ({
+const readsOf = (
+  monitor: Monitor,
+  now: () => Instant,
+): Omit<DetectionService, 'push' | 'acceptSize' | 'forget'> => ({
   changesSince: (version) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at);
@@ -78,6 +83,7 @@ const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, '
     return changes;
   },
   node: (id) => nodeDetail(monitor.state, id, now()),
+  source: (id) => sourceOf(monitor.state, id),
   heartbeatTargets: () => heartbeatTargets(monitor.state),
   groups: (query) => groupsPage(monitor.state, query),
 });
@@ -156,7 +162,7 @@ export const createWatch = (
     onForeignMember: (...member) => void step(unreadableMember(...member)),
   });
 
-  const keepLearned = (): Promise<void> => {
+  const keepLearned = (): Promise<boolean> => {
     keptAt = clock.mono();
     return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
@@ -202,6 +208,7 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
+    forget: createForget(monitor.state, step, async () => startup.hasPast() && keepLearned()),
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });

@@ -674,6 +674,8 @@ metricStore: null,
     changesSince: async () => live,
     node: async (id) => (id === 'x' ? detail : null),
     heartbeatTargets: async () => [],
+    source: async () => ({ kind: 'configured', job: 'kv', address: null }),
+    forget: async () => undefined,
     acceptSize: async () => undefined,
     groups: async () => ({
       observedAt: AT,

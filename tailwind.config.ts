@@ -18,6 +18,7 @@ const config: Config = {
         suspect: { DEFAULT: 'var(--st-suspect)', ink: 'var(--st-suspect-ink)' },
         down: { DEFAULT: 'var(--st-down)', ink: 'var(--st-down-ink)' },
         unknown: { DEFAULT: 'var(--st-unknown)', ink: 'var(--st-unknown-ink)' },
+        maint: 'var(--st-maint)',
       },
       fontFamily: { sans: ['var(--font-sans)'], mono: ['var(--font-mono)'] },
       fontSize: {

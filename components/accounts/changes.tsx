@@ -22,6 +22,8 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   receivers: 'audit.receiver',
   watchdogs: 'audit.watchdog',
   targets: 'audit.target',
+  nodes: 'audit.node',
+  maintenance: 'audit.maintenance',
   dashboards: 'audit.dashboard',
   embeds: 'audit.snippet',
   'embed-sites': 'audit.site',

@@ -119,8 +119,11 @@ const SilenceForm = ({
   const [start, setStart] = useState(() =>
     silence?.state === 'pending' ? localInput(new Date(silence.startsAt)) : '',
   );
+  const isReserved = silence?.reservation !== undefined;
   const form = useRef<HTMLFormElement>(null);
   const { error, isBusy, submit } = useSubmit(async () => {
+    // The edit would make a plain silence of it.
+    if (isReserved && Date.parse(silence.endsAt) <= serverNow()) throw new Error(t('maintenance.too-late'));
     const fields = new FormData(form.current ?? undefined);
     const createdBy = String(fields.get('name')).trim();
     const startsAt = start === '' ? null : new Date(start);
@@ -141,19 +144,23 @@ const SilenceForm = ({
 
   return (
     <form className="grid gap-4" data-testid="silence-form" ref={form} onSubmit={submit}>
-      <Field label={t('silences.matchers')}>
-        <textarea
-          className="field font-mono text-12"
-          rows={Math.max(3, matchers.split('\n').length)}
-          required
-          spellCheck={false}
-          placeholder={'alertname="NodeDown"'}
-          value={matchers}
-          onChange={(event) => setMatchers(event.target.value)}
-        />
-        <span className="note">{t('silences.matchers-note')}</span>
-      </Field>
-      <Preview matchers={matchers} />
+      {!isReserved && (
+        <>
+          <Field label={t('silences.matchers')}>
+            <textarea
+              className="field font-mono text-12"
+              rows={Math.max(3, matchers.split('\n').length)}
+              required
+              spellCheck={false}
+              placeholder={'alertname="NodeDown"'}
+              value={matchers}
+              onChange={(event) => setMatchers(event.target.value)}
+            />
+            <span className="note">{t('silences.matchers-note')}</span>
+          </Field>
+          <Preview matchers={matchers} />
+        </>
+      )}
       <EndField span={span} until={until} onSpan={setSpan} onUntil={setUntil} />
       {silence?.state !== 'active' && (
         <Field label={t('silences.start')}>
@@ -167,7 +174,13 @@ const SilenceForm = ({
         </Field>
       )}
       <Field label={t('silences.maintenance-title')}>
-        <input className="field" name="title" maxLength={200} defaultValue={silence?.title} />
+        <input
+          className="field"
+          name="title"
+          required={isReserved}
+          maxLength={200}
+          defaultValue={silence?.title}
+        />
       </Field>
       <Field label={t('silences.comment')}>
         <input className="field" name="comment" maxLength={4000} defaultValue={silence?.comment} />
@@ -194,12 +207,15 @@ export const SilenceDrawer = ({
   onClose: () => void;
 }) => {
   const t = useTranslations();
+  const isReserved = silence?.reservation !== undefined;
   return (
     <Overlay
       open={matchers !== null}
       onClose={onClose}
-      title={t(silence === null ? 'silences.new' : 'silences.edit-title')}
-      note={t('silences.note')}
+      title={t(
+        silence === null ? 'silences.new' : isReserved ? 'maintenance.extend-title' : 'silences.edit-title',
+      )}
+      note={t(isReserved ? 'maintenance.extend-note' : 'silences.note')}
       shape="drawer"
     >
       <SilenceForm silence={silence} matchers={matchers ?? ''} onSaved={onClose} />

@@ -22,10 +22,15 @@ import { useAlertRights } from './use-alert-rights.ts';
 const REFRESH_MS = 5000;
 const UNDO_MS = 15_000;
 
-const MARKS: Readonly<Record<SilenceDto['state'], readonly [GlyphName, string]>> = {
+const stateOf = ({ state, reservation }: SilenceDto): SilenceDto['state'] | 'maintenance' | 'overdue' =>
+  reservation !== 'held' ? state : state === 'expired' ? 'overdue' : 'maintenance';
+
+const MARKS: Readonly<Record<ReturnType<typeof stateOf>, readonly [GlyphName, string]>> = {
   active: ['suppressed', 'text-unknown-ink'],
   pending: ['pending', 'text-suspect-ink'],
   expired: ['up', 'text-ink-3'],
+  maintenance: ['maintenance', 'text-maint'],
+  overdue: ['warning', 'text-suspect-ink'],
 };
 
 /** Ends a silence and offers to undo that. */
@@ -43,7 +48,9 @@ const useExpire = (refresh: () => void) => {
     };
     request('delete /api/silences/{silence}', { silence: id, version }).then(() => {
       refresh();
-      toast(t('silences.ended'), { duration: UNDO_MS, action: { label: t('ui.undo'), onClick: undo } });
+      // Nodes are reserved only after a check, which an undo would skip.
+      if (silence.reservation !== undefined) toast(t('maintenance.ended'));
+      else toast(t('silences.ended'), { duration: UNDO_MS, action: { label: t('ui.undo'), onClick: undo } });
     }, showFailure);
   };
 };
@@ -55,6 +62,7 @@ const Span = ({ silence }: { silence: SilenceDto }) => {
   if (now === 0) return null;
   const at = silence.state === 'pending' ? silence.startsAt : silence.endsAt;
   const awayMs = Math.abs(Math.floor((Date.parse(at) - now) / 1000) * 1000);
+  if (stateOf(silence) === 'overdue') return t('maintenance.overdue', { to: clock(at) });
   return t(`silences.span.${silence.state}`, { awayMs, time: clock(at) });
 };
 
@@ -66,36 +74,85 @@ const Row = ({
 }: {
   silence: SilenceDto;
   /** How many alerts it suppresses. */
-  alerts: number;
+  alerts: number | undefined;
   /** Null: the page shows a past time, the silence is over, or the reader may not change it. */
   onExpire: (() => void) | null;
   onEdit: () => void;
 }) => {
   const t = useTranslations();
-  const [glyph, ink] = MARKS[silence.state];
+  const state = stateOf(silence);
+  const [glyph, ink] = MARKS[state];
   const by = silence.comment === '' ? silence.createdBy : `${silence.createdBy}: ${silence.comment}`;
   return (
     <li
-      className="grid grid-cols-[96px_minmax(0,1fr)] items-baseline gap-x-2 gap-y-1 border-b border-line py-1.5 sm:grid-cols-[118px_minmax(0,1fr)_auto]"
-      data-silence={silence.state}
+      className="grid grid-cols-[104px_minmax(0,1fr)] items-baseline gap-x-2 gap-y-1 border-b border-line py-1.5 @xl:grid-cols-[118px_minmax(0,1fr)_auto]"
+      data-silence={state}
     >
-      <Marked glyph={glyph} ink={ink} word={t(`silences.${silence.state}`)} />
+      <Marked glyph={glyph} ink={ink} word={t(`silences.${state}`)} />
       <div className="min-w-0">
         {silence.title !== '' && <p className="font-strong">{silence.title}</p>}
         <p className="font-mono text-12 break-words">{silence.matchers.join(', ')}</p>
         <p className="text-12 break-words text-ink-2">
           <Span silence={silence} />
-          {silence.state === 'active' && <> · {t('silences.suppresses', { count: alerts })}</>}
+          {silence.state === 'active' && alerts !== undefined && (
+            <> · {t('silences.suppresses', { count: alerts })}</>
+          )}
           <span className="text-ink-3"> · {by}</span>
         </p>
       </div>
       {onExpire !== null && (
-        <div className="flex gap-2 max-sm:col-start-2">
-          <Button onClick={onEdit}>{t('silences.edit')}</Button>
-          <Button onClick={onExpire}>{t('silences.expire')}</Button>
+        <div className="flex gap-2 @max-xl:col-start-2">
+          {state !== 'overdue' && (
+            <Button onClick={onEdit}>
+              {t(state === 'maintenance' ? 'maintenance.extend' : 'silences.edit')}
+            </Button>
+          )}
+          <Button onClick={onExpire}>
+            {t(silence.reservation === undefined ? 'silences.expire' : 'maintenance.end')}
+          </Button>
         </div>
       )}
     </li>
+  );
+};
+
+/** Silences and maintenances, with the buttons to change them. */
+export const SilenceList = ({
+  silences,
+  silenced,
+  refresh,
+}: {
+  silences: readonly SilenceDto[];
+  silenced?: AlertsDto['silenced'];
+  refresh: () => void;
+}) => {
+  const { isPast } = useInstant();
+  const [edited, setEdited] = useState<SilenceDto | null>(null);
+  const expire = useExpire(refresh);
+  const { mayChangeSilence } = useAlertRights();
+  return (
+    <>
+      <ul className="@container">
+        {silences.map((silence) => (
+          <Row
+            key={silence.id}
+            silence={silence}
+            alerts={silenced && (silenced[silence.id] ?? 0)}
+            onExpire={
+              isPast || stateOf(silence) === 'expired' || !mayChangeSilence(silence)
+                ? null
+                : () => expire(silence)
+            }
+            onEdit={() => setEdited(silence)}
+          />
+        ))}
+      </ul>
+      <SilenceDrawer
+        silence={edited}
+        matchers={edited === null ? null : edited.matchers.join('\n')}
+        onClose={() => setEdited(null)}
+      />
+    </>
   );
 };
 
@@ -104,16 +161,13 @@ export const Silences = ({ silenced, changed }: Pick<AlertsDto, 'silenced'> & { 
   const t = useTranslations();
   const { isPast } = useInstant();
   const { data, error, refresh } = useRead(address('/api/silences'), REFRESH_MS, changed);
-  const [edited, setEdited] = useState<SilenceDto | null>(null);
   const [isExpiredShown, setExpiredShown] = useState(false);
-  const expire = useExpire(refresh);
-  const { mayChangeSilence } = useAlertRights();
   const silences = data?.silences ?? [];
-  const expired = silences.filter(({ state }) => state === 'expired');
-  const current = silences.filter(({ state }) => state !== 'expired');
+  const expired = silences.filter((each) => stateOf(each) === 'expired');
+  const current = silences.filter((each) => stateOf(each) !== 'expired');
   const shown = isExpiredShown ? silences : current;
   return (
-    <section className="mt-3.5 border-t border-line-2 pt-2.5" data-testid="silences">
+    <section className="mt-3.5 border-t border-line-2 pt-2.5" id="silences" data-testid="silences">
       <SectionHead title={t('silences.title')} className="flex-wrap">
         {current.length === 0 && data !== undefined && (
           <span className="note">{t(isPast ? 'silences.none-then' : 'silences.none')}</span>
@@ -132,26 +186,7 @@ export const Silences = ({ silenced, changed }: Pick<AlertsDto, 'silenced'> & { 
         </span>
       </SectionHead>
       <Failure message={error?.message} />
-      <ul>
-        {shown.map((silence) => (
-          <Row
-            key={silence.id}
-            silence={silence}
-            alerts={silenced[silence.id] ?? 0}
-            onExpire={
-              isPast || silence.state === 'expired' || !mayChangeSilence(silence)
-                ? null
-                : () => expire(silence)
-            }
-            onEdit={() => setEdited(silence)}
-          />
-        ))}
-      </ul>
-      <SilenceDrawer
-        silence={edited}
-        matchers={edited === null ? null : edited.matchers.join('\n')}
-        onClose={() => setEdited(null)}
-      />
+      <SilenceList silences={shown} {...{ silenced, refresh }} />
     </section>
   );
 };

@@ -11,6 +11,7 @@ const SHAPES: Readonly<Record<string, LaneShape>> = {
   recovering: { height: 5, fill: 'var(--st-ok)' },
   suspect: { height: 8, fill: 'var(--st-suspect)' },
   down: { height: 16, fill: 'var(--st-down)' },
+  maintenance: { height: 5, fill: 'var(--st-maint)' },
   suppressed: { height: 4, fill: 'var(--st-unknown)' },
   pending: { height: 4, fill: 'var(--st-suspect)' },
   info: { height: 5, fill: 'var(--st-unknown)' },

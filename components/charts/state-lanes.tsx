@@ -2,6 +2,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { shownValue } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import { shortNames } from '#lib/view/format/short-names.ts';
@@ -82,7 +83,7 @@ export const StateLanes = ({
                 return (
                   <LaneBar
                     key={segment.from}
-                    word={segment.value}
+                    word={shownValue(segment)}
                     from={scale.x(Date.parse(segment.from))}
                     to={stands ? scale.right : scale.x(Date.parse(segment.to))}
                     base={ROW - 4}

@@ -1,5 +1,7 @@
 'use client';
 
+import { ClusterActions } from '#components/maintenance/actions.tsx';
+import { RestartPlan } from '#components/maintenance/restart-plan.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { Loading, LoadingChart } from '#components/shell/failure.tsx';
@@ -97,6 +99,7 @@ const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) =
         <LogRulers cluster={cluster} successions={history?.successions ?? []} />
         <Statements cluster={cluster} />
       </div>
+      <RestartPlan cluster={cluster} />
       <KeyCharts of={{ cluster: cluster.id }} />
       {cluster.groups !== null && <ReplicationGroups id={cluster.id} groups={cluster.groups} />}
       {cluster.consumers !== null && cluster.consumers.total > 0 && (
@@ -139,6 +142,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
             : cluster.quorum !== null && t('consensus.equal-lede')}
           {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
         </p>
+        <ClusterActions cluster={cluster} />
       </Lead>
       <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
       <OwnAlerts of={{ cluster: cluster.id }} />
@@ -153,6 +157,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
           )}
         </div>
       </section>
+      <RestartPlan cluster={cluster} />
       <CursorProvider>
         <KeyCharts of={{ cluster: cluster.id }} />
       </CursorProvider>

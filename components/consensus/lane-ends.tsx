@@ -1,6 +1,7 @@
 import { GlyphAt } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { segmentAt } from '#lib/consensus/role-history.ts';
 import type { Agreement, MemberHistory, RoleSegment } from '#lib/consensus/role-history.ts';
@@ -53,7 +54,8 @@ export const LaneEnd = ({
   const isRead = segments !== null && segments.role !== 'unknown';
   const backed = chosen !== null && chosen.count >= (cluster.quorum?.quorumSize ?? 1) ? chosen.leader : null;
   const disagrees = isRead && backed !== null && segments.leader !== backed;
-  const state = row?.state ?? 'unknown';
+  const state = row === undefined ? 'unknown' : shownState(row);
+  const isAway = state === 'maintenance' && segments === member.segments.at(-1);
   const glyph: GlyphName = !isRead
     ? state === 'up'
       ? 'unknown'
@@ -88,7 +90,7 @@ export const LaneEnd = ({
         fontWeight="600"
         fill={disagrees ? 'var(--st-suspect-ink)' : 'var(--ink)'}
       >
-        {t(isRead ? `ui.role.${segments.role}` : 'consensus.not-read')}
+        {t(isRead ? `ui.role.${segments.role}` : isAway ? 'ui.state.maintenance' : 'consensus.not-read')}
       </text>
       <text x={x + 32} y={y + 13} fontSize="11" fill="var(--ink-3)">
         {!isRead && segments !== null

@@ -1,3 +1,4 @@
+import { ClusterActions } from '#components/maintenance/actions.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
@@ -31,7 +32,9 @@ const useSentence = () => {
       ({ node, agrees }) => agrees === true && voters.has(node) && !cutOff.has(node),
     ).length;
     const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
-    const silent = members.filter((member) => member.role === 'unknown').map((member) => member.node);
+    const silent = members
+      .filter((member) => member.role === 'unknown' && member.isMaintained !== true)
+      .map((member) => member.node);
     const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;
     const rivals = leader.claims.map((claim) => claim.node);
     return [
@@ -95,9 +98,14 @@ const useLede = () => {
     if (
       why !== null &&
       why.code !== 'why.missing' &&
+      why.code !== 'why.maintenance' &&
       (leader?.state !== 'one' || isUrgent(cluster) || OF_SETTINGS.test(why.code))
     )
       sentences.push(why.text);
+    const maintained = cluster.members.flatMap(({ node, isMaintained }) =>
+      isMaintained === true ? node : [],
+    );
+    if (maintained.length > 0) sentences.push(t('why.maintenance', { nodes: maintained.join(', ') }));
     return sentences.join(between);
   };
 };
@@ -126,6 +134,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       {cluster.missingMembers.length + cluster.droppedMembers.length > 0 && (
         <MissingMembers cluster={cluster} />
       )}
+      <ClusterActions cluster={cluster} />
     </Lead>
   );
 };

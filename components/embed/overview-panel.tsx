@@ -89,6 +89,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'overview'> }) => {
           {(['down', 'suspect', 'up'] as const).map((state) => (
             <StateCount key={state} state={state} count={counts[state]} />
           ))}
+          {counts.maintenance > 0 && <StateCount state="maintenance" count={counts.maintenance} />}
         </Value>
       </Values>
       <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.3}>

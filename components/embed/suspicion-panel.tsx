@@ -7,6 +7,7 @@ import { StateMark } from '#components/marks/state.tsx';
 import { useNodeSentence } from '#components/node/sentence.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -37,12 +38,12 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
       title={row.name}
       note={row.clusters.map((cluster) => cluster.id).join(', ')}
       href={nodePage(row.id, pastOf(data))}
-      glyph={row.state}
+      glyph={shownState(row)}
       sentence={sentence}
     >
       <Values>
         <Value label={t('ui.suspicion')}>
-          <b className={row.state === 'up' ? '' : STATE_INK[row.state]}>{phiText(row.phi)}</b>
+          <b className={row.state === 'up' ? '' : STATE_INK[shownState(row)]}>{phiText(row.phi)}</b>
           <span className="text-ink-3">/ {phiText(row.downLimit)}</span>
         </Value>
         <Value label={t('ui.silent')}>
@@ -99,8 +100,8 @@ const MostSuspect = ({ data }: { data: Data }) => {
       <Rows items={nodes} total={total} nameOf={({ name }) => name} nameShare={0.38}>
         {(row, name) => (
           <li key={row.id} data-node={row.id}>
-            <span className="w-20 flex-none">
-              <StateMark state={row.state} />
+            <span className="min-w-20 flex-none">
+              <StateMark state={shownState(row)} />
             </span>
             <a
               className="min-w-0 flex-1 truncate font-strong hover:underline"

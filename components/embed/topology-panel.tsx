@@ -5,6 +5,7 @@ import { Glyph, Marked } from '#components/marks/glyphs.tsx';
 import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -56,8 +57,8 @@ export const TopologyPanel = ({ data }: { data: EmbedOf<'topology'> }) => {
       <ul className="sr-only">
         {cluster.members.map((member) => (
           <li key={member.node}>
-            <Glyph name={member.state} />
-            {member.node}, {t(`ui.state.${member.state}`)}, {t(`ui.role.${member.role}`)}, φ{' '}
+            <Glyph name={shownState(member)} />
+            {member.node}, {t(`ui.state.${shownState(member)}`)}, {t(`ui.role.${member.role}`)}, φ{' '}
             {phiText(member.phi)}
           </li>
         ))}

@@ -1,8 +1,9 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import type { Level } from '#lib/model/clusters/node.ts';
+import { availabilityNews } from '#lib/model/clusters/availability.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';
@@ -16,25 +17,14 @@ const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
 
 const MAX_NAMED = 2;
 
-const useSentence = (clusters: readonly Row[]): { level: Level; sentence: string } => {
+const useSentence = (clusters: readonly Row[]): { glyph: GlyphName; sentence: string } => {
   const t = useTranslations();
-  const named = (level: Level): string[] =>
-    clusters.filter((cluster) => cluster.level === level).map(({ name }) => name);
-  for (const level of ['lost', 'unknown'] as const) {
-    const names = named(level);
-    if (names.length > 0)
-      return {
-        level,
-        sentence: t(`embed.uptime.${level}`, {
-          names:
-            names.length > MAX_NAMED ? t('embed.uptime.many', { count: names.length }) : names.join(', '),
-          count: names.length,
-        }),
-      };
-  }
-  return clusters.length === 0
-    ? { level: 'unknown', sentence: t('ui.no-data') }
-    : { level: 'healthy', sentence: t('embed.uptime.all', { count: clusters.length }) };
+  if (clusters.length === 0) return { glyph: 'unknown', sentence: t('ui.no-data') };
+  const news = availabilityNews(clusters);
+  if (news === null) return { glyph: 'up', sentence: t('embed.uptime.all', { count: clusters.length }) };
+  const count = news.names.length;
+  const names = count > MAX_NAMED ? t('embed.uptime.many', { count }) : news.names.join(', ');
+  return { glyph: news.mark, sentence: t(`embed.uptime.${news.kind}`, { names, count }) };
 };
 
 const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'> }) => {
@@ -67,22 +57,27 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
 export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) => {
   const t = useTranslations();
   const { clusters, at, rangeMs, past } = data;
-  const { level, sentence } = useSentence(clusters);
+  const { glyph, sentence } = useSentence(clusters);
   return (
     <PanelFrame
       title={t('embed.panel.uptime')}
       note={data.scope ?? t('ui.all-clusters')}
       href={null}
-      glyph={LEVEL_GLYPH[level]}
+      glyph={glyph}
       sentence={sentence}
     >
       <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.33}>
-        {({ id, name, level: current, strip, uptime, observedMs }, short) => (
+        {({ id, name, level, maintenance, strip, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
-            <span className="flex w-[38%] flex-none items-center gap-2" title={t(`ui.level.${current}`)}>
-              <Glyph name={LEVEL_GLYPH[current]} />
+            <span
+              className="flex w-[38%] flex-none items-center gap-2"
+              title={t(maintenance === undefined ? `ui.level.${level}` : 'ui.state.maintenance')}
+            >
+              <Glyph name={maintenance === undefined ? LEVEL_GLYPH[level] : 'maintenance'} />
               <b className="truncate">{short}</b>
-              <span className="sr-only">{t(`ui.level.${current}`)}</span>
+              <span className="sr-only">
+                {t(maintenance === undefined ? `ui.level.${level}` : 'ui.state.maintenance')}
+              </span>
             </span>
             <span className="min-w-0 flex-1">
               <RangeStrip

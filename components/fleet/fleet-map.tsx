@@ -28,6 +28,9 @@ export interface FleetMapProps {
   /** Null if the map is read-only. */
   readonly onSelect: ((id: string | null) => void) | null;
   readonly onOpen?: (node: string) => void;
+  /** Further nodes with a ring. A click or Space calls `onPick`. */
+  readonly picked?: readonly string[];
+  readonly onPick?: ((node: string) => void) | undefined;
 }
 
 /** A large group as hexagons at fixed positions, on a canvas. The table contains the same data. */
@@ -40,6 +43,8 @@ export const FleetMap = ({
   pointed = null,
   onSelect,
   onOpen,
+  picked = [],
+  onPick,
 }: FleetMapProps) => {
   const t = useTranslations();
   const [holder, width] = useWidth<HTMLDivElement>();
@@ -68,10 +73,10 @@ export const FleetMap = ({
         .addAll([...honeycomb.hexagons]),
     [honeycomb],
   );
-  const marked = [selected, pointed, open, hovered].flatMap((id) =>
+  const marked = [selected, pointed, open, hovered, ...picked].flatMap((id) =>
     id === null ? [] : [byId.has(id) ? id : (placeOf.get(id) ?? id)],
   );
-  const draw = useDrawing(honeycomb, fleet.kind, members, colouring, marked);
+  const draw = useDrawing(honeycomb, fleet.kind, members, colouring, [...new Set(marked)]);
   const canvas = useCanvas(width === 0 ? 0 : honeycomb.width, honeycomb.height, draw);
 
   const at = (event: React.MouseEvent): Hexagon | null => {
@@ -81,11 +86,11 @@ export const FleetMap = ({
     const near = tree.find(x, y, NEAR);
     return near !== undefined && Math.hypot(near.x - x, near.y - y) <= near.radius * REACH ? near : null;
   };
-  /** Expands a place on the map, or opens a node with `onOpen`. */
+  /** Expands a place on the map, or picks or opens a node. */
   const activate = (hexagon: Hexagon | undefined): void => {
     if (hexagon === undefined) return;
     if (hexagon.isPlace) setOpen(open === hexagon.id ? null : hexagon.id);
-    else onOpen?.(hexagon.id);
+    else (onPick ?? onOpen)?.(hexagon.id);
   };
   const noted = byId.get(hovered ?? selected ?? '');
   const label = {
@@ -115,11 +120,11 @@ export const FleetMap = ({
             if (onSelect === null) return;
             const hexagon = at(event);
             onSelect(hexagon?.id ?? null);
-            if (hexagon?.isPlace === true) activate(hexagon);
+            if (hexagon !== null && (hexagon.isPlace || onPick !== undefined)) activate(hexagon);
           }}
           onDoubleClick={(event) => {
             const hexagon = at(event);
-            if (hexagon?.isPlace === false) activate(hexagon);
+            if (hexagon?.isPlace === false && onPick === undefined) activate(hexagon);
           }}
           onKeyDown={(event) => {
             if (onSelect === null) return;
@@ -127,8 +132,10 @@ export const FleetMap = ({
               event.preventDefault();
               const id = neighbour(honeycomb.hexagons, selected, event.key);
               if (id !== null) onSelect(id);
-            } else if (event.key === 'Enter') activate(byId.get(selected ?? ''));
-            else if (event.key === 'Escape') onSelect(null);
+            } else if (event.key === 'Enter' || (event.key === ' ' && onPick !== undefined)) {
+              event.preventDefault();
+              activate(byId.get(selected ?? ''));
+            } else if (event.key === 'Escape') onSelect(null);
           }}
         />
       )}

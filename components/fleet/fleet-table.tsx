@@ -7,6 +7,7 @@ import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
@@ -20,7 +21,7 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
   return (
     <tr className="pick relative h-7 max-[720px]:h-11" data-node={node.id}>
       <td>
-        <StateMark state={node.state} />
+        <StateMark state={shownState(node)} />
       </td>
       <td className="wrap">
         <Link href={nodeHref(node.id)} prefetch={false} className="font-strong after:absolute after:inset-0">

@@ -3,6 +3,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import type { Fleet, Place } from '#lib/view/topology/fleet.ts';
@@ -30,7 +31,7 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
         >
           {node.name}
         </Link>
-        <StateMark state={node.state} />
+        <StateMark state={shownState(node)} />
       </span>
       <span className="text-ink-2">
         φ <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>

@@ -4,6 +4,7 @@ import type { Colouring } from '#lib/view/topology/appearance.ts';
 import { ColourChoice } from './colour-choice.tsx';
 import { FleetLegend } from './fleet-legend.tsx';
 import { FleetMap } from './fleet-map.tsx';
+import type { FleetMapProps } from './fleet-map.tsx';
 import { useFleetMap } from './use-fleet.ts';
 
 /** The map of a group that is too large to label each member, with its legend. */
@@ -15,7 +16,8 @@ export const LargeMap = ({
   selected = null,
   onSelect = null,
   onOpen = () => undefined,
-}: {
+  ...picking
+}: Pick<FleetMapProps, 'picked' | 'onPick'> & {
   name: string;
   members: ReadonlyMap<string, NodeRowDto>;
   colouring?: Colouring;
@@ -33,7 +35,7 @@ export const LargeMap = ({
         {onColour !== null && <ColourChoice kind={fleet.kind} colouring={colouring} onChoose={onColour} />}
         <FleetLegend counts={counts} colouring={colouring} limit={limit} />
       </div>
-      <FleetMap {...{ name, fleet, members, colouring, selected, onSelect, onOpen }} />
+      <FleetMap {...{ name, fleet, members, colouring, selected, onSelect, onOpen }} {...picking} />
     </>
   );
 };

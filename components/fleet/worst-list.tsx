@@ -7,6 +7,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
@@ -48,8 +49,8 @@ const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps)
     onPointerLeave={() => onPoint(null)}
   >
     <td className="max-w-0 pl-2.5">
-      <span className={`st max-w-full ${node.state === 'up' ? '' : STATE_INK[node.state]}`}>
-        <Glyph name={node.state} size={11} />
+      <span className={`st max-w-full ${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
+        <Glyph name={shownState(node)} size={11} />
         <Link
           href={nodeHref(node.id)}
           prefetch={false}

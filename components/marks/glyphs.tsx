@@ -1,4 +1,5 @@
-import type { Level, NodeState } from '#lib/model/clusters/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
 
 export type GlyphName =
   | 'up'
@@ -124,7 +125,7 @@ const COLOURS: Readonly<Record<GlyphName, string>> = {
   'cut-off': 'text-down',
   unknown: 'text-unknown',
   recovering: 'text-ok',
-  maintenance: 'text-unknown',
+  maintenance: 'text-maint',
   leader: 'text-ink',
   claim: 'text-ink',
   election: 'text-ink',
@@ -194,10 +195,11 @@ export const LEVEL_INK: Readonly<Record<Level, string>> = {
   lost: 'text-down-ink',
   unknown: 'text-unknown-ink',
 };
-export const STATE_INK: Readonly<Record<NodeState, string>> = {
+export const STATE_INK: Readonly<Record<ShownState, string>> = {
   up: 'text-ok-ink',
   suspect: 'text-suspect-ink',
   down: 'text-down-ink',
   unknown: 'text-unknown-ink',
   recovering: 'text-ok-ink',
+  maintenance: 'text-maint',
 };

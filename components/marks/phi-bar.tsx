@@ -1,21 +1,22 @@
-import type { NodeState } from '#lib/model/clusters/node.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
+import type { NodeAppearance } from '#lib/view/topology/appearance.ts';
 
 const SUSPECT_AT = 3;
 /** The bar extends beyond the down limit, so that exceeding it is visible. */
 const BEYOND = 1.4;
+const FILLS: Partial<Record<ShownState, string>> = {
+  down: 'var(--st-down)',
+  suspect: 'var(--st-suspect)',
+  maintenance: 'var(--st-maint)',
+};
 
 /** The φ of a node as a bar, with marks at the suspect limit and the down limit. */
-export const PhiBar = ({
-  node: { phi, downLimit, state },
-  width = 50,
-}: {
-  node: { readonly phi: number | null; readonly downLimit: number | null; readonly state: NodeState };
-  width?: number;
-}) => {
+export const PhiBar = ({ node, width = 50 }: { node: NodeAppearance; width?: number }) => {
+  const { phi, downLimit } = node;
   const top = BEYOND * (downLimit ?? 2 * SUSPECT_AT);
   const x = (phi: number): number => (width * Math.min(phi, top)) / top;
-  const fill =
-    state === 'down' ? 'var(--st-down)' : state === 'suspect' ? 'var(--st-suspect)' : 'var(--st-ok)';
+  const fill = FILLS[shownState(node)] ?? 'var(--st-ok)';
   return (
     <svg width={width} height="12" viewBox={`0 0 ${width} 12`} aria-hidden="true" className="flex-none">
       <rect x=".5" y="3.5" width={width - 1} height="5" fill="none" stroke="var(--line-2)" />

@@ -1,10 +1,17 @@
 import { useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { Glyph } from './glyphs.tsx';
 
-const ORDER = ['up', 'recovering', 'suspect', 'unknown', 'cut-off', 'down'] as const;
+const ORDER = ['up', 'recovering', 'suspect', 'unknown', 'maintenance', 'cut-off', 'down'] as const;
 const MAX_DRAWN = 9;
+
+/** A voter in maintenance counts for as long as it runs. */
+const markOf = (voter: ClusterDto['summary']['voters'][number]): (typeof ORDER)[number] => {
+  if (voter.isCutOff) return 'cut-off';
+  return voter.state === 'up' || voter.state === 'recovering' ? voter.state : shownState(voter);
+};
 
 /** One glyph per voter, those that count first, with a bar where the majority is reached. */
 export const QuorumPips = ({
@@ -16,7 +23,7 @@ export const QuorumPips = ({
 }) => {
   const t = useTranslations();
   const sorted = [
-    ...voters.map(({ state, isCutOff }) => (isCutOff ? ('cut-off' as const) : state)),
+    ...voters.map(markOf),
     // Voters that aren't monitored count as well.
     ...Array.from({ length: total - voters.length }, () => 'unknown' as const),
   ].sort((a, b) => ORDER.indexOf(a) - ORDER.indexOf(b));

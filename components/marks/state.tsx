@@ -1,5 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { Level, NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
+import type { Level, NodeFlag } from '#lib/model/clusters/node.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
 
 import { Glyph, LEVEL_GLYPH, LEVEL_INK, Marked, STATE_INK } from './glyphs.tsx';
 import type { GlyphName } from './glyphs.tsx';
@@ -9,19 +10,21 @@ export const LevelMark = ({ level }: { level: Level }) => {
   return <Marked glyph={LEVEL_GLYPH[level]} ink={LEVEL_INK[level]} word={t(`ui.level.${level}`)} />;
 };
 
-export const StateMark = ({ state }: { state: NodeState }) => {
+export const StateMark = ({ state }: { state: ShownState }) => {
   const t = useTranslations();
   return <Marked glyph={state} ink={STATE_INK[state]} word={t(`ui.state.${state}`)} />;
 };
 
-/** Tags behind the name of a node, such as "restarted". */
+/** Tags behind the name of a node, such as "restarted". Maintenance is shown as its state. */
 export const Flags = ({ flags }: { flags: readonly NodeFlag[] }) => {
   const t = useTranslations();
-  return flags.map((flag) => (
-    <span key={flag} className="tag ml-2">
-      {t(`ui.flag.${flag}`)}
-    </span>
-  ));
+  return flags
+    .filter((flag) => flag !== 'maintenance')
+    .map((flag) => (
+      <span key={flag} className="tag ml-2">
+        {t(`ui.flag.${flag}`)}
+      </span>
+    ));
 };
 
 /** A count with its glyph. Zero is dimmed; null means unknown. */
@@ -45,6 +48,6 @@ export const Count = ({
   </span>
 );
 
-export const StateCount = ({ state, count }: { state: NodeState; count: number | null }) => (
+export const StateCount = ({ state, count }: { state: ShownState; count: number | null }) => (
   <Count glyph={state} ink={STATE_INK[state]} word={useTranslations()(`ui.state.${state}`)} count={count} />
 );

@@ -7,6 +7,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
@@ -184,7 +185,7 @@ export const Detection = ({ node, startsOpen = false }: { node: NodeDto; startsO
                 <span className="ml-auto">
                   <EmbedButton panel="suspicion" node={node.id} />
                 </span>
-                <b className={`${node.state === 'up' ? '' : STATE_INK[node.state]}`}>
+                <b className={`${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
                   {phiText(node.phi)}{' '}
                   <span className="font-normal text-ink-3">/ {phiText(node.suspicion.downLimit)}</span>
                 </b>

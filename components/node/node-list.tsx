@@ -15,12 +15,12 @@ import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
-const RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;
 const PAGE = 50;
 
 /** Every node, worst first. */
@@ -36,15 +36,17 @@ export const NodeList = () => {
   useEarlyText(field, word, setWord);
   const all: NodeRowDto[] = [...nodes.values()];
   const found = all
-    .filter(({ name, labels, state, clusters }) =>
+    .filter(({ name, labels, state, flags, clusters }) =>
       matchesAll(word, [
         name,
-        t(`ui.state.${state}`),
+        t(`ui.state.${shownState({ state, flags })}`),
         ...clusters.map(({ id }) => id),
         ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
       ]),
     )
-    .toSorted((a, b) => RANK[a.state] - RANK[b.state] || compareNaturally(a.name, b.name));
+    .toSorted(
+      (a, b) => STATE_RANK[shownState(a)] - STATE_RANK[shownState(b)] || compareNaturally(a.name, b.name),
+    );
   // The clusters arrive with the page, the nodes with the first update.
   const isLoading = at === null || (nodes.size === 0 && clusters.some((each) => sizeOf(each) > 0));
   if (isLoading) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;
@@ -85,7 +87,7 @@ export const NodeList = () => {
         {found.slice(0, shown).map((node) => (
           <tr key={node.id} data-node={node.id}>
             <td>
-              <StateMark state={node.state} />
+              <StateMark state={shownState(node)} />
             </td>
             <td className="wrap">
               <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">

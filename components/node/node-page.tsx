@@ -1,6 +1,7 @@
 'use client';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
+import { NodeActions } from '#components/maintenance/actions.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { StateLanes } from '#components/charts/state-lanes.tsx';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
@@ -16,6 +17,8 @@ import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { isMaintained } from '#lib/model/clusters/node.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
@@ -71,7 +74,11 @@ const Facts = ({ node }: { node: NodeDto }) => {
       </Fact>
       {place !== '' && <Fact label={t('ui.place')}>{place}</Fact>}
       <Fact label={t('ui.state')}>
-        <StateMark state={node.state} /> <span className="text-ink-3">{since(node.since)}</span>
+        <StateMark state={shownState(node)} />{' '}
+        <span className="text-ink-3">
+          {isMaintained(node) && `${t(`ui.state.${node.state}`)}, `}
+          {since(node.since)}
+        </span>
         <Flags flags={node.flags} />
       </Fact>
       {node.state !== 'up' && (
@@ -103,13 +110,17 @@ const Page = ({ node }: { node: NodeDto }) => {
   const range = useRange();
   const of = { node: node.id };
   // The error of a check can be of any length.
-  const isLong = node.failure !== undefined && !node.flags.includes('withheld') && sentence.length > 80;
-  const isWell = node.state === 'up' && !node.flags.includes('withheld');
+  const isLong =
+    !isMaintained(node) &&
+    node.failure !== undefined &&
+    !node.flags.includes('withheld') &&
+    sentence.length > 80;
+  const isWell = isMaintained(node) || (node.state === 'up' && !node.flags.includes('withheld'));
   return (
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead
-          glyph={node.state}
+          glyph={shownState(node)}
           headline={isLong ? t('headline.failing', { name: node.name, state: node.state }) : sentence}
           className="flex-1 basis-72"
         >
@@ -122,8 +133,9 @@ const Page = ({ node }: { node: NodeDto }) => {
               </span>
             )}
           </p>
+          <NodeActions node={node} />
         </Lead>
-        {node.state === 'suspect' && <Countdown node={node} />}
+        {shownState(node) === 'suspect' && <Countdown node={node} />}
       </div>
       <Facts node={node} />
       <Availability of={of} state={node.state} />

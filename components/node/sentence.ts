@@ -8,6 +8,7 @@ export const useNodeSentence = (
 ): string => {
   const t = useTranslations();
   const silentMs = suspicion.silentMs ?? 0;
+  if (flags.includes('maintenance')) return t('ui.node.maintenance', { node: name, state });
   if (flags.includes('withheld')) return t('ui.node.withheld', { node: name });
   if (failure !== undefined) return t('node.failing', { node: name, state, ...failure });
   if (state === 'down')

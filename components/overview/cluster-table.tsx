@@ -21,7 +21,7 @@ import { useText, useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
-import { STATES_WORST_FIRST } from './counts.tsx';
+import { SHOWN_STATES } from './counts.tsx';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 /** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */
@@ -136,7 +136,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
         )}
         <td>
           <span className="flex flex-wrap gap-x-3">
-            {STATES_WORST_FIRST.filter((state) => summary.nodes[state] > 0).map((state) => (
+            {SHOWN_STATES.filter((state) => summary.nodes[state] > 0).map((state) => (
               <StateCount key={state} state={state} count={summary.nodes[state]} />
             ))}
           </span>

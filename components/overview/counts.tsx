@@ -4,10 +4,13 @@ import { Count, StateCount } from '#components/marks/state.tsx';
 import { useAlertCounts } from '#components/shell/alert-counts.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { Level, NodeState } from '#lib/model/clusters/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
 
 export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
+export const SHOWN_STATES = [...STATES_WORST_FIRST, 'maintenance'] as const;
 export const LEVELS_WORST_FIRST = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'] as const;
 const ALERTS = ['critical', 'warning', 'pending', 'suppressed'] as const;
 
@@ -30,9 +33,10 @@ export const Totals = ({ ofSites }: { ofSites?: SitesDto['counts'] | undefined }
   const { clusters, nodes } = useSnapshot();
   const alerts = useAlertCounts();
   const byLevel = Object.groupBy(clusters, ({ verdict }) => verdict.level);
-  const byState = Object.groupBy(nodes.values(), ({ state }) => state);
+  const byState = Object.groupBy(nodes.values(), shownState);
   const inLevel = (level: Level): number => (byLevel[level]?.length ?? 0) + (ofSites?.clusters[level] ?? 0);
-  const inState = (state: NodeState): number => (byState[state]?.length ?? 0) + (ofSites?.nodes[state] ?? 0);
+  const inState = (state: ShownState): number =>
+    (byState[state]?.length ?? 0) + (state === 'maintenance' ? 0 : (ofSites?.nodes[state] ?? 0));
   const alertsOf = (word: (typeof ALERTS)[number]): number =>
     (alerts?.[word] ?? 0) + (ofSites?.alerts[word] ?? 0);
   return (
@@ -53,7 +57,7 @@ export const Totals = ({ ofSites }: { ofSites?: SitesDto['counts'] | undefined }
         )}
       </Line>
       <Line term={t('ui.nodes')}>
-        {STATES_WORST_FIRST.map(
+        {SHOWN_STATES.map(
           (state) =>
             inState(state) > 0 && (
               <Total key={state} id={state} word={t(`ui.state.${state}`)}>

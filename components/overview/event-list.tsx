@@ -13,6 +13,7 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { tellsOfMaintenance } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
@@ -118,6 +119,7 @@ const gathered = (
 };
 
 export const glyphOf = (event: EventDto): GlyphName =>
+  (tellsOfMaintenance(event.detail) ? 'maintenance' : null) ??
   (event.kind === 'margin.changed' && event.severity === 'info' ? 'up' : GLYPHS[event.kind]) ??
   (event.severity === 'info' ? 'info' : event.severity === 'warning' ? 'suspect' : 'down');
 

@@ -1,4 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
+import { verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
@@ -6,13 +7,11 @@ import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { useVerdictTexts } from './verdict-text.ts';
 
-const RANK: Readonly<Record<Level, number>> = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, healthy: 4 };
-
 /** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with a quorum. */
 export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
   clusters.toSorted(
     (a, b) =>
-      RANK[a.verdict.level] - RANK[b.verdict.level] ||
+      verdictRank(a.verdict) - verdictRank(b.verdict) ||
       Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
       Number(a.quorum === null) - Number(b.quorum === null) ||
       compareNaturally(a.name, b.name),

@@ -6,11 +6,12 @@ import { Headline, Lead } from '#components/shell/headline.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { useHeadline, worstFirst } from './headline.ts';
 
-/** The page's summary sentence. Problems with services come first if all clusters are healthy. */
+/** The page's summary sentence. Problems with services come first if no cluster has failed. */
 export const Verdict = ({
   clusters,
   services,
@@ -25,7 +26,8 @@ export const Verdict = ({
   const headline = useHeadline(clusters);
   const { at } = useSnapshot();
   const troubleText = useTroubleText();
-  const incident = openIncidentOf(useIncidents(), worstFirst(clusters)[0]?.id);
+  const [worst] = worstFirst(clusters);
+  const incident = openIncidentOf(useIncidents(), worst?.id);
   if (headline === null)
     return at === null ? (
       <div className="skeleton h-14 grow basis-110" />
@@ -34,7 +36,10 @@ export const Verdict = ({
     );
   const { level, sentence, lede } = headline;
   const trouble = services === undefined ? null : troubleText(services, 1);
-  const ofServices = level === 'healthy' ? (trouble?.headline ?? null) : null;
+  const ofServices =
+    level === 'healthy' || (worst !== undefined && isPlanned(worst.verdict))
+      ? (trouble?.headline ?? null)
+      : null;
   return (
     <Lead
       glyph={LEVEL_GLYPH[ofServices === null ? level : 'degraded']}

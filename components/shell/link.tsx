@@ -11,7 +11,8 @@ export const useHref = (): ((href: string) => Route) => {
   const wall = params.get('wall');
   return useCallback(
     (href) => {
-      const [path = '', search = ''] = href.split('?');
+      const [page = '', hash = ''] = href.split(/(?=#)/);
+      const [path = '', search = ''] = page.split('?');
       const query = new URLSearchParams(search);
       for (const [name, value] of [
         ['at', at],
@@ -20,7 +21,7 @@ export const useHref = (): ((href: string) => Route) => {
       ] as const)
         if (value !== null && !query.has(name)) query.set(name, value);
       const text = query.toString();
-      return (text === '' ? path : `${path}?${text}`) as Route; // a route with its query
+      return `${path}${text === '' ? '' : '?'}${text}${hash}` as Route; // a route with its query
     },
     [at, range, wall],
   );

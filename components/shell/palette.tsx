@@ -7,6 +7,7 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
@@ -92,8 +93,11 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
     },
     {
       heading: t('ui.nodes'),
-      entries: found.nodes.map(({ id, name, state, clusters }) =>
-        hit(id, name, nodeHref(id), { glyph: state, note: clusters.map((each) => each.id).join(', ') }),
+      entries: found.nodes.map(({ id, name, clusters, ...node }) =>
+        hit(id, name, nodeHref(id), {
+          glyph: shownState(node),
+          note: clusters.map((each) => each.id).join(', '),
+        }),
       ),
     },
     {

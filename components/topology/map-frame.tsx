@@ -2,13 +2,14 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import type { Heading } from '#lib/view/topology/groups.ts';
+import type { Heading, PlaceKind } from '#lib/view/topology/groups.ts';
 import type { Box, Layout } from '#lib/view/topology/layout.ts';
 
 export interface Caption {
   readonly title: string;
   readonly note?: string;
   readonly isWarning?: boolean;
+  readonly place?: readonly [PlaceKind, string] | undefined;
   readonly quorum?: keyof typeof SIDES;
 }
 
@@ -45,9 +46,11 @@ export const useCaption = ({ quorum, verdict }: ClusterDto): ((heading: Heading)
     const title = name === '' ? t('map.no-place', { kind }) : t(`place.${kind}`, { name });
     const hasQuorum = quorum !== null && quorum.margin.optimistic >= 0 && verdict.level !== 'unknown';
     const zone = kind === 'zone' && hasQuorum ? quorum.zones.find((each) => each.zone === name) : undefined;
-    if (zone === undefined) return { title };
+    const place = name === '' ? undefined : ([kind, name] as const);
+    if (zone === undefined) return { title, place };
     return {
       title,
+      place,
       note: t(zone.losesQuorum ? 'ui.zone-breaks' : 'ui.zone-holds'),
       isWarning: zone.losesQuorum,
     };
@@ -59,13 +62,16 @@ export const MapFrame = ({
   frame,
   caption,
   hasNote,
+  onPlace,
   children,
 }: {
   frame: Layout['frames'][number];
   caption: Caption | null;
   hasNote: boolean;
+  onPlace: ((kind: PlaceKind, name: string) => void) | undefined;
   children: React.ReactNode;
 }) => {
+  const place = caption?.place;
   const side = caption?.quorum === undefined ? undefined : SIDES[caption.quorum];
   return (
     <div data-quorum={caption?.quorum}>
@@ -85,7 +91,13 @@ export const MapFrame = ({
         >
           <p className={`flex items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}>
             {side !== undefined && <Glyph name={side.glyph} />}
-            <span className="truncate">{caption.title}</span>
+            {onPlace === undefined || place === undefined ? (
+              <span className="truncate">{caption.title}</span>
+            ) : (
+              <button type="button" className="truncate underline" onClick={() => onPlace(...place)}>
+                {caption.title}
+              </button>
+            )}
           </p>
           {hasNote && (
             <p

@@ -1,7 +1,8 @@
 import { GlyphAt, STATE_INK } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { NodeState } from '#lib/model/clusters/node.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { bytesText, compactText, phiText } from '#lib/view/format/number.ts';
 import type { PlacedNode } from '#lib/view/topology/layout.ts';
@@ -14,12 +15,13 @@ interface Subject {
   readonly row: NodeRowDto | undefined;
 }
 
-const RING: Readonly<Record<NodeState, string>> = {
+const RING: Readonly<Record<ShownState, string>> = {
   up: 'var(--st-ok)',
   recovering: 'var(--st-ok)',
   suspect: 'var(--st-suspect)',
   down: 'var(--st-down)',
   unknown: 'var(--st-unknown)',
+  maintenance: 'var(--st-maint)',
 };
 
 const ALIGNMENT: Readonly<Record<PlacedNode['labelAt'], string>> = {
@@ -37,10 +39,9 @@ const onlyClaims = ({ cluster: { leader }, member }: Subject): boolean =>
   member.role === 'leader' && leader !== null && (leader.state !== 'one' || leader.node !== member.node);
 
 const glyphOf = (subject: Subject): GlyphName => {
-  const { member, row } = subject;
+  const { member } = subject;
   if (member.role === 'leader' && member.state !== 'down') return onlyClaims(subject) ? 'claim' : 'leader';
-  if (isCutOff(subject)) return 'cut-off';
-  return row?.flags.includes('maintenance') === true ? 'maintenance' : member.state;
+  return isCutOff(subject) && member.isMaintained !== true ? 'cut-off' : shownState(member);
 };
 
 /** The most important thing to say about a member, and its color. */
@@ -48,6 +49,7 @@ const useNote = (subject: Subject): readonly [text: string, ink: string] => {
   const t = useTranslations();
   const { cluster, member, row } = subject;
   const { state, role, term, lag, agrees, isLagging } = member;
+  if (member.isMaintained === true) return [t('ui.state.maintenance'), STATE_INK.maintenance];
   if (row?.flags.includes('withheld') === true) return [t('map.withheld'), 'text-suspect-ink'];
   if (isCutOff(subject)) return [t('map.cut-off'), 'text-down-ink'];
   if (state !== 'up') return [t(`ui.state.${state}`), STATE_INK[state]];
@@ -69,7 +71,7 @@ const Disc = ({ radius, ...subject }: Subject & { radius: number }) => {
   const share = member.state === 'down' ? 1 : Math.min(1, (member.phi ?? 0) / (row?.downLimit ?? Infinity));
   const hasNoVote = cluster.quorum !== null && ['learner', 'observer'].includes(member.membership);
   const ring = { r: radius - 1.5, strokeWidth: radius / 9, pathLength: 100 };
-  const tint = RING[glyph === 'cut-off' ? 'down' : member.state];
+  const tint = RING[glyph === 'cut-off' ? 'down' : shownState(member)];
   return (
     <svg viewBox={`${-radius} ${-radius} ${2 * radius} ${2 * radius}`} fill="none" aria-hidden="true">
       <circle
@@ -80,7 +82,7 @@ const Disc = ({ radius, ...subject }: Subject & { radius: number }) => {
       />
       <circle
         {...ring}
-        stroke={RING[member.state]}
+        stroke={RING[shownState(member)]}
         strokeDasharray={`${100 * share} 100`}
         transform="rotate(-90)"
       />

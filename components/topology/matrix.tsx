@@ -1,4 +1,4 @@
-import { Marked } from '#components/marks/glyphs.tsx';
+import { Marked, STATE_INK } from '#components/marks/glyphs.tsx';
 import { Hears } from '#components/node/hears.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
@@ -34,6 +34,10 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
   const t = useTranslations();
   const { isPast } = useInstant();
   const ids = cluster.members.map((member) => member.node).toSorted(compareNaturally);
+  const maintained = new Set(
+    cluster.members.flatMap(({ node, isMaintained }) => (isMaintained === true ? node : [])),
+  );
+  const absenceOf = (node: string) => (maintained.has(node) ? 'maintenance' : 'down');
   const said = new Map(cluster.peers.map((peer) => [`${peer.from} ${peer.to}`, peer]));
   return (
     <div className="scroll-x" role="group" aria-label={t('ui.matrix')} tabIndex={0}>
@@ -74,8 +78,8 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
                       </span>
                     ) : (
                       <Marked
-                        glyph="down"
-                        ink="text-down-ink"
+                        glyph={absenceOf(to)}
+                        ink={STATE_INK[absenceOf(to)]}
                         word={
                           peer.lastHeardMs === null
                             ? t('ui.not-heard')

@@ -4,6 +4,7 @@ import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { grouped, phiText } from '#lib/view/format/number.ts';
 
@@ -35,7 +36,7 @@ export const MemberTable = ({
         return (
           <tr key={member.node} data-node={member.node}>
             <td>
-              <StateMark state={member.state} />
+              <StateMark state={shownState(member)} />
             </td>
             <td>
               <Link href={nodeHref(member.node)} className="font-strong">

@@ -7,6 +7,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
@@ -51,7 +52,7 @@ export const SidePanel = ({
       data-testid="side-panel"
     >
       <div className="flex items-center gap-2">
-        <Glyph name={node.state} size={16} />
+        <Glyph name={shownState(node)} size={16} />
         <h2 className="text-18 font-head">{node.name}</h2>
         {member !== undefined && cluster.quorum !== null && (
           <span className="tag">{t(`ui.membership.${member.membership}`)}</span>
@@ -62,7 +63,7 @@ export const SidePanel = ({
       </div>
       <p className="note">{[cluster.name, node.labels.zone, node.labels.host].filter(Boolean).join(', ')}</p>
       <p className="my-3 flex items-center gap-3">
-        <span className={`text-40 font-head ${node.state === 'up' ? '' : STATE_INK[node.state]}`}>
+        <span className={`text-40 font-head ${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
           {phiText(node.phi)}
         </span>
         <span className="text-ink-2">

@@ -27,6 +27,8 @@ interface MapProps {
   readonly selected?: ReadonlySet<string>;
   /** Absent: the map is read-only. */
   readonly onSelect?: (node: string) => void;
+  /** Makes the names of places buttons. */
+  readonly onPlace?: ((kind: PlaceKind, name: string) => void) | undefined;
 }
 
 /** A generous width of a name's characters, in pixels. */
@@ -67,7 +69,10 @@ const Drawing = (props: MapProps & { width: number }) => {
       if (kind === groupBy || name === undefined) return [];
       return kind === 'host' ? name : t(`place.${kind}`, { name });
     });
-    return [...row.flags.map((flag) => t(`ui.flag.${flag}`)), ...places].join(' · ');
+    return [
+      ...row.flags.filter((flag) => flag !== 'maintenance').map((flag) => t(`ui.flag.${flag}`)),
+      ...places,
+    ].join(' · ');
   };
   const names = cluster.members.map(({ node }) => nameOf(node));
   const charWidth = charWidthOf(names);
@@ -106,7 +111,13 @@ const Drawing = (props: MapProps & { width: number }) => {
       >
         <MapLines {...{ layout, links, gap }} sides={sides.length} />
         {layout.frames.map((frame, i) => (
-          <MapFrame key={i} frame={frame} caption={captions[i] ?? null} hasNote={hasNotes}>
+          <MapFrame
+            key={i}
+            frame={frame}
+            caption={captions[i] ?? null}
+            hasNote={hasNotes}
+            onPlace={props.onPlace}
+          >
             {layout.nodes.map((place) => {
               const { id } = place;
               const member = members.get(id);

@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 
+import { useWhatIf, WhatIfButton, WhatIfPanel } from '#components/maintenance/what-if.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
@@ -121,6 +122,7 @@ export const Topology = () => {
   const selected = params.get('node');
   const members = useMembers(snapshot.nodes, id ?? '');
   const fleet = useFleet(members);
+  const whatIf = useWhatIf();
   if (view === 'services')
     return (
       <ServicesView>
@@ -148,45 +150,57 @@ export const Topology = () => {
   const places = isLarge || sidesOf(cluster).length > 0 ? [] : placeKindsOf(cluster.members, snapshot.nodes);
   const groupBy = places.find((each) => each === params.get('by')) ?? places[0];
   const choose = (node: string | null): void => setOptions({ node });
+  const { toggle } = whatIf;
+  const pick = toggle && ((node: string): void => toggle('node', node));
   return (
     <div className="gap-6 xl:flex">
       <div className="min-w-0 flex-1">
         <ClusterHead cluster={cluster} />
-        <ViewBar {...{ cluster, views, view, edges, places, groupBy }} />
-        <div className="mt-5 mb-6">
-          {view === 'map' && isLarge && (
-            <LargeMap
-              name={cluster.name}
-              members={members}
-              colouring={colouringIn(params)}
-              onColour={(colour) => setOptions({ colour })}
-              selected={selected}
-              onSelect={choose}
-              onOpen={(node) => router.push(toHref(nodeHref(node)))}
-            />
-          )}
-          {view === 'map' && !isLarge && (
-            <TopologyMap
-              {...{ cluster, edges, groupBy }}
-              nodes={snapshot.nodes}
-              selected={new Set(selected === null ? [] : [selected])}
-              onSelect={choose}
-            />
-          )}
-          {view === 'matrix' && <Matrix cluster={cluster} />}
-          {view === 'table' &&
-            (isLarge && cluster.protocol === 'none' ? (
-              <FleetTable fleet={fleet} members={members} />
-            ) : (
-              <MemberTable cluster={cluster} nodes={snapshot.nodes} />
-            ))}
+        <ViewBar {...{ cluster, views, view, edges, places, groupBy }}>
+          <WhatIfButton whatIf={whatIf} node={chosen?.id} />
+        </ViewBar>
+        <div className="mt-5 mb-6 gap-6 xl:flex">
+          <div className="min-w-0 flex-1">
+            {view === 'map' && isLarge && (
+              <LargeMap
+                name={cluster.name}
+                members={members}
+                colouring={colouringIn(params)}
+                onColour={(colour) => setOptions({ colour })}
+                selected={selected}
+                picked={whatIf.nodes}
+                onPick={pick}
+                onSelect={choose}
+                onOpen={(node) => router.push(toHref(nodeHref(node)))}
+              />
+            )}
+            {view === 'map' && !isLarge && (
+              <TopologyMap
+                {...{ cluster, edges, groupBy }}
+                nodes={snapshot.nodes}
+                selected={new Set(pick === undefined && selected !== null ? [selected] : whatIf.nodes)}
+                onSelect={pick ?? choose}
+                onPlace={toggle}
+              />
+            )}
+            {view === 'matrix' && <Matrix cluster={cluster} />}
+            {view === 'table' &&
+              (isLarge && cluster.protocol === 'none' ? (
+                <FleetTable fleet={fleet} members={members} />
+              ) : (
+                <MemberTable cluster={cluster} nodes={snapshot.nodes} />
+              ))}
+          </div>
+          <WhatIfPanel {...{ whatIf, cluster }} />
         </div>
         <AbnormalLinks cluster={cluster} />
         {cluster.leader !== null && <Headings cluster={cluster} />}
         <SectionHead title={t('ui.what-changed')} note={t('ui.newest-first')} />
         <EventList cluster={id} limit={12} />
       </div>
-      {chosen !== undefined && <SidePanel cluster={cluster} node={chosen} onClose={() => choose(null)} />}
+      {chosen !== undefined && pick === undefined && (
+        <SidePanel cluster={cluster} node={chosen} onClose={() => choose(null)} />
+      )}
     </div>
   );
 };

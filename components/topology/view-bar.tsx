@@ -44,6 +44,7 @@ export const ViewBar = ({
   edges,
   places,
   groupBy,
+  children,
 }: {
   cluster: ClusterDto;
   views: readonly View[];
@@ -51,6 +52,7 @@ export const ViewBar = ({
   edges: 'abnormal' | 'all';
   places: readonly PlaceKind[];
   groupBy: PlaceKind | undefined;
+  children: React.ReactNode;
 }) => {
   const t = useTranslations();
   const { setOptions } = useOptions();
@@ -58,6 +60,7 @@ export const ViewBar = ({
     <div className="mt-4 flex flex-wrap items-end justify-between gap-3 border-b border-line">
       <ViewTabs views={views} view={view} />
       <div className="ml-auto flex flex-wrap items-center gap-3 pb-2">
+        {children}
         <EmbedButton panel="topology" cluster={cluster.id} />
         {view === 'map' && !isFleet(cluster.members.length) && cluster.peers.length > 0 && (
           <Segments

@@ -1,0 +1,84 @@
+import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import type { ClusterAnswerDto, StopAnswerDto } from '#lib/maintenance/api/schema.ts';
+
+import type { Current } from './use-current.ts';
+
+const MARKS = {
+  yes: { glyph: 'up', ink: 'text-ok-ink' },
+  no: { glyph: 'suspect', ink: 'text-suspect-ink' },
+  unknown: { glyph: 'unknown', ink: 'text-unknown-ink' },
+} as const;
+const NAMED = 5;
+
+export const AnswerMark = ({ answer }: Pick<StopAnswerDto, 'answer'>) => (
+  <Marked {...MARKS[answer]} word={useTranslations()(`stop.answer.${answer}`)} />
+);
+
+export const NoAnswer = ({ error }: { error: string | undefined }) => {
+  const t = useTranslations();
+  return (
+    <p className="wrap-anywhere text-ink-2">
+      {error === undefined ? t('stop.checking') : t('stop.failed', { error })}
+    </p>
+  );
+};
+
+const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
+  const t = useTranslations();
+  const text = useText();
+  const between = useBetween();
+  const { id, answer, reason, nodes, stopsLeader, groups, notCounted, assumption } = cluster;
+  const listed = (names: readonly string[], count: number): string =>
+    `${names.slice(0, NAMED).join(', ')}${count > NAMED ? `, +${count - NAMED}` : ''}`;
+  const notes = [
+    t('stop.stops', { names: listed(nodes, nodes.length) }),
+    stopsLeader ? t('stop.leader') : [],
+    groups !== null && groups.count > 0
+      ? t('stop.unwritable', { names: listed(groups.names, groups.count) })
+      : [],
+    notCounted.slice(0, NAMED).map(({ why }) => text(why)),
+    assumption === null ? [] : text(assumption),
+  ];
+  return (
+    <li
+      className="mt-2 flex items-baseline gap-1.5 border-t border-line pt-2 wrap-anywhere"
+      data-cluster={id}
+    >
+      <Glyph name={MARKS[answer].glyph} />
+      <div>
+        <p>
+          {!Object.values(reason.params).includes(id) && <b>{id} </b>}
+          {text(reason)}
+        </p>
+        <p className="text-12 text-ink-2">{notes.flat().join(between)}</p>
+      </div>
+    </li>
+  );
+};
+
+/** Whether a selection may stop, and what that would do to each cluster. */
+export const StopAnswer = ({ current }: { current: Current<StopAnswerDto> | null }) => {
+  const t = useTranslations();
+  const { data, error } = current ?? {};
+  return (
+    <div className="min-h-20" data-testid="stop-answer">
+      <div aria-live="polite">
+        {current === null ? (
+          <p className="text-ink-2">{t('stop.select')}</p>
+        ) : data === undefined ? (
+          <NoAnswer error={error} />
+        ) : (
+          <p className="text-18">
+            <AnswerMark answer={data.answer} />
+          </p>
+        )}
+      </div>
+      <ul>
+        {data?.clusters.map((cluster) => (
+          <Consequence key={cluster.id} cluster={cluster} />
+        ))}
+      </ul>
+    </div>
+  );
+};

@@ -1,0 +1,132 @@
+import { useRouter } from 'next/navigation';
+
+import { useRights } from '#components/accounts/rights.tsx';
+import { MissingMembers } from '#components/consensus/missing-members.tsx';
+import { Button } from '#components/marks/button.tsx';
+import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { useHref } from '#components/shell/link.tsx';
+import { useRead } from '#components/shell/read.ts';
+import { useTranslations } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
+import { address } from '#lib/view/api.ts';
+import { request } from '#lib/view/client/http.ts';
+
+const LISTED = 20;
+
+/** What a removal does, and its button. */
+const Removal = ({
+  text,
+  label,
+  remove,
+  next,
+}: {
+  text: string;
+  label: string;
+  remove: () => Promise<unknown> /** The page to go to; null: this one stays. */;
+  next: '/' | '/nodes' | null;
+}) => {
+  const router = useRouter();
+  const toHref = useHref();
+  const { error, isBusy, submit } = useSubmit(async () => {
+    await remove();
+    if (next !== null) router.push(toHref(next));
+  });
+  return (
+    <div className="grid justify-items-start gap-2">
+      <p>{text}</p>
+      <Failure message={error} />
+      <Button disabled={isBusy} onClick={submit}>
+        {label}
+      </Button>
+    </div>
+  );
+};
+
+/** Removes the targets that were added on the pages for a cluster, or for one node of it. */
+const AddedTargets = ({
+  name,
+  at = null,
+  otherwise,
+}: {
+  name: string;
+  at?: string | null;
+  otherwise: string;
+}) => {
+  const t = useTranslations();
+  const { isEditor } = useRights();
+  const { data, error } = useRead(address('/api/targets'));
+  if (data === undefined) return <Failure message={error?.message} />;
+  const named = data.targets.filter((target) => target.name === name);
+  const own = named.filter((target) => at === null || named.length === 1 || target.address === at);
+  if (own.length === 0) return <p>{otherwise}</p>;
+  return own.map((target) => {
+    const text = t('forget.target', { name, address: target.address });
+    const remove = () => request('delete /api/targets/{target}', { target: target.id });
+    return isEditor ? (
+      <Removal key={target.id} {...{ text, remove }} label={t('forget.remove-target')} next="/" />
+    ) : (
+      <p key={target.id}>{text}</p>
+    );
+  });
+};
+
+const Member = ({ node, job }: { node: string; job: string }) => {
+  const t = useTranslations();
+  const { data: cluster } = useRead(address('/api/clusters/{cluster}', { cluster: job }), 1000);
+  return cluster?.droppedMembers.includes(node) === true ? (
+    <div>
+      <MissingMembers cluster={cluster} />
+    </div>
+  ) : (
+    <p>{t('forget.member', { node, job })}</p>
+  );
+};
+
+/** Retires a node, or says where that is done. */
+export const ForgetNode = ({
+  node,
+  state,
+  next,
+}: Pick<NodeRowDto, 'state'> & { node: string; next: '/nodes' | null }) => {
+  const t = useTranslations();
+  const { data, error } = useRead(address('/api/nodes/{node}/source', { node }));
+  if (data === undefined) return <Failure message={error?.message} />;
+  const { kind, job } = data;
+  if (kind === 'member') return <Member {...{ node, job }} />;
+  const advice = t(`forget.${kind}`, { node, job });
+  if (kind !== 'pushed') return <AddedTargets name={job} at={data.address} otherwise={advice} />;
+  if (state !== 'down' && state !== 'unknown') return <p>{advice}</p>;
+  return (
+    <Removal
+      text={t('forget.gone', { node })}
+      label={t('forget.node')}
+      remove={() => request('delete /api/nodes/{node}', { node })}
+      next={next}
+    />
+  );
+};
+
+/** Retires the members of a cluster that are gone, or the cluster itself. */
+export const ForgetCluster = ({ cluster }: { cluster: ClusterDto }) => {
+  const t = useTranslations();
+  const { id, members, missingMembers, droppedMembers } = cluster;
+  const gone = members.filter(
+    (member) => shownState(member) === 'down' && !droppedMembers.includes(member.node),
+  );
+  return (
+    <div className="grid gap-4 wrap-anywhere">
+      {missingMembers.length + droppedMembers.length > 0 && (
+        <div>
+          <MissingMembers cluster={cluster} />
+        </div>
+      )}
+      {members.length > 1 &&
+        gone
+          .slice(0, LISTED)
+          .map(({ node, state }) => <ForgetNode key={node} {...{ node, state }} next={null} />)}
+      {gone.length > LISTED && <p className="note">{t('embed.more', { count: gone.length - LISTED })}</p>}
+      <AddedTargets name={id} otherwise={t('forget.cluster', { name: id })} />
+    </div>
+  );
+};

@@ -1,0 +1,62 @@
+import { useEffect, useState } from 'react';
+
+import { useBrowserClock } from '#components/shell/use-now.ts';
+import { useLang } from '#components/translations.tsx';
+import type { StopAnswerDto } from '#lib/maintenance/api/schema.ts';
+import type { NodeSelection } from '#lib/model/clusters/selection.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { extend } from '#lib/view/api.ts';
+import type { Address } from '#lib/view/api.ts';
+import { getJson } from '#lib/view/client/http.ts';
+import { isEmpty, stopAddress } from '#lib/view/selection.ts';
+
+const REFRESH_MS: Ms = 1000;
+/** An answer to an older question says nothing about now. */
+const CURRENT_MS: Ms = 5000;
+
+/** Neither of the two: it is being read. */
+export interface Current<Answer> {
+  readonly data?: Answer;
+  readonly error?: string;
+}
+
+/**
+ * Keeps reading an answer that people act on. Unlike `useRead`, it never returns one that is old, that is to another
+ * question, or after which a read has failed.
+ */
+export const useCurrent = <Answer>(question: Address<Answer> | null): Current<Answer> => {
+  const lang = useLang();
+  const now = useBrowserClock();
+  const asked = question === null ? null : extend(question, { lang });
+  const [last, setLast] = useState<(Current<Answer> & { asked: string; at: Ms }) | null>(null);
+  useEffect(() => {
+    if (asked === null) return undefined;
+    let isWanted = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const read = async (): Promise<void> => {
+      const at = Date.now();
+      const result = document.hidden
+        ? {}
+        : await getJson(asked, { signal: AbortSignal.timeout(CURRENT_MS) }).then(
+            (data) => ({ data }),
+            (cause: unknown) => ({ error: messageOf(cause) }),
+          );
+      if (!isWanted) return;
+      setLast({ ...result, asked, at });
+      timer = setTimeout(() => void read(), REFRESH_MS);
+    };
+    void read();
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [asked]);
+  return last?.asked === asked && (last.error !== undefined || now - last.at <= CURRENT_MS) ? last : {};
+};
+
+/** What would happen if the selection stopped now; null: nothing is selected. */
+export const useStopAnswer = (selection: NodeSelection): Current<StopAnswerDto> | null => {
+  const current = useCurrent(isEmpty(selection) ? null : stopAddress(selection));
+  return isEmpty(selection) ? null : current;
+};

@@ -237,6 +237,7 @@ export const createWatch = (
     ]);
   };
   return {
+    state: monitor.state,
     services: { detection, watch: control, observers: observers.service },
     attach: (peer: ThreadName, port: MessagePort) =>
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
@@ -252,5 +253,5 @@ export const createWatch = (
         };
         signal.addEventListener('abort', end, { once: true });
       }),
-  } satisfies ThreadContent;
+  } satisfies ThreadContent & Pick<typeof monitor, 'state'>;
 };

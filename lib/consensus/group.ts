@@ -36,6 +36,8 @@ import { plainGroup } from './plain-group.ts';
 import type { PlainMember } from './plain-group.ts';
 import { withReach } from './reach.ts';
 import { unreadableIn, withReasons } from './readability.ts';
+import { createRecovery } from './recovery.ts';
+import type { Recovery } from './recovery.ts';
 import { groupEvents } from './replication-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './replication-groups.ts';
 import { createRepeatedBodies } from './repeated-bodies.ts';
@@ -92,6 +94,7 @@ interface GroupMemory {
   readonly consumers: ConsumerGroups;
   readonly elections: UncleanElections;
   readonly metrics: MemberMetricsLog;
+  readonly recovery: Recovery;
 }
 
 /** A monitored cluster: takes probe results of its members, and produces its status and events. */
@@ -255,6 +258,13 @@ const createMemory = (
     adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
   leaderChanges: createLeaderChanges(restored),
   departures: createDepartures(),
+  recovery: createRecovery(
+    new Map(
+      Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>
+        'lacksReplicas' in rules ? [[name, currentMs(adapter?.endpoints[name])]] : [],
+      ),
+    ),
+  ),
   consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
   elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
   metrics: createMemberMetrics((endpoint) => currentMs(adapter?.endpoints[endpoint])),
@@ -420,7 +430,7 @@ export const createGroup = (
   const memory =
     before?.plan.adapter === adapter ? before.memory : createMemory(plan.id, adapter, remembered);
   const blindSpots = createBlindSpots(dataEndpoints(adapter), sharedEndpoints(adapter));
-  const { consumers, elections, departures, metrics, identity, leaderChanges } = memory;
+  const { consumers, elections, departures, metrics, identity, leaderChanges, recovery } = memory;
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');
   const responded = new Set<NodeId>();
@@ -462,6 +472,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
+      recovery.take(reading, isStatement || spec.endpoint === 'liveness');
       if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
       for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
@@ -504,6 +515,7 @@ export const createGroup = (
           status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
         };
       const stateOf = (node: NodeId): NodeState => liveness(node).state;
+      for (const { node } of plan.members) if (stateOf(node) === 'down') recovery.noteAbsence(node, mono);
       const corrected = withWrites(snapshot.status, snapshot.writes, snapshot.groups);
       snapshot = { ...snapshot, status: withMaintenance(withReach(corrected, stateOf), liveness) };
       if (adapter.forgets === true)

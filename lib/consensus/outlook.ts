@@ -4,6 +4,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { GroupQuorumInput, Writes } from './group-quorum.ts';
 import type { Placement } from './placements.ts';
+import { majorityOf } from './quorum.ts';
 import type { Statement } from './statement.ts';
 import { spareOfLimits } from './write-limits.ts';
 
@@ -11,18 +12,20 @@ import { spareOfLimits } from './write-limits.ts';
 export interface Outlook {
   readonly at: Ms;
   readonly statedBy: ReadonlyMap<NodeId, Statement>;
-  /** When members last were down or refused connections. */
-  readonly stoppedAt: ReadonlyMap<NodeId, Ms>;
   readonly isStalled: boolean;
   /** See `WriteRules`. */
   readonly assumes: string | null;
   /** The margin if only some members took part; negative: it would stop. Leaves out replication groups. */
   marginWith(takesPart: (node: NodeId) => boolean): number;
+  /** The writers of the shards that would then lack servers. */
+  stoppedWriters(takesPart: (node: NodeId) => boolean): readonly NodeId[];
   /** Null: the system has none. */
   readonly groups: {
     readonly unit: GroupUnit;
     /** Null: there is no current report. */
     readonly reportedAt: Ms | null;
+    /** Whether groups that only this member would report may be missing. */
+    lacksReportOf(node: NodeId): boolean;
     placements(): readonly Placement[] | null;
   } | null;
 }
@@ -47,5 +50,8 @@ export const marginWith = (
     stateOf: (node) => (takesPart(node) ? 'up' : 'down'),
   };
   const { quorum } = quorumOf(input);
-  return Math.min(quorum.margin.pessimistic, spareOfLimits(quorum, input));
+  const margin = Math.min(quorum.margin.pessimistic, spareOfLimits(quorum, input));
+  // A master goes on without its sentinels, but clients find it through them, and nothing would replace it.
+  const votes = quorum.alive.pessimistic - majorityOf(quorum.voters);
+  return quorum.rule === 'sentinels' && quorum.voters > 0 && votes < 0 ? Math.min(margin, votes) : margin;
 };

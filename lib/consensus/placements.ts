@@ -10,16 +10,10 @@ export interface Placement {
   readonly needed: number | null;
 }
 
-/**
- * Null unless all groups name their replicas.
- * @param resolve maps a system's own id to a node
- */
-export const placementsOf = (
-  groups: readonly GroupSeen[],
-  resolve: (id: string) => NodeId,
-): Placement[] | null => {
+/** With the system's own ids for its members. Null unless all groups name their replicas. */
+export const placementsOf = (groups: readonly GroupSeen[]): Placement[] | null => {
   if (groups.some(({ replicaIds }) => replicaIds === undefined)) return null;
-  const nodesOf = (ids = ''): NodeId[] => (ids === '' ? [] : ids.split(' ').map(resolve));
+  const nodesOf = (ids = ''): NodeId[] => (ids === '' ? [] : ids.split(' '));
   const alike = Map.groupBy(groups, (group) => `${group.minInSync}/${group.replicaIds}/${group.inSyncIds}`);
   return Array.from(alike.values(), (some) => ({
     groups: some.map(({ id }) => id),

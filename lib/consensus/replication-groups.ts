@@ -93,6 +93,8 @@ export interface ReplicationGroups {
   page(query: GroupsQuery): GroupsPage | null;
   /** Minus infinity: never. */
   reportedAt(): Ms;
+  /** When a member made the report that counts; minus infinity: none does. */
+  reportedBy(node: NodeId): Ms;
   /** Where their replicas are; null: members don't say. */
   placements(): readonly Placement[] | null;
 }
@@ -274,10 +276,23 @@ export const createReplicationGroups = (
   const placed = new WeakMap<object, readonly Placement[] | null>();
   return {
     reportedAt: newest,
+    reportedBy: (node) => {
+      const at = reports.get(node)?.at ?? -Infinity;
+      return at >= newest() - staleMs ? at : -Infinity;
+    },
     placements: () => {
       if (counted() !== null) return null;
-      if (!placed.has(groups())) placed.set(groups(), placementsOf(groups(), resolve));
-      return placed.get(groups()) ?? null;
+      if (!placed.has(groups())) placed.set(groups(), placementsOf(groups()));
+      // Ids may become known after the report.
+      return (
+        placed
+          .get(groups())
+          ?.map((each) => ({
+            ...each,
+            replicas: each.replicas.map(resolve),
+            inSync: each.inSync.map(resolve),
+          })) ?? null
+      );
     },
     lose: (isDown) => {
       for (const [node, report] of reports) {
@@ -297,6 +312,7 @@ export const createReplicationGroups = (
       const { groups, groupsTotal, groupsInCluster } = fields;
       // Otherwise, this was read from another endpoint.
       if (groups === undefined && groupsTotal === undefined && groupsInCluster === undefined) return;
+      if (fields.knowsGroups === false) return;
       const share = groupsInCluster === undefined ? null : shareIn(fields);
       const listed = isGroups(groups) ? groups : [];
       strike(reports.get(node)?.groups ?? [], listed);

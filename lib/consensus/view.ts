@@ -37,6 +37,7 @@ import { membershipOf } from './statement.ts';
 import type { Statement } from './statement.ts';
 import { createTenure } from './tenure.ts';
 import { judge } from './verdict.ts';
+import { stoppedWriters } from './write-limits.ts';
 import { writeRulesOf } from './write-rules.ts';
 
 export interface ViewMember {
@@ -251,11 +252,17 @@ const currentGroups = (
 const groupsOutlook = (
   replication: ReplicationGroups | null,
   now: Ms,
-  { groups: unit, groupsMs = Infinity }: ViewOptions,
+  { groups: unit, groupsMs = Infinity, areGroupsWhole, groupMajorities }: ViewOptions,
 ): Outlook['groups'] => {
   if (replication === null || unit === undefined) return null;
   const at = replication.reportedAt();
-  return { unit, reportedAt: now - at < groupsMs ? at : null, placements: replication.placements };
+  const isDivided = areGroupsWhole !== true && groupMajorities !== 'listed';
+  return {
+    unit,
+    reportedAt: now - at < groupsMs ? at : null,
+    placements: replication.placements,
+    lacksReportOf: (node) => isDivided && now - replication.reportedBy(node) >= groupsMs,
+  };
 };
 
 const latestOf = (statements: readonly Statement[]): Ms | null =>
@@ -283,7 +290,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
   const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
   const replicaSets = replicaSetsOf(options, reports.resolve);
-  const stoppedAt = new Map<NodeId, Ms>();
   let level: { readonly level: ClusterStatus['level']; readonly since: Ms } | null =
     options.restored === null ? null : { level: options.restored.level, since: options.restored.since };
 
@@ -349,9 +355,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           unstarted.includes(node) ? 'down' : reports.isRejected(node) ? 'unknown' : stateOf(node),
       };
       const votes = quorumOf(input);
-      for (const node of ids)
-        if (stateOf(node) === 'down' || (!statedBy.has(node) && reports.readError(node) === 'refused'))
-          stoppedAt.set(node, now);
       const writes = replicaSets?.limit(votes, stateOf, now) ?? votes;
       const { quorum } = writes;
       const leading = tenure.follow(found, now, wall);
@@ -416,10 +419,10 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         outlook: {
           at: now,
           statedBy,
-          stoppedAt,
           isStalled: stalled,
           assumes: rules.assumes,
           marginWith: (takesPart) => marginWith(quorumOf, input, takesPart),
+          stoppedWriters: (takesPart) => stoppedWriters(quorum, input, takesPart),
           groups: groupsOutlook(replication, now, options),
         },
         leaderless,

@@ -38,7 +38,9 @@ const limitsOf = (
       ...[writer, ...replicas.filter((node) => statedBy.has(node))].map(rules.replicasNeeded),
     );
     return [
-      ...(needed > 0 ? [limit('replicas', (node) => standbyOf(node) !== 'detached', needed)] : []),
+      ...(needed > 0
+        ? [limit('replicas', (node) => standbyOf(node) !== 'detached' && rules.confirmsWrites(node), needed)]
+        : []),
       ...(rules.shards === null ? [] : [limit('shard', isReady)]),
       ...(rule === 'sentinels' ? [limit('replies', (node) => isReady(node) && isHeard(node))] : []),
       ...(rule === 'majority' && !replicas.every(isReady) ? [limit('electable', isReady)] : []),
@@ -56,6 +58,14 @@ const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): n
 /** How many of the members that are up the system's own settings can do without; negative: how many they lack. */
 export const spareOfLimits = (quorum: QuorumStatus, input: GroupQuorumInput): number =>
   Math.min(...limitsOf(quorum, input).map((limit) => spareOf(limit, (node) => input.stateOf(node) === 'up')));
+
+/** The writers that would lack a successor or replicas if only some members took part. */
+export const stoppedWriters = (
+  quorum: QuorumStatus,
+  input: GroupQuorumInput,
+  takesPart: (node: NodeId) => boolean,
+): NodeId[] =>
+  limitsOf(quorum, input).flatMap((limit) => (spareOf(limit, takesPart) < 0 ? limit.nodes.slice(0, 1) : []));
 
 /**
  * Lowers the margin of the votes to what the system's own settings leave. It doesn't become negative by that: whether

@@ -25,6 +25,8 @@ export interface WriteRules {
   readonly assumes: string | null;
   /** How many replicas a member needs to accept writes. */
   replicasNeeded(node: NodeId): number;
+  /** Whether a replica may be one of those. */
+  confirmsWrites(node: NodeId): boolean;
   /** How many voters follow a leader, by its own count; null: it doesn't say. */
   followersOf(node: NodeId): number | null;
   refusalOf(node: NodeId): RefusalReason | null;
@@ -58,6 +60,7 @@ export const writeRulesOf = (
       : null,
     assumes: all.map(({ assumes }) => text(assumes)).find((each) => each !== null) ?? null,
     replicasNeeded: (node) => numberOf(known(node).replicasNeeded),
+    confirmsWrites: (node) => known(node).confirmsWrites !== false,
     followersOf: (node) => [known(node).followerCount].find((count) => typeof count === 'number') ?? null,
     refusalOf: (node) => [known(node).refusal].flat().find(isRefusalReason) ?? null,
   };

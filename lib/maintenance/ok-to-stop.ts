@@ -1,4 +1,6 @@
+import type { Group } from '#lib/consensus/group.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
+import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -6,6 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { worstFirst } from './answer.ts';
 import type { Answer, ClusterAnswer } from './answer.ts';
 import { answersOf } from './cluster-answer.ts';
+import { unknown } from './finding.ts';
 import { placesOf, select } from './places.ts';
 
 export interface StopAnswer {
@@ -13,9 +16,22 @@ export interface StopAnswer {
   readonly nodes: readonly NodeId[];
   /** The names of the hosts that stop as a whole. */
   readonly hosts: readonly string[];
-  /** Those that lose a member, worst first. */
+  /** Those that lose a member, or may, worst first. */
   readonly clusters: readonly ClusterAnswer[];
 }
+
+/** Whether a cluster may have members anywhere. Seeds that work as a whole cluster are taken for one. */
+const hasUnlocatedMembers = ({ plan, status }: Group): boolean => {
+  if (plan.areSeeds !== true) return false;
+  const { level = 'unknown', members = [], quorum, leader } = status() ?? {};
+  return (
+    plan.adapter === null ||
+    level === 'unknown' ||
+    level === 'lost' ||
+    (leader?.state ?? 'one') !== 'one' ||
+    Math.max(members.length, quorum?.voters ?? 0) > plan.members.length
+  );
+};
 
 /**
  * Whether all clusters keep working if the selected nodes stop now, together with those in maintenance.
@@ -29,9 +45,23 @@ export const okToStop = (
   at: Ms,
 ): StopAnswer => {
   const { nodes, hosts } = select(placesOf(state), selection);
+  const isPlace = selection.host.length + selection.rack.length + selection.zone.length > 0;
   const clusters = [...state.groups.values()]
-    .filter(({ plan }) => plan.members.some(({ node }) => nodes.has(node)))
-    .map((group) => answersOf(state, group, maintained, at)(nodes))
+    .flatMap((group): ClusterAnswer[] => {
+      const isOpen = isPlace && hasUnlocatedMembers(group);
+      if (!isOpen && !group.plan.members.some(({ node }) => nodes.has(node))) return [];
+      const found = answersOf(state, group, maintained, at)(nodes);
+      if (!isOpen || (found.answer !== 'yes' && found.nodes.length > 0)) return [found];
+      return [
+        {
+          ...found,
+          ...unknown(message('stop.seeds', { name: found.id })),
+          margin: null,
+          groups: null,
+          assumption: null,
+        },
+      ];
+    })
     .sort(worstFirst);
   return { answer: clusters[0]?.answer ?? 'yes', nodes: [...nodes], hosts, clusters };
 };

@@ -31,8 +31,11 @@ const labelFinder = (nodes: readonly Located[], label: string, machineOf: (node:
 
 const known = (...names: (string | null)[]): string[] => [...new Set(names.filter((name) => name !== null))];
 
+/** Parsing thousands of addresses as URLs would pause the thread. */
+const hostNamed = (text: string): string => /^([a-z\d.-]+):\d+$/.exec(text)?.[1] ?? hostIn(text);
+
 export const locate = (nodes: readonly Located[]): Places => {
-  const addressed = new Map(nodes.map(({ id, address }) => [id, hostIn(address ?? id)]));
+  const addressed = new Map(nodes.map(({ id, address }) => [id, hostNamed(address ?? id)]));
   const addressOf = ({ id }: Located): string => addressed.get(id) ?? id;
   const labelledHostOf = labelFinder(nodes, 'host', addressOf);
   const hostOf = (node: Located): string => labelledHostOf(node) ?? addressOf(node);

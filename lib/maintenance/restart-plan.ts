@@ -32,7 +32,7 @@ export const restartPlan = (
 ): RestartPlan => {
   const group = state.groups.get(cluster);
   if (group === undefined) throw refusal('not-found', `no cluster is named ${JSON.stringify(cluster)}`);
-  const [without, obstacles, places] = [
+  const [without, obstacleOf, places] = [
     answersOf(state, group, maintained, at),
     obstaclesIn(state, group, at),
     placesOf(state),
@@ -41,11 +41,13 @@ export const restartPlan = (
   const [status, isPlain] = [group.status(), group.plan.adapter === null];
   const rankOf = (node: NodeId): number => {
     if (node === status?.leader?.node) return 3;
-    if (maintained.has(node) || (obstacles.get(node) ?? 'late') !== 'late') return 0;
+    if (maintained.has(node) || (obstacleOf(node) ?? 'late') !== 'late') return 0;
     return status?.members.find((member) => member.node === node)?.membership === 'voter' ? 2 : 1;
   };
-  const order = isPlain ? [] : nodes.toSorted((a, b) => rankOf(a) - rankOf(b) || compareNaturally(a, b));
-  const working = nodes.find((node) => obstacles.get(node) === null && !maintained.has(node)) ?? '';
+  const order = (isPlain ? [] : nodes)
+    .map((node) => ({ node, rank: rankOf(node) }))
+    .sort((a, b) => a.rank - b.rank || compareNaturally(a.node, b.node));
+  const working = nodes.find((node) => obstacleOf(node) === null && !maintained.has(node)) ?? '';
   const singlePoints = PLACE_LABELS.flatMap((kind) =>
     [...Map.groupBy(nodes, (node) => places.get(node)?.[kind][0])].flatMap(([name, own]) =>
       // A plain group may have thousands of hosts, and only one with all working nodes matters.
@@ -55,7 +57,7 @@ export const restartPlan = (
     ),
   );
   return {
-    order: order.map((node) => ({ ...without(new Set([node])), node })),
+    order: order.map(({ node }) => ({ ...without(new Set([node])), node })),
     singlePoints:
       without(new Set()).answer === 'yes' ? singlePoints.filter(({ answer }) => answer === 'no') : null,
   };

@@ -12,6 +12,7 @@ import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/repl
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -197,6 +198,7 @@ void describe('Ceph', () => {
 
   void test('healthy: one monitor leads, and one failure is tolerated', () => {
     const moments = play('healthy');
+    assertStoppable(moments);
     assertCharts(moments, ['chart.health']);
     assert.deepEqual(leadersIn(moments, FIRST_EVALUATION_MS), ['mon1']);
     const { status } = moments.at(-1)?.cluster ?? assert.fail();

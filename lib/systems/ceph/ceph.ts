@@ -1,9 +1,13 @@
 import type { Rules } from '#lib/consensus/rules.ts';
+import { isStrings } from '#lib/consensus/statement.ts';
 
 import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+
+/** Other checks, such as that for the flag `noout`, are usual during maintenance. */
+const OF_REPLICAS = ['OSD_DOWN', 'PG_DEGRADED', 'PG_AVAILABILITY'];
 
 /**
  * A monitor's own status: see `status.ts`. It doesn't name its leader, which needn't be the one with the lowest rank.
@@ -26,6 +30,11 @@ const ping: Rules = {
     { strings: 'checks[*]', match: '^(OSD|POOL)_FULL$', as: 'full' },
     { strings: 'checks[*]', match: '^(PG_AVAILABILITY)$', as: 'insync' },
   ],
+  lacksReplicas: {
+    derive: ({ role, alarms }) =>
+      role === 'leader' ? isStrings(alarms) && alarms.some((check) => OF_REPLICAS.includes(check)) : null,
+  },
+  unseen: { const: 'data' },
   quorate_ceph_health_status: {
     json: 'health',
     map: { HEALTH_OK: 0, HEALTH_WARN: 1, HEALTH_ERR: 2 },

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test';
 
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -65,6 +66,7 @@ const BEHIND_MS = 1200;
 void describe('ClickHouse Keeper', () => {
   void test('healthy: all members follow the leader in its term, and none lags', () => {
     const moments = play((member) => [member === 'n1' ? 'leader' : 'follower', 3]);
+    assertStoppable(moments);
     assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, members } = moments.at(-1)?.cluster ?? assert.fail();

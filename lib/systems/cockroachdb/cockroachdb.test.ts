@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -65,6 +66,7 @@ const play = (
 void describe('CockroachDB', () => {
   void test('healthy: no leader and no quorum of the cluster, but ranges, each counted by one node', () => {
     const moments = play(() => ({ live: 3, ranges: 20 }));
+    assertStoppable(moments);
     assertCharts(moments, ['chart.free-storage']);
     assert.deepEqual(levelsIn(moments), ['healthy']);
     const { status, groups } = moments.at(-1)?.cluster ?? assert.fail();

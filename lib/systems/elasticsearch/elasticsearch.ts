@@ -78,6 +78,7 @@ export const elasticsearch: System = {
     health: {
       alarms: { json: 'status', map: { red: 'missing primary shards' }, mapDefault: null },
       refusal: { json: 'status', map: { red: 'shard' }, mapDefault: null },
+      lacksReplicas: { json: 'status', map: { green: false, '~yellow|red': true }, mapDefault: null },
       quorate_elasticsearch_health_status: {
         json: 'status',
         map: { green: 0, yellow: 1, red: 2 },

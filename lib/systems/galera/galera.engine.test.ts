@@ -10,6 +10,7 @@ import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -197,6 +198,7 @@ void describe('Galera', () => {
 
   void test('healthy: all servers are in the primary component, and one failure is tolerated', () => {
     const moments = play('healthy');
+    assertStoppable(moments);
     assertCharts(moments);
     assert.deepEqual(levelsIn(moments, START_MS), ['healthy']);
     const { quorum, protocol } = moments.at(-1)?.cluster.status ?? assert.fail();

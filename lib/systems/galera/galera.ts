@@ -12,6 +12,7 @@ const status: Rules = {
   groupId: { json: 'clusterId' },
   nativeRole: { json: 'state' },
   role: { json: 'isPrimary', map: { true: 'peer', false: 'candidate' } },
+  obstacle: { json: '[?isPrimary=true].state', map: { Synced: null }, mapDefault: 'behind' },
   term: { json: 'view' },
   termText: { field: 'term' },
   componentSize: { json: 'size' },

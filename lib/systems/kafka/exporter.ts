@@ -50,7 +50,10 @@ const clusterIn = (samples: readonly MetricSample[]): JsonValue => {
 };
 
 /** The start page, the only one that says what this is. */
-const start: Rules = { role: { text: '<h1>(Kafka Exporter)</h1>', map: { '~.*': 'peer' } } };
+const start: Rules = {
+  role: { text: '<h1>(Kafka Exporter)</h1>', map: { '~.*': 'peer' } },
+  unseen: { const: 'data' },
+};
 
 /** `kafka_exporter`: one process that reports on the whole cluster, where Quorate can't reach its brokers. */
 export const kafkaExporter: System = {

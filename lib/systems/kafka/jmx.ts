@@ -56,6 +56,10 @@ const metrics: Rules = {
   groupsWithoutLeader: bean('controller', 'KafkaController', 'OfflinePartitionsCount'),
   groupsBehind: bean('server', 'ReplicaManager', 'UnderReplicatedPartitions'),
   groupsBelowMin: bean('server', 'ReplicaManager', 'UnderMinIsrPartitionCount'),
+  hasData: {
+    derive: ({ role, groupsBehind }, { hasData }) =>
+      hasData === true || role === 'observer' || groupsBehind !== null,
+  },
   denial: [
     { field: 'epoch', map: { '~.*': false } },
     {

@@ -66,7 +66,11 @@ export const partitions: Rules = {
   },
 };
 
-const replicaSets: Rules = { replicaSets: { strings: 'replicaSets[*]', isLong: true } };
+const replicaSets: Rules = {
+  replicaSets: { strings: 'replicaSets[*]', isLong: true },
+  // A controller returns nothing, not even an empty list.
+  knowsGroups: { json: '[keys]', map: { '~.*': true }, default: false },
+};
 
 export const consumers: Rules = { consumerGroups: { consumerGroups: true } };
 

@@ -164,9 +164,17 @@ const TOPICS: KafkaState = {
 };
 const REPLICA_SETS = ['2 1 2 3', '2 2', '? 2'];
 const PARTITIONS = [
-  { id: 'orders-0', leader: 1, replicas: 3, inSync: 3, minInSync: 2 },
-  { id: 'orders-1', leader: null, replicas: 3, inSync: 1, minInSync: 2 },
-  { id: 'secret-0', leader: 2, replicas: 1, inSync: 1, minInSync: null },
+  {
+    id: 'orders-0',
+    leader: 1,
+    replicas: 3,
+    inSync: 3,
+    minInSync: 2,
+    replicaIds: '1 2 3',
+    inSyncIds: '1 2 3',
+  },
+  { id: 'orders-1', leader: null, replicas: 3, inSync: 1, minInSync: 2, replicaIds: '1 2 3', inSyncIds: '2' },
+  { id: 'secret-0', leader: 2, replicas: 1, inSync: 1, minInSync: null, replicaIds: '2', inSyncIds: '2' },
 ];
 
 test('lists the partitions of all topics, however many responses that takes, and reads their settings once', async () => {

@@ -39,6 +39,15 @@ const hello: Rules = {
     map: { 0: null },
     scale: 1e-3,
   },
+  writtenAt: { field: LAST_WRITE, scale: 1000 },
+  // It names the primary also during its initial sync, a recovery or a rollback.
+  obstacle: {
+    derive: ({ role, nativeRole }) => (role === 'follower' && nativeRole === null ? 'behind' : null),
+  },
+  unseen: [
+    { json: 'arbiters[0]', map: { '~.*': 'arbiter' } },
+    { derive: ({ hasConfig }) => (hasConfig === true ? null : 'votes') },
+  ],
   denial: [
     { json: 'setName', map: { '~.*': false } },
     {
@@ -55,6 +64,7 @@ const address = { json: 'host' } as const;
 
 /** Response to `replSetGetConfig`: all members, also hidden ones. */
 const config: Rules = {
+  hasConfig: { json: 'config.members[0].host', map: { '~.*': true } },
   members: {
     members: 'config.members[*]',
     fields: {

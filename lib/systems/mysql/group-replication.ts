@@ -19,6 +19,7 @@ const status: Rules = {
     { json: 'state', map: { PRIMARY: 'leader', '~.*': 'follower' } },
   ],
   standby: { json: 'state', map: { RECOVERING: 'unfit' }, mapDefault: null },
+  obstacle: { json: 'state', map: { RECOVERING: 'behind' }, mapDefault: null },
   // A group that was started again counts its views from 1.
   term: { json: 'view', capture: String.raw`^(\d+):` },
   termMinor: { json: 'view', capture: String.raw`:(\d+)$` },

@@ -145,6 +145,7 @@ export const nats: System = {
     // Also 503 while one replica of a stream or consumer is behind.
     healthz: {
       health: { json: 'status', map: { ok: 'up' }, mapDefault: 'degraded' },
+      obstacle: { field: 'health', map: { degraded: 'behind' }, mapDefault: null },
       quorate_nats_healthy: { json: 'status', map: { ok: 1 }, mapDefault: 0 },
     },
   },

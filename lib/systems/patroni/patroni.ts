@@ -36,6 +36,17 @@ const leader: Rules = {
       mapDefault: 'unfit',
     },
   ],
+  obstacle: [
+    { json: 'state', map: { '~running|streaming': null }, mapDefault: 'behind' },
+    { json: '[?role=replica].replication_state', map: { streaming: null }, mapDefault: 'behind' },
+    // The other endpoints tell who may take over.
+    {
+      derive: ({ isSynchronous, members }) =>
+        isSynchronous == null || (isSynchronous === true && members == null) ? 'unread' : null,
+    },
+  ],
+  confirmsWrites: { json: 'tags.nosync', map: { true: false }, mapDefault: null },
+  unseen: { const: 'store' },
   term: { json: 'timeline' },
   termText: { field: 'term' },
   commitIndex: { json: 'xlog.location' },

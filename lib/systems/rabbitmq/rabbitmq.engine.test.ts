@@ -192,6 +192,8 @@ erlang_vm_dist_node_state{peer="rabbitmqcli-716-rabbit@a"} 3
     const [first, , alone] = seen;
     assert.deepEqual(first, {
       id: '/ qq',
+      replicaIds: 'rabbit@10.77.0.1 rabbit@10.77.0.2 rabbit@10.77.0.3',
+      inSyncIds: 'rabbit@10.77.0.1 rabbit@10.77.0.2 rabbit@10.77.0.3',
       leader: ownName('rabbitmq1'),
       replicas: 3,
       inSync: 3,

@@ -46,6 +46,7 @@ const metrics: Rules = {
     { metric: 'erlang_mnesia_committed_transactions_total', map: { '~.*': false } },
     { metric: 'rabbitmq_raft_term', labels: { module: 'rabbit_khepri' }, map: { '~.*': true } },
   ],
+  unseen: { const: 'queues' },
   queueCount: { metric: 'rabbitmq_queues' },
   quorate_rabbitmq_queues_hidden: {
     derive: ({ queueCount, seesQueues }) => Number(seesQueues === false && Number(queueCount) > 0),

@@ -55,6 +55,11 @@ export const writes = {
   quorate_redis_memory_max_bytes: { field: 'maxMemory' },
   evictionPolicy: { text: '^maxmemory_policy:(.+)$' },
   loading: numberOf('loading:'),
+  obstacle: {
+    text: '^(loading:1|master_sync_in_progress:1|master_link_status:down|cluster_state:fail)$',
+    map: { '~.*:1': 'behind' },
+    mapDefault: 'cut-off',
+  },
   changes: numberOf('rdb_changes_since_last_save:'),
   snapshotStatus: { text: '^rdb_last_bgsave_status:(\\w+)$' },
   logStatus: { text: '^aof_last_write_status:(\\w+)$' },

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -100,6 +101,7 @@ const BEHIND_MS = 1200;
 void describe('Redpanda', () => {
   void test('healthy: all brokers name the controller, and partitions are counted', () => {
     const moments = play({ controllerOf: () => 1 });
+    assertStoppable(moments);
     assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, groups } = moments.at(-1)?.cluster ?? assert.fail();

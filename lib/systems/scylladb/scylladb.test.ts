@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -75,6 +76,7 @@ const succeeding = (id: number, tMs: Ms): Said => {
 void describe('ScyllaDB', () => {
   void test('healthy: a leader, but no margin, since nobody tells which nodes vote', () => {
     const moments = play((id) => follow(1, id));
+    assertStoppable(moments);
     assertCharts(moments);
     assert.deepEqual([leadersIn(moments), levelsIn(moments)], [['n1'], ['healthy']]);
     const { status, headings } = moments.at(-1)?.cluster ?? assert.fail();

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { describe, test } from 'node:test';
 
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';
@@ -58,6 +59,8 @@ export const testRecordings = (system: System, folder: string, unrecordedCharts:
 
     void test('a healthy cluster is healthy all the time', () => {
       const { shown, before } = play('healthy');
+      // The health of Elasticsearch's shards wasn't recorded.
+      if (!unrecordedCharts.includes('chart.health')) assertStoppable(shown);
       assertCharts(shown, unrecordedCharts);
       assert.deepEqual(new Set(shown.map(({ cluster }) => cluster.status.level)), new Set(['healthy']));
       assert.deepEqual(new Set(shown.map(({ cluster }) => cluster.status.leader?.node)), new Set([before]));
@@ -73,6 +76,8 @@ export const testRecordings = (system: System, folder: string, unrecordedCharts:
         const [next] = ledIn(played.recording, eventAt(played.recording, 1), eventAt(played.recording, 1));
         assert.ok(leadersDuring(played).has(next ?? assert.fail('another led')));
         const { nodes } = played.shown.findLast(({ tMs }) => tMs < eventAt(played.recording, 1)) ?? assert.fail();
+        const { stops } = played.shown.findLast((each) => each.stops !== null && each.tMs < eventAt(played.recording, 1)) ?? {};
+        assert.deepEqual(stops?.allowed.filter((node) => node !== played.before), [], 'no other member may stop');
         const state = nodes.get(played.before ?? '')?.status.state;
         assert.equal(state === 'up', scenario === 'partition', state);
       });

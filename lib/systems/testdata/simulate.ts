@@ -1,4 +1,4 @@
-import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import type { Replay, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
@@ -6,10 +6,12 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';
 
-export interface Simulation {
+export interface Simulation extends Pick<Replay, 'inspect'> {
   /** The port of every member. Members are called `n1`, `n2` and so on. */
   readonly port: number;
   readonly members?: number;
+  /** More keys of the cluster's configuration. */
+  readonly settings?: object;
   readonly endMs: Ms;
   /** When members are killed. */
   readonly killed?: Readonly<Record<string, Ms>>;
@@ -22,13 +24,14 @@ const hostOf = (member: string): string => `10.77.0.${member.slice(1)}`;
 /** Shows Quorate the responses of members that a test describes, and returns what it makes of them every 50 ms. */
 export const simulate = (
   system: System,
-  { port, members = 3, endMs, killed = {}, respond }: Simulation,
+  { port, members = 3, endMs, killed = {}, respond, inspect, settings }: Simulation,
 ): readonly Moment[] => {
   const names = Array.from({ length: members }, (_, i) => `n${i + 1}`);
   const listed = names.map((node) => ({ node, address: `${hostOf(node)}:${port}` }));
   return replayWatch({
-    config: JSON.stringify({ clusters: [{ name: 'simulated', system: system.id, members: listed }] }),
+    config: JSON.stringify({ clusters: [{ name: 'simulated', system: system.id, members: listed, ...settings }] }),
     endMs,
+    inspect,
     respond: (target, tMs) => {
       const host = target.kind === 'http' ? new URL(target.url).hostname : target.host;
       const member = `n${host.split('.').at(-1)}`;

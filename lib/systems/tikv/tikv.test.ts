@@ -4,6 +4,7 @@ import { describe, test } from 'node:test';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -114,6 +115,7 @@ void describe('TiKV', () => {
 
   void test('healthy: the leader is known from the first moment on', () => {
     const moments = play({ endMs: 5000 });
+    assertStoppable(moments);
     assertCharts(moments);
     assert.deepEqual(
       new Set(moments.map(({ cluster }) => `${cluster.status.level} ${cluster.status.leader?.node}`)),

@@ -11,6 +11,7 @@ import { rules } from './rules.ts';
  * derives its role. Parsed as text, because member ids are 64-bit integers.
  */
 const leader: Rules = {
+  unseen: { const: 'data' },
   memberId: { field: 'memberId' },
   leader: { text: String.raw`"member_id":\s*(\d+)` },
   role: [
@@ -39,6 +40,10 @@ const members: Rules = {
 
 /** TiKV nodes that haven't sent a heartbeat for 20 seconds, or for half an hour. */
 const stores: Rules = {
+  lacksReplicas: [
+    { json: 'stores[*].store[?state_name=Disconnected].address', map: { '~.*': true } },
+    { json: 'stores[*].store[?state_name=Down].address', map: { '~.*': true }, default: false },
+  ],
   alarms: {
     lists: [
       { strings: 'stores[*].store[?state_name=Disconnected].address', as: 'store $1 is disconnected' },

@@ -9,6 +9,7 @@ import { isMembers } from '#lib/model/clusters/reading.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
@@ -185,6 +186,7 @@ void describe('ZooKeeper', () => {
 
   void test('healthy: one leader, which all members follow', () => {
     const moments = play('healthy');
+    assertStoppable(moments);
     assertCharts(moments, ['chart.files']);
     assert.deepEqual(leadersIn(moments, FIRST_EVALUATION_MS), ['zookeeper2']);
     const { status } = moments.at(-1)?.cluster ?? assert.fail();

@@ -62,6 +62,8 @@ export const createWorld = (config = '') => {
         .map(({ id, level, leader }) => `${id} ${level} ${leader?.node ?? '-'}`)
         .join(', ');
     },
+    step,
+    inspect: () => [monitor.state, now] as const,
     members: (): string[] => [...monitor.state.projection().clusters.values()].flatMap(({ members }) => members.map(({ node }) => node)).sort(),
     /** Without the series. */
     restart: (): void => {

@@ -2,6 +2,9 @@ import { mock } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
+import type { MonitorState } from '#lib/detection/state.ts';
+import { stopsIn } from '#lib/maintenance/testdata/stops.ts';
+import type { Stops } from '#lib/maintenance/testdata/stops.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
@@ -14,6 +17,8 @@ export interface Moment {
   readonly tMs: Ms;
   readonly cluster: LiveCluster;
   readonly nodes: ReadonlyMap<string, LiveNode>;
+  /** Null in most moments, to save time. */
+  readonly stops: Stops | null;
   /** What the whole replay wrote. */
   readonly series: readonly SeriesBatch[];
 }
@@ -29,6 +34,8 @@ export interface Replay {
   readonly endMs: Ms;
   /** What a member responds to a request at a given time; null: nothing. */
   readonly respond: (target: ProbeTarget, tMs: Ms) => Reply | null;
+  /** Called at every moment; `at` is the monitor's monotonic time. */
+  readonly inspect?: ((state: MonitorState, at: Ms, tMs: Ms) => void) | undefined;
   /** When the held connections to a host are reset. */
   readonly killed?: readonly { readonly host: string; readonly at: Ms }[];
 }
@@ -54,6 +61,8 @@ export const pollAt = <P extends TimedPoll>(own: readonly P[], tMs: Ms): P | und
 const WARM_UP_MS = 30_000;
 const STEP_MS = 10;
 const EVALUATION_MS = 50;
+/** Out of step with all polls. */
+const STOPS_MS = 350;
 const BASE = Date.UTC(2026, 0, 1);
 
 const hostOf = (target: ProbeTarget): string =>
@@ -63,7 +72,7 @@ const hostOf = (target: ProbeTarget): string =>
  * Replays recorded responses to the real watch; only its clock and its network are replaced. Times are relative to the
  * fault, and the replay starts 30 s before it. Returns one moment every 50 ms.
  */
-export const replayWatch = ({ config, endMs, respond, killed = [] }: Replay): readonly Moment[] => {
+export const replayWatch = ({ config, endMs, respond, killed = [], inspect }: Replay): readonly Moment[] => {
   const loaded = loadConfig(config, 'q.yml');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   let now = 0;
@@ -130,8 +139,10 @@ export const replayWatch = ({ config, endMs, respond, killed = [] }: Replay): re
       if (now % EVALUATION_MS !== 0) continue;
       const { clusters, nodes } = watch.services.detection.changesSince(0);
       const [cluster] = clusters;
-      if (cluster !== undefined)
-        moments.push({ tMs: tMs(), cluster, series, nodes: new Map(nodes.map((node) => [node.status.id, node])) });
+      if (cluster === undefined) continue;
+      inspect?.(watch.state, now, tMs());
+      const stops = now % STOPS_MS === 0 && tMs() >= -5000 ? stopsIn(watch.state, now) : null;
+      moments.push({ tMs: tMs(), cluster, series, stops, nodes: new Map(nodes.map((node) => [node.status.id, node])) });
     }
   } finally {
     stopping.abort();

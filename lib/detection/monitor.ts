@@ -17,6 +17,7 @@ import { createNodeEvaluator } from './nodes/node-evaluator.ts';
 import { createOutput } from './output.ts';
 import type { Output } from './output.ts';
 import { createPeriodicSeries } from './series/periodic-series.ts';
+import { isGroupUnobserved, isNodeUnobserved } from './series/unobserved.ts';
 import { createSelfMonitoring } from './self/self-monitoring.ts';
 import { createPlanning } from './planning.ts';
 import { createPools } from './suspicion/pools.ts';
@@ -48,21 +49,24 @@ const pushJobsOf = (config: MonitorConfig | null, names: readonly string[]) =>
  * and groups to events and series. A part that needs something from an earlier one requests a probe, or marks the
  * plan as stale for the next tick.
  */
-export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
+export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions): Monitor => {
   const output = createOutput(name, boot);
   const versions = createVersions();
   const pools = createPools();
   const health = createSelfMonitoring(output);
-  const derivedMetrics = createDerivedMetrics(name, output);
+  const witnesses = createWitnesses();
+  const derivedMetrics = createDerivedMetrics(name, output, {
+    node: (entry, at) => isNodeUnobserved(entry, witnesses, at),
+    group: (group): boolean | null => isGroupUnobserved(group, nodes, witnesses, evaluatedAt),
+  });
   const pushes = createPushes();
   const planning = createPlanning(pushes);
   const registry = createNodeRegistry({ output, versions, pools, derivedMetrics, health });
   const { nodes, groups } = registry;
   const failures = createFailures(name, output, nodes);
   const isolation = createIsolation(output, health, nodes);
-  const witnesses = createWitnesses();
   const parts = { witnesses, output, failures, registry, health, isolation, derivedMetrics, versions };
-  const nodeEvaluator = createNodeEvaluator(parts);
+  const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const clusterEvaluator = createClusterEvaluator(parts);
   const memberReports = createMemberReports(output, registry);
   const periodicSeries = createPeriodicSeries(parts);
@@ -99,9 +103,10 @@ export const createMonitor = ({ name, boot }: MonitorOptions): Monitor => {
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
+    const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
+    if (isDue) evaluatedAt = at.mono;
     // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
-    if (witnesses.hasChanged(at.mono) || at.mono - evaluatedAt >= EVALUATION_MS) {
-      evaluatedAt = at.mono;
+    if (witnesses.hasChanged(at.mono) || isDue || (isFull && isolation.isIsolated())) {
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull);
     }

@@ -199,7 +199,11 @@ erlang_vm_dist_node_state{peer="rabbitmqcli-716-rabbit@a"} 3
       inSync: 3,
       minInSync: 2,
     });
-    assert.deepEqual(alone, { ...first, leader: null, inSync: 1 }, 'although it still names itself');
+    assert.deepEqual(
+      alone,
+      { ...first, leader: null, inSync: 1, inSyncIds: 'rabbit@10.77.0.1' },
+      'although it still names itself',
+    );
   });
 
   void test('healthy: all nodes are up', () => {

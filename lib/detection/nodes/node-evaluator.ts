@@ -20,11 +20,11 @@ import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import { probeKey, provesHostOf } from '../plan.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
-import { isUnprovenSeed, isUnreadable } from '../clusters/unreadable.ts';
+import { isUnprovenSeed, isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import type { Decision } from './verdict.ts';
-import { heardBeforeSilence } from './monitored-node.ts';
+import { heardBeforeSilence, unwitnessedMs } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
 /** Evaluates nodes by their heartbeats and their silence, and emits state transitions. */
@@ -45,6 +45,8 @@ export interface NodeEvaluator {
 
 /** The other parts of the monitor that evaluations use. */
 export interface EvaluatorOptions {
+  /** See `MonitorOptions`. */
+  readonly isInterim?: boolean;
   readonly output: Output;
   readonly failures: Failures;
   readonly registry: NodeRegistry;
@@ -61,6 +63,13 @@ const CONFIRM_MS = 250;
 /** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
 const CONFIRM_RESETS = 10;
 const HOST_ANSWERS_MS = 3000;
+
+const PUSHES_ELSEWHERE: Decision = {
+  state: 'unknown',
+  flags: [],
+  certainty: { kind: 'certain', confidence: 1 },
+  failure: { kind: 'unreached', error: 'its heartbeats may go to another replica' },
+};
 
 const utf8 = new TextDecoder();
 
@@ -154,8 +163,14 @@ const adopt = (
 const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decision => {
   const { registry, health, isolation, witnesses } = options;
   const { runtime } = entry;
+  if (options.isInterim === true && mayPushElsewhere(entry) && runtime.isSilent(at)) return PUSHES_ELSEWHERE;
   const isSilent = runtime.isSilent(at);
-  const witnessed = isSilent ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
+  const isIsolated = isolation.isIsolated();
+  const witnessed =
+    isSilent || isIsolated ? witnesses.verdictOn(runtime.plan, runtime.lastHeard(), at) : null;
+  const latest =
+    witnessed === 'heard' || entry.witnessedAt !== null ? witnesses.latest(runtime.plan, at) : null;
+  if (latest !== null) entry.witnessedAt = Math.max(entry.witnessedAt ?? -Infinity, latest.heardAt);
   // While no node is heard, keep the last reports of the peers.
   if (!isolation.holds()) {
     const refuses = runtime.last()?.outcome === 'refused';
@@ -163,6 +178,11 @@ const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decisi
       witnessed === 'heard' ||
       (isSilent &&
         entry.groups.some((group) => group.peersHear(runtime.plan.id, at, runtime.unheardMs(at), refuses)));
+  }
+  // Only an observer that went on hearing it decides for us: any other may have lost the same network.
+  if (isIsolated && latest !== null && latest.heardAt >= (entry.witnessedAt ?? 0) - 2 * runtime.plan.etaMs) {
+    entry.withheld = !latest.isDown && (witnessed === 'heard' || entry.withheld);
+    if (latest.isDown) runtime.missedElsewhere();
   }
   const holds = witnessed === 'pending' || health.holds(at) || isolation.holds();
   return runtime.evaluate(at, entry.withheld, holds, isUnreadable(entry, registry.nodes, at));
@@ -193,7 +213,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     registry.due().include(entry);
     if (decision === before) return;
     const transition = nodeTransition(runtime.plan, before, decision, {
-      silentMs: Math.round(runtime.silenceMs(at) ?? 0),
+      silentMs: Math.round(unwitnessedMs(entry, at) ?? runtime.silenceMs(at) ?? 0),
       phi: level,
       downLimit: runtime.downLimit(),
     });
@@ -211,6 +231,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   };
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {
+    entry.witnessedAt = null;
     entry.vitals.heard(heardAt, entry.runtime.silenceMs(heardAt));
     const restarted = entry.runtime.heard(heardAt, incarnation, !entry.withheld);
     const { id, name } = entry.runtime.plan;

@@ -64,6 +64,9 @@ const TERM_MS: Ms = 100;
 const FOLLOW_MS: Ms = 2000;
 const CALL_MS: Ms = 5000;
 
+/** Troubles that a standby doesn't pass on, since the leader finds them itself. */
+const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set(['database', 'replica', 'metrics-copies']);
+
 const ROLE_TEXTS = {
   leader: 'this replica is the leader',
   interim: 'this replica reaches neither the database nor a leader, and notifies from what it last read',
@@ -119,13 +122,18 @@ export class Replica {
       reach: this.#reach,
       troubles:
         this.term.role === 'standby'
-          ? options.troubles().filter(({ kind }) => kind !== 'database' && kind !== 'replica')
+          ? options.troubles().filter(({ kind }) => !SEEN_BY_LEADER.has(kind))
           : [],
     }));
   }
 
   get term(): Term {
     return this.#terms.current;
+  }
+
+  /** The same on all replicas that have read the database. It is no secret. */
+  databaseId(): string {
+    return createHmac('sha256', this.#key()).update('database').digest('hex');
   }
 
   /** Whether it has the leader's part, with or without the database. */
@@ -166,8 +174,8 @@ export class Replica {
       const askedAt = processMs();
       const peers = await this.#peers.ask(this.#lastRead.members.get());
       this.#election.step({ kind: 'peers', askedAt, peers });
-      if (this.isActing()) this.#peers.report(this.#election.state().hasDatabase);
-      else if (peers.every(({ isSole }) => !isSole)) threads.prepare();
+      this.#peers.review(this.#election.state().hasDatabase, this.isActing());
+      if (!this.isActing() && peers.every(({ isSole }) => !isSole)) threads.prepare();
     });
     loop(TERM_MS, async () => {
       if (this.#terms.has(this.#election.office())) return;

@@ -170,6 +170,7 @@ test('a node in maintenance is no failure on any page, now or in the past', asyn
   await open(page, '/clusters/orders');
   await expect(page.getByTestId('lede')).toContainText('In maintenance: orders-3.');
   await expect(page.getByTestId('restart-order').getByText('Don’t stop now')).toHaveCount(2);
+  await expect(page.getByTestId('statements')).toContainText('maintenance');
   await checkLooks(page, 'cluster');
   const at = new Date().toISOString();
   await open(page, '/nodes');
@@ -280,6 +281,11 @@ test('Forget retires a pushed node or an added target, and says where others are
   product = await startProduct({ ...options, port: Number(new URL(product.url).port) });
   await untilState('e-01-02', 'down');
   await expect(product.get('/api/nodes/e-01-01')).rejects.toThrow('404');
+  await open(page, '/clusters/edge');
+  await button(page, 'Forget').click();
+  await expect(button(dialog, 'Forget node')).toHaveCount(1);
+  await button(dialog, 'Forget node').click();
+  await expect(dialog).not.toContainText('e-01-02');
   fleet.wake();
   await untilState('e-01-01', 'up');
 });

@@ -53,6 +53,12 @@ const ITEMS: Readonly<Record<string, readonly [body: object, fields: string]>> =
     'objectives name targetPercent windowMs',
   ],
   sites: [{ name: 'oslo' }, 'sites name state'],
+  observers: [{ name: 'lima' }, 'observers name hasToken'],
+  'embed-sites': [{ origin: 'https://wiki.example.org' }, 'sites origin'],
+  maintenance: [
+    { node: ['kv-3'], endsAt: '2200-01-01T00:00:00Z', force: true },
+    'maintenances id state nodes endsAt force',
+  ],
   views: [{ name: 'Down', href: '/nodes?state=down' }, 'views id name href'],
   senders: [{ name: 'checkout', node: 'kv-2' }, 'aliases name node'],
 };

@@ -42,7 +42,21 @@ const demo = z.object({
     }),
   ),
 });
-const problem = z.object({ message: z.string() });
+const problem = z.object({ message: z.string(), code: z.string().optional() });
+
+/** A request that failed. */
+export class RequestError extends Error {
+  /** Whether the same request may succeed later, as after a restart. It may have taken effect. */
+  readonly isTransient: boolean;
+  /** That of the API's error. */
+  readonly code: string | undefined;
+
+  constructor(message: string, isTransient: boolean, code?: string) {
+    super(message);
+    this.isTransient = isTransient;
+    this.code = code;
+  }
+}
 
 const pemIn = (file: string | undefined): Buffer | undefined => (file ? readFileSync(file) : undefined);
 
@@ -70,15 +84,16 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 const unreachable = (url: string, cause: unknown): Error => {
   const reason = messageOf(cause instanceof Error ? (cause.cause ?? cause) : cause).trim();
   const remedy = REMEDIES.find(([pattern]) => pattern.test(reason))?.[1];
-  return new Error(
+  return new RequestError(
     `can’t reach Quorate at ${url}${remedy === undefined ? '; start it, or name it with --url' : `: ${reason}; ${remedy}`}`,
+    !/certificate|SSL|Invalid URL|scheme|credentials/.test(reason),
   );
 };
 
 /**
  * Sends a request to a running instance.
  * @returns its response, with the body still to be read
- * @throws if it can't be reached, or responds with an error
+ * @throws RequestError if it can't be reached, or responds with an error
  */
 export const send = async (url: string, path: string, init: RequestInit = {}): Promise<Response> => {
   let response: Response;
@@ -92,12 +107,14 @@ export const send = async (url: string, path: string, init: RequestInit = {}): P
   }
   if (response.ok) return response;
   const body: unknown = await response.json().catch(() => null);
-  throw new Error(problem.safeParse(body).data?.message ?? `${path}: ${response.status}`);
+  const { message = `${path}: ${response.status}`, code } = problem.safeParse(body).data ?? {};
+  throw new RequestError(message, [429, 502, 503, 504].includes(response.status), code);
 };
 
 /** Like `send`. @returns the JSON of the response; null if there is none */
 export const call = async (url: string, path: string, init: RequestInit = {}): Promise<unknown> => {
-  const text = await (await send(url, path, init)).text();
+  const response = await send(url, path, init);
+  const text = await response.text().catch((cause: unknown) => Promise.reject(unreachable(url, cause)));
   return text === '' ? null : JSON.parse(text);
 };
 

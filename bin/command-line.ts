@@ -9,6 +9,8 @@ interface CommandLine {
   /** The names of the options that aren't just defaults. */
   readonly given: readonly string[];
   readonly positionals: readonly string[];
+  /** Those of the positionals that follow `--`. */
+  readonly trailing: readonly string[];
   readonly warnings: readonly string[];
   /** One for each option that can't be used. */
   readonly errors: readonly string[];
@@ -81,5 +83,7 @@ export const readCommandLine = (args: readonly string[]): CommandLine => {
     }
   }
   const { values } = parseArgs({ args: own, options: OPTIONS, allowNegative: true });
-  return { options: values, given: [...given], positionals, warnings, errors: [...errors] };
+  const terminator = tokens.find(({ kind }) => kind === 'option-terminator');
+  const trailing = terminator === undefined ? [] : args.slice(terminator.index + 1);
+  return { options: values, given: [...given], positionals, trailing, warnings, errors: [...errors] };
 };

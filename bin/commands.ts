@@ -1,6 +1,7 @@
 // Each command imports what it needs when it runs, because `serve` should start quickly.
 import path from 'node:path';
 
+import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import { builtCommit, VERSION } from '#lib/runtime/installation.ts';
 
 import { fail } from './fail.ts';
@@ -11,8 +12,13 @@ export interface Command {
   /** For each way to call it: its arguments, and what it does. */
   readonly usage: Readonly<Record<string, string>>;
   readonly options: readonly (keyof typeof OPTIONS)[];
-  /** @returns the exit code */
-  run(args: readonly string[], options: Options): Promise<number>;
+  /** Scripts stop nodes when it succeeds, so a word without effect is an error. */
+  readonly isStrict?: true;
+  /**
+   * @param trailing those of the arguments that follow `--`
+   * @returns the exit code
+   */
+  run(args: readonly string[], options: Options, trailing: readonly string[]): Promise<number>;
 }
 
 const SERVER_OPTIONS: Command['options'] = [
@@ -47,6 +53,9 @@ const backupCommand = (name: 'backup' | 'restore', about: string): Command => ({
     return (await import('./backup.ts'))[name](file, place);
   },
 });
+
+const BEGIN_OPTIONS: Command['options'] = [...SELECTOR_KINDS, 'wait', 'for', 'title', 'comment', 'force'];
+const maintenance = () => import('./maintenance/commands.ts');
 
 /** After a change here or in `options.ts`, `node bin/help.ts` writes `docs/reference/commands.md`. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
@@ -127,6 +136,47 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     options: ['url'],
     run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).callServer(url, 'status', args),
   },
+  'ok-to-stop': {
+    usage: {
+      '': 'Ask whether all clusters keep working if some nodes stop now. The exit code is 0 for yes, 3 for no, and 4 for unknown.',
+    },
+    options: [...SELECTOR_KINDS, 'wait', 'json', 'url'],
+    isStrict: true,
+    run: async (_args, options) => (await maintenance()).okToStop(options),
+  },
+  'maintenance run': {
+    usage: {
+      '-- COMMAND…':
+        'Wait until nodes may stop, reserve them, run a command, and release them once they have caught up. The exit code is 5 if the command fails, and 6 if they aren’t back in time.',
+    },
+    options: [...BEGIN_OPTIONS, 'grace', 'url'],
+    isStrict: true,
+    run: async (args, options, trailing) =>
+      args.length > trailing.length || !trailing[0]
+        ? fail('write it as: quorate maintenance run --host HOST -- COMMAND', 2)
+        : (await maintenance()).run(trailing, options),
+  },
+  'maintenance begin': {
+    usage: { '': 'Wait until nodes may stop, reserve them, and print the ID of the maintenance.' },
+    options: [...BEGIN_OPTIONS, 'json', 'url'],
+    isStrict: true,
+    run: async (_args, options) => (await maintenance()).begin(options),
+  },
+  'maintenance end': {
+    usage: { ID: 'Release the nodes of a maintenance; with `--wait`, only once they have caught up.' },
+    options: ['wait', 'url'],
+    isStrict: true,
+    run: async ([id, ...more], options) =>
+      !id || more.length > 0
+        ? fail('maintenance end needs one ID; see "quorate maintenance list"', 2)
+        : (await maintenance()).end(id, options),
+  },
+  'maintenance list': {
+    usage: { '': 'List the maintenances that are planned, under way or overdue.' },
+    options: ['json', 'url'],
+    isStrict: true,
+    run: async (_args, options) => (await maintenance()).list(options),
+  },
   demo: {
     usage: {
       'list|heal|stop': 'List the sample cluster’s processes and faults, heal all faults, or stop it.',
@@ -145,4 +195,22 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       return 0;
     },
   },
+};
+
+/** The command that the first one or two words name, and its arguments. */
+export const findCommand = (
+  words: readonly string[],
+): { name: string; command: Command | undefined; args: readonly string[] } => {
+  const pair = words.slice(0, 2).join(' ');
+  const [name = 'serve', ...args] = Object.hasOwn(COMMANDS, pair) ? [pair, ...words.slice(2)] : words;
+  return { name, command: Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined, args };
+};
+
+export const noSuchCommand = (name: string): string => {
+  const verbs = Object.keys(COMMANDS).flatMap((each) =>
+    each.startsWith(`${name} `) ? each.slice(name.length + 1) : [],
+  );
+  const mistake =
+    verbs.length > 0 ? `${name} needs one of ${verbs.join(', ')}` : `there is no command "${name}"`;
+  return `${mistake}; see "quorate --help"`;
 };

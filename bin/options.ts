@@ -122,6 +122,47 @@ export const OPTIONS = {
     value: 'FILE',
     about: 'TLS settings, proxy and credentials for the other server, as for promtool.',
   },
+  node: {
+    type: 'string',
+    multiple: true,
+    value: 'NAME',
+    about: 'A node that stops, by name or address. May be repeated.',
+  },
+  host: {
+    type: 'string',
+    multiple: true,
+    value: 'NAME',
+    about: 'A host that stops, by label or address. May be repeated.',
+  },
+  rack: {
+    type: 'string',
+    multiple: true,
+    value: 'NAME',
+    about: 'A rack that stops, by label. May be repeated.',
+  },
+  zone: {
+    type: 'string',
+    multiple: true,
+    value: 'NAME',
+    about: 'A zone that stops, by label. May be repeated.',
+  },
+  wait: {
+    type: 'string',
+    value: 'DURATION',
+    about:
+      'How long to wait for a yes; by default `1h` for a maintenance. For `end`, how long for the nodes to catch up.',
+  },
+  for: { type: 'string', value: 'DURATION', about: 'How long the maintenance may take, by default `30m`.' },
+  title: { type: 'string', value: 'TEXT', about: 'What pages call the maintenance; by default, what stops.' },
+  comment: { type: 'string', value: 'TEXT', about: 'A note on the maintenance.' },
+  force: { type: 'boolean', about: 'Begin at once, even if it isn’t safe. The audit log records that.' },
+  grace: {
+    type: 'string',
+    value: 'DURATION',
+    about:
+      'How long after the command its nodes may still go down, if none has yet; by default `1m`, or half of `--for` if that is less.',
+  },
+  json: { type: 'boolean', about: 'Print the response of the API.' },
   version: { type: 'boolean', about: 'Show the version and the commit.' },
   help: { type: 'boolean', short: 'h', about: 'Show the commands and options.' },
 } as const satisfies Record<string, Option>;

@@ -9,7 +9,7 @@ import {
 import { builtBasePath } from '#lib/runtime/installation.ts';
 
 import { readCommandLine } from './command-line.ts';
-import { COMMANDS } from './commands.ts';
+import { findCommand, noSuchCommand } from './commands.ts';
 import { fail } from './fail.ts';
 
 const FEATURES = new Set<string>([
@@ -20,10 +20,11 @@ const FEATURES = new Set<string>([
 ]);
 
 const main = async (): Promise<number> => {
-  const { options, given, positionals, warnings, errors } = readCommandLine(process.argv.slice(2));
-  const [name = 'serve', ...args] = options.version ? ['version'] : positionals;
-  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  if (options.help && errors.length === 0) {
+  const { options, given, positionals, trailing, warnings, errors } = readCommandLine(process.argv.slice(2));
+  const isStrict = findCommand(positionals).command?.isStrict === true;
+  const { name, command, args } = findCommand(options.version && !isStrict ? ['version'] : positionals);
+  // `ok-to-stop -h db1` must not look like a yes.
+  if (options.help && errors.length === 0 && !(isStrict && args.length + given.length > 1)) {
     console.log((await import('./help.ts')).HELP);
     return 0;
   }
@@ -32,21 +33,22 @@ const main = async (): Promise<number> => {
     (await import('#lib/runtime/log/log.ts')).startLog(options['log.level'], options['log.format']);
   for (const error of errors) console.error(`quorate: ${error}`);
   if (errors.length > 0) return 2;
-  if (command === undefined) return fail(`there is no command "${name}"; see "quorate --help"`, 2);
+  if (command === undefined) return fail(noSuchCommand(name), 2);
 
   for (const warning of warnings) console.warn(`quorate: ${warning}`);
-  const used = new Set<string>([...command.options, 'enable-feature', 'version']);
+  const used = new Set<string>([...command.options, ...(isStrict ? [] : ['enable-feature', 'version'])]);
   const unused = [
     ...given.filter((option) => !used.has(option)).map((option) => `--${option}`),
     ...('' in command.usage ? args : []),
   ];
   for (const word of unused)
     console.warn(`quorate: ${word} has no effect on "quorate ${name}"; see "quorate --help"`);
+  if (isStrict && unused.length > 0) return 2;
   const features = (options['enable-feature'] ?? []).flatMap((names) => names.split(','));
   const unknown = features.filter((feature) => !FEATURES.has(feature));
   if (unknown.length > 0) console.warn(`quorate: --enable-feature: unknown: ${unknown.join(', ')}`);
   enableFeatures(features);
-  return command.run(args, options);
+  return command.run(args, options, trailing);
 };
 
 // In a checkout, commands run from their sources, but must check a configuration for the server that was built.

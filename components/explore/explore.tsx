@@ -195,10 +195,11 @@ export const Explore = () => {
             {t('explore.explain')}
           </Button>
         )}
-        {grid !== null && view === 'graph' && (
-          <Cost answers={answers} grid={grid} isRemote={store !== null && source !== 'local'} />
-        )}
-        <span className="flex-1" />
+        <span className="flex flex-1 basis-36">
+          {grid !== null && view === 'graph' && (
+            <Cost answers={answers} grid={grid} isRemote={store !== null && source !== 'local'} />
+          )}
+        </span>
         {store !== null && (
           <Segments
             label={t('explore.source')}

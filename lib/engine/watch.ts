@@ -35,6 +35,10 @@ export interface WatchOptions {
   readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
   readonly loopCounters: SharedArrayBuffer;
+  /** Absent: false. */
+  readonly isReplica?: boolean;
+  /** See `MonitorOptions`. */
+  readonly isInterim?: boolean;
   /** It runs without the other threads, and keeps nothing. Absent: false. */
   readonly isObserver?: boolean;
   /** Observers report to another replica. Absent: false. */
@@ -44,8 +48,17 @@ export interface WatchOptions {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const RESTORE_WAIT_MS = 5000;
+/** A takeover without the stored state would forget which nodes are down. */
+const REPLICA_RESTORE_WAIT_MS = 60_000;
 const KEEP_MS = 3_600_000;
+/** Nodes that add themselves by pushing must outlast a crash, but thousands may come one by one. */
+const KEEP_PUSHED_MS = 3000;
 const STOP_MS = 1000;
+
+const restoreWaitMs = ({ isObserver = false, isReplica = false }: WatchOptions): number => {
+  if (isObserver) return 0;
+  return isReplica ? REPLICA_RESTORE_WAIT_MS : RESTORE_WAIT_MS;
+};
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
@@ -93,12 +106,12 @@ export const createWatch = (
   proberOf: typeof createProber = createProber,
   outbox = createOutbox(options.boot),
 ) => {
-  const { isObserver = false } = options;
+  const { isObserver = false, isInterim = false } = options;
   let config = options.config;
   let discovered = new Map(options.found);
-  let keptAt = clock.mono();
+  let keepAt = clock.mono() + KEEP_MS;
 
-  const monitor = createMonitor({ name: options.monitor, boot: options.boot });
+  const monitor = createMonitor({ name: options.monitor, boot: options.boot, isInterim });
   const diagnoser = createDiagnoser(monitor.state);
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();
@@ -157,7 +170,7 @@ export const createWatch = (
   });
 
   const keepLearned = (): Promise<void> => {
-    keptAt = clock.mono();
+    keepAt = clock.mono() + KEEP_MS;
     return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
   const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
@@ -187,12 +200,14 @@ export const createWatch = (
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
     const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
-    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
+    const effects = step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
+    if (effects.probes !== null && startup.hasPast() && config.heartbeats.some(({ push }) => push !== null))
+      keepAt = Math.min(keepAt, began.mono + KEEP_PUSHED_MS);
     startup.planWhenReady();
     observers.review(began.mono);
     if (!isObserver)
       for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
-    if (clock.mono() - keptAt >= KEEP_MS) void keepLearned();
+    if (clock.mono() >= keepAt) void keepLearned();
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
@@ -243,7 +258,7 @@ export const createWatch = (
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
         seeds.sync(config);
-        const wait = setTimeout(() => startup.begin(null), isObserver ? 0 : RESTORE_WAIT_MS);
+        const wait = setTimeout(() => startup.begin(null), restoreWaitMs(options));
         ticks.start();
         const end = (): void => {
           clearTimeout(wait);

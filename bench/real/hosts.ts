@@ -11,8 +11,8 @@ export interface Host {
   readonly address: string;
   /** Starts a program, and again after a failure, as a service manager does. Its output goes to a file in `folder`. */
   start(command: readonly string[], folder: string): void;
-  /** Sends a signal to all processes on this host, and waits until killed ones are gone. */
-  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<void>;
+  /** Sends a signal to all processes on this host, or those with `folder` in their arguments, and waits until killed ones are gone. */
+  signal(signal: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT', folder?: string): Promise<void>;
 }
 
 export interface Hosts {
@@ -56,6 +56,7 @@ const pidsWhere = (belongs: (pid: string) => boolean): number[] =>
     .map(Number);
 
 const RESTART_MS = 1000;
+const JVM_TERMINATED = 143;
 
 const createHost = (address: string, enter: readonly string[], belongs: (pid: string) => boolean): Host => {
   const restarts = new Set<NodeJS.Timeout>();
@@ -69,7 +70,7 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
     });
     child.once('error', (error) => console.error(`${command.join(' ')}: ${error.message}`));
     child.once('exit', (code) => {
-      if (code === 0 || code === null) return; // null: it was killed
+      if (code === 0 || code === null || code === JVM_TERMINATED) return; // null: it was killed
       console.error(`${path.basename(folder)} exited with ${code}, and is started again`);
       const timer = setTimeout(() => {
         restarts.delete(timer);
@@ -82,19 +83,20 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
   return {
     address,
     start,
-    signal: async (signal) => {
-      if (signal === 'SIGKILL') {
+    signal: async (signal, folder = '') => {
+      const pids = (): number[] => pidsWhere((pid) => belongs(pid) && startOf(pid).includes(folder));
+      const ends = signal === 'SIGKILL' || signal === 'SIGTERM';
+      if (ends) {
         restarts.forEach(clearTimeout);
         restarts.clear();
       }
-      for (const pid of pidsWhere(belongs))
+      for (const pid of pids())
         try {
           process.kill(pid, signal);
         } catch {
           // It has exited in the meantime.
         }
-      if (signal === 'SIGKILL')
-        await eventually(`no process on ${address}`, () => pidsWhere(belongs).length === 0);
+      if (ends) await eventually(`no process on ${address}`, () => pids().length === 0);
     },
   };
 };

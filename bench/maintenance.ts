@@ -8,9 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { enterNamespace } from './abuse/namespace.ts';
 import { awaitWhole, restartAll, restartWithDeadMember } from './maintenance/scenes.ts';
 import { Site } from './maintenance/site.ts';
-import { secured as etcd } from './operations/etcd.ts';
-import { secured as kafka } from './operations/kafka.ts';
-import { secured as zookeeper } from './operations/zookeeper.ts';
+import { allSystems } from './maintenance/systems.ts';
 import { versionOf } from './real/cluster.ts';
 
 const DOWN_MS: Ms = 1000 * Number(process.argv[2] ?? 20);
@@ -18,7 +16,7 @@ const DOWN_MS: Ms = 1000 * Number(process.argv[2] ?? 20);
 const LONGEST_GAP_MS: Ms = 15_000;
 
 enterNamespace(true);
-const site = await Site.create([etcd, zookeeper, kafka]);
+const site = await Site.create(allSystems);
 const problems: string[] = [];
 
 const reportWrites = (from: Ms): void => {

@@ -18,8 +18,6 @@ const PROOFS: Readonly<
       readonly isUnbuilt?: true;
       /** Downloads Kafka first, unless `KAFKA_JARS` names its jars. */
       readonly needsKafka?: true;
-      /** The same for ZooKeeper and `ZOOKEEPER_JARS`. */
-      readonly needsZooKeeper?: true;
       /** Prints Markdown. */
       readonly isMarkdown?: true;
     }
@@ -64,7 +62,7 @@ const PROOFS: Readonly<
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   stops: { args: ['bench/stops.ts'], isUnbuilt: true },
-  maintenance: { args: ['bench/maintenance.ts'], isUnbuilt: true, needsKafka: true, needsZooKeeper: true },
+  maintenance: { args: ['bench/maintenance.ts'], needsKafka: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],
@@ -76,15 +74,13 @@ const PROOFS: Readonly<
   },
 };
 
-/** Downloads a system with Maven, because Debian has no current package of it. @returns the folder of its jars */
-const download = (system: string, file: string): string => {
-  const pom = path.join(root, file);
-  const jars = path.join(root, 'node_modules/.cache', system.toLowerCase());
+/** Downloads Kafka with Maven, because there is no Debian package of it. @returns the folder of its jars */
+const downloadKafka = (): string => {
+  const pom = path.join(root, 'lib/systems/kafka/testdata/pom.xml');
+  const jars = path.join(root, 'node_modules/.cache/kafka');
   const copy = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
   if (spawnSync('mvn', ['-q', '-B', '-f', pom, ...copy], { stdio: 'inherit' }).status === 0) return jars;
-  console.error(
-    `${system} couldn’t be downloaded. Install Maven, or set ${system.toUpperCase()}_JARS to a folder with its jars.`,
-  );
+  console.error('Kafka couldn’t be downloaded. Install Maven, or set KAFKA_JARS to a folder with its jars.');
   process.exit(1);
 };
 
@@ -95,10 +91,7 @@ if (proof === undefined) {
   process.exit(2);
 }
 if (proof.isUnbuilt !== true) await ensureBuild();
-if (proof.needsKafka === true)
-  process.env.KAFKA_JARS ??= download('Kafka', 'lib/systems/kafka/testdata/pom.xml');
-if (proof.needsZooKeeper === true)
-  process.env.ZOOKEEPER_JARS ??= download('ZooKeeper', 'bench/java/zookeeper.xml');
+if (proof.needsKafka === true) process.env.KAFKA_JARS ??= downloadKafka();
 const child = spawn(process.execPath, [...proof.args, ...process.argv.slice(3)], {
   cwd: root,
   stdio: ['ignore', 'pipe', 'inherit'],

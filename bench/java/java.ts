@@ -30,7 +30,7 @@ export const writeKeyStore = async ({ key, cert }: Secrets, folder: string): Pro
 export const createJavaClient = (
   name: string,
   classPath: string,
-  { folder, ca }: Secrets,
+  { folder, ca }: Pick<Secrets, 'folder' | 'ca'>,
 ): ((...words: string[]) => Promise<void>) => {
   const replies = new EventEmitter();
   const start = async () => {

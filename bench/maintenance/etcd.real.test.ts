@@ -3,13 +3,12 @@ import { test } from 'node:test';
 
 import { IncidentsSchema } from '#lib/incidents/api/schema.ts';
 
-import { secured as etcd } from '../operations/etcd.ts';
-
 import { awaitWhole, restartAll } from './scenes.ts';
 import { Site } from './site.ts';
+import { onlyEtcd } from './systems.ts';
 
 void test('three scripts restart etcd one member at a time, across a kill of Quorate, and page nobody', async (t) => {
-  const site = await Site.create([etcd]);
+  const site = await Site.create(onlyEtcd);
   t.after(() => site.end());
   if (site.missing.length > 0) return t.skip(`it needs ${site.missing.join(', ')}`);
   await site.begin();

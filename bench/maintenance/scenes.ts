@@ -7,11 +7,11 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { eventually } from '../../e2e/product.ts';
 import type { Host } from '../real/hosts.ts';
-import type { SecuredSystem } from '../real/secured-system.ts';
 
 import { startScript, WORK } from './script.ts';
 import type { Script } from './script.ts';
 import type { Site } from './site.ts';
+import type { UsedSystem } from './systems.ts';
 
 const TURN_MS: Ms = 600_000;
 
@@ -46,22 +46,17 @@ const reboot = async (
   whileDown: () => Promise<unknown>,
 ): Promise<void> => {
   await script.says(/^working/, TURN_MS);
-  await site.shutDown(host);
-  const downAt = Date.now();
+  await host.signal('SIGTERM');
   await whileDown();
-  await eventually('all clients write', () =>
-    site.systems.every(({ id }) =>
-      site.writes.some(({ system, from, isAccepted }) => system === id && from > downAt && isAccepted),
-    ),
-  );
+  await site.awaitWrites();
   const { maintenances } = MaintenancesSchema.parse(await site.get('/api/maintenance'));
   assert.deepEqual(
     maintenances.map((each) => each.host),
     [[host.address]],
   );
-  await eventually('its nodes would page', async () => {
+  await eventually('the alerts of its nodes are withheld', async () => {
     const { alerts } = AlertsSchema.parse(await site.get('/api/alerts'));
-    const down = alerts.filter(({ rule, state }) => rule === 'NodeDown' && state === 'firing');
+    const down = alerts.filter(({ rule, state }) => rule === 'NodeDown' && state === 'suppressed');
     const missing = maintenances[0]?.nodes.filter((node) => down.every(({ labels }) => labels.node !== node));
     assert.deepEqual(missing, []);
     return true;
@@ -94,7 +89,7 @@ export const restartAll = (site: Site, downMs: Ms): Promise<string[]> => {
 /** Kills a member. The scripts for the other hosts must wait and name it, until the script for its own has repaired it. */
 export const restartWithDeadMember = async (
   site: Site,
-  system: SecuredSystem,
+  system: UsedSystem,
   downMs: Ms,
 ): Promise<string[]> => {
   const [broken, ...others] = site.hosts;

@@ -1,4 +1,5 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
@@ -10,52 +11,36 @@ import type { Product } from '../../e2e/product.ts';
 import { missingFor } from '../real/cluster.ts';
 import { createHosts } from '../real/hosts.ts';
 import type { Host, Hosts } from '../real/hosts.ts';
-import { YEAR_MS } from '../real/operator.ts';
-import { FROM_SOURCE } from '../real/quorate.ts';
-import { createSecrets } from '../real/secrets.ts';
-import type { Secured, SecuredSystem } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 import type { Write } from '../real/write-judge.ts';
 
-const PASSWORD = 'of-the-proof';
-const WRITE_AGAIN_MS = 1000;
+import type { UsedSystem } from './systems.ts';
 
-const insist = (what: string, work: () => Promise<unknown> | undefined): Promise<boolean> =>
-  eventually(
-    what,
-    async () => {
-      await pause(WRITE_AGAIN_MS);
-      await work();
-      return true;
-    },
-    300_000,
-  );
+const WRITE_AGAIN_MS = 500;
 
-/** Three hosts with a member of each secured system, a writing client for each system, Quorate and a pager. */
+/** Three hosts with a member of each system, a writing client for each system, Quorate and a pager. */
 export class Site {
-  readonly systems: readonly SecuredSystem[];
+  readonly systems: readonly UsedSystem[];
   readonly writes: (Write & { readonly system: string })[] = [];
-  readonly #secrets = createSecrets();
+  readonly #folder = mkdtempSync(path.join(tmpdir(), 'quorate-maintenance-'));
   readonly #hosts: Hosts;
   readonly #pager: Awaited<ReturnType<typeof serveWebhook>>;
   readonly #port: number;
-  /** By their folders. */
-  readonly #running = new Set<string>();
   #product: Product | null = null;
   #isOver = false;
 
   constructor(
-    secured: readonly Secured[],
+    systemsIn: (folder: string) => UsedSystem[],
     hosts: Hosts,
     pager: Awaited<ReturnType<typeof serveWebhook>>,
     port: number,
   ) {
-    this.systems = secured.map((create) => create(this.#secrets));
+    this.systems = systemsIn(this.#folder);
     [this.#hosts, this.#pager, this.#port] = [hosts, pager, port];
   }
 
-  static async create(secured: readonly Secured[]): Promise<Site> {
-    return new Site(secured, await createHosts(3), await serveWebhook(), await freePort());
+  static async create(systemsIn: (folder: string) => UsedSystem[]): Promise<Site> {
+    return new Site(systemsIn, await createHosts(3), await serveWebhook(), await freePort());
   }
 
   get url(): string {
@@ -80,40 +65,34 @@ export class Site {
   }
 
   async begin(): Promise<void> {
-    this.#secrets.issue(
-      this.hosts.map(({ address }) => address),
-      YEAR_MS,
-    );
-    writeFileSync(this.#secrets.passwordFile, PASSWORD);
-    for (const system of this.systems) {
-      const members = this.#membersOf(system);
-      for (const host of this.hosts) await this.boot(host, [system]);
-      await insist(`${system.id} forms`, () => system.join?.(members));
-      await insist(`${system.id} has our user`, () => system.setPassword?.(PASSWORD, members));
-      await insist(`${system.id} accepts writes`, () => system.write(members));
-    }
-    await this.restartQuorate();
+    for (const host of this.hosts) await this.boot(host);
     for (const system of this.systems) void this.#keepWriting(system);
+    await this.awaitWrites();
+    await this.restartQuorate();
   }
 
-  async boot(host: Host, systems = this.systems): Promise<void> {
-    for (const system of systems) {
+  /** Waits until each client has made a new write. */
+  async awaitWrites(): Promise<void> {
+    const now = Date.now();
+    for (const { id } of this.systems)
+      await eventually(
+        `${id} accepts a write`,
+        () => this.writes.some(({ system, from, isAccepted }) => system === id && from > now && isAccepted),
+        240_000,
+      );
+  }
+
+  async boot(host: Host): Promise<void> {
+    for (const system of this.systems) {
       const member = this.#memberOn(host, system);
       mkdirSync(member.folder, { recursive: true });
       for (const command of await system.programs(member, this.#membersOf(system)))
         host.start(command, member.folder);
-      this.#running.add(member.folder);
     }
   }
 
-  async shutDown(host: Host): Promise<void> {
-    for (const system of this.systems) this.#running.delete(this.#memberOn(host, system).folder);
-    await host.signal('SIGTERM');
-  }
-
-  async kill(host: Host, system: SecuredSystem): Promise<void> {
+  async kill(host: Host, system: UsedSystem): Promise<void> {
     const { folder } = this.#memberOn(host, system);
-    this.#running.delete(folder);
     await host.signal('SIGKILL', folder);
   }
 
@@ -130,9 +109,8 @@ export class Site {
       receivers: [{ name: 'pager', webhook_configs: [{ url: `http://${this.#pager.address}` }] }],
     };
     this.#product = await startProduct({
-      command: FROM_SOURCE,
       port: this.#port,
-      dataDir: path.join(this.#secrets.folder, 'quorate'),
+      dataDir: path.join(this.#folder, 'quorate'),
       isConfigApart: true,
       config: JSON.stringify({ clusters, notify }),
     });
@@ -145,23 +123,22 @@ export class Site {
   async end(): Promise<void> {
     this.#isOver = true;
     await Promise.all([this.#product?.stop(), this.#hosts.stop(), this.#pager.stop()]);
-    rmSync(this.#secrets.folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  #memberOn(host: Host, { id }: SecuredSystem): Member {
+  #memberOn(host: Host, { id }: UsedSystem): Member {
     const name = `${id.charAt(0)}${this.hosts.indexOf(host) + 1}`;
-    return { name, address: host.address, folder: path.join(this.#secrets.folder, name) };
+    return { name, address: host.address, folder: path.join(this.#folder, name) };
   }
 
-  #membersOf(system: SecuredSystem): Member[] {
+  #membersOf(system: UsedSystem): Member[] {
     return this.hosts.map((host) => this.#memberOn(host, system));
   }
 
-  async #keepWriting(system: SecuredSystem): Promise<void> {
+  async #keepWriting(system: UsedSystem): Promise<void> {
     while (!this.#isOver) {
       const from = Date.now();
-      const running = this.#membersOf(system).filter(({ folder }) => this.#running.has(folder));
-      const isAccepted = await system.write(running).then(
+      const isAccepted = await system.write(this.#membersOf(system)).then(
         () => true,
         () => false,
       );

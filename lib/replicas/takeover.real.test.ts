@@ -128,13 +128,14 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
   );
 
   await t.test(
-    'after a kill, the standby has the login, silence, acknowledgement, embed, ping and pushing node',
+    'after a kill, the standby has the login, silence, acknowledgement, embed, ping, pushing node and reservation',
     async () => {
       const stored = `select from quorate.pool where state like '%worker%'`;
       await eventually(
         'the node is stored',
         async () => (await postgres.query(stored, database.settings.database)).length > 0,
       );
+      await ask(b, '/api/maintenance', { node: ['worker'], force: true });
       await a.stop('SIGKILL');
       await app.set('two', 'firing');
       await lists(b, 'b leader ok, a standby silent');
@@ -142,6 +143,8 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
       assert.match(await ask(b, '/api/alerts'), /"acknowledgement":\{"by":"admin"/);
       assert.match(await ask(b, '/api/watchdogs'), /"state":"failed"/);
       await eventually('the node', async () => (await ask(b, '/api/nodes')).includes('"worker"'));
+      assert.match(await ask(b, '/api/maintenance'), /"state":"active".*"nodes":\["worker"\]/);
+      await eventually('its flag', async () => (await ask(b, '/api/nodes')).includes('"maintenance"'));
       assert.equal((await fetch(b.url + embed)).status, 200);
       assert.deepEqual(app.about('one'), ['one firing']);
     },

@@ -252,6 +252,7 @@ export const createWatch = (
     ]);
   };
   return {
+    state: monitor.state,
     services: { detection, watch: control, observers: observers.service },
     attach: (peer: ThreadName, port: MessagePort) =>
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
@@ -267,5 +268,5 @@ export const createWatch = (
         };
         signal.addEventListener('abort', end, { once: true });
       }),
-  } satisfies ThreadContent;
+  } satisfies ThreadContent & Pick<typeof monitor, 'state'>;
 };

@@ -116,7 +116,12 @@ export const createWatch = (
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();
   const delivery = createDeliveryWay(outbox, {
-    ...createAdvice(monitor.state, (input) => step(input), clock),
+    ...createAdvice(
+      monitor.state,
+      (input) => step(input),
+      clock,
+      () => startup.hasPast(),
+    ),
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {

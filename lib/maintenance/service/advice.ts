@@ -21,7 +21,13 @@ export interface Advice {
   flagMaintenance(nodes: readonly NodeId[]): void;
 }
 
-export const createAdvice = (state: MonitorState, step: (input: Input) => unknown, { mono }: Clock): Advice =>
+/** @param hasPast whether the stored members have arrived; a slow start begins with only the seeds */
+export const createAdvice = (
+  state: MonitorState,
+  step: (input: Input) => unknown,
+  { mono }: Clock,
+  hasPast: () => boolean,
+): Advice =>
   guarded<Advice>(
     {
       okToStop: (selection, maintained) => okToStop(state, selection, maintained, mono()),
@@ -30,6 +36,7 @@ export const createAdvice = (state: MonitorState, step: (input: Input) => unknow
       flagMaintenance: (nodes) => void step({ kind: 'maintained', nodes }),
     },
     () => {
-      if (state.config() === null) throw refusal('not-ready', 'the members of the clusters aren’t known yet');
+      if (state.config() === null || !hasPast())
+        throw refusal('not-ready', 'the members of the clusters aren’t known yet');
     },
   );

@@ -182,6 +182,8 @@ test('a maintenance pages nobody, but a further failure, a lost quorum and an ov
   });
   await eventually('the overrun pages', async () => paged().includes('MaintenanceOverrun Kernel'));
   assert.deepEqual([(await list())[0]?.state, await flagged()], ['overdue', []]);
+  const body = { matchers: ['host="h1"'], forMs: 60_000, createdBy: 'ops' };
+  assert.equal((await send(`PUT /api/silences/${id}`, { version: '*', body })).status, 409);
   await five.revive('f1');
   await eventually('it is over', async () => (await list()).length === 0);
   await eventually('it resolves', async () =>

@@ -310,10 +310,10 @@ export class Silences {
       this.#silences.next({ id: of, change, draft: content, expected: seen, actor }, at);
     if (before !== null && keepsPast(before.draft, draft, at))
       return [next('edited', before.id, { ...before.draft, ...draft }, expected)];
-    if (before?.draft.reservation !== undefined && at < before.draft.endsAt)
+    if (before?.draft.reservation !== undefined)
       throw refusal(
         'conflict',
-        'the nodes and the start of a maintenance can’t change; end it and begin another',
+        'a maintenance keeps its nodes and its start, and can’t be extended after its end; begin another',
       );
     if (this.#silences.all().length >= MAX_SILENCES)
       throw refusal('too-large', `there are ${MAX_SILENCES} silences already, including expired ones`);

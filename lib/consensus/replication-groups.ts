@@ -285,13 +285,11 @@ export const createReplicationGroups = (
       if (!placed.has(groups())) placed.set(groups(), placementsOf(groups()));
       // Ids may become known after the report.
       return (
-        placed
-          .get(groups())
-          ?.map((each) => ({
-            ...each,
-            replicas: each.replicas.map(resolve),
-            inSync: each.inSync.map(resolve),
-          })) ?? null
+        placed.get(groups())?.map((each) => ({
+          ...each,
+          replicas: each.replicas.map(resolve),
+          inSync: each.inSync.map(resolve),
+        })) ?? null
       );
     },
     lose: (isDown) => {

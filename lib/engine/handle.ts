@@ -11,10 +11,11 @@ import type { IncidentServices } from '#lib/incidents/api/services.ts';
 import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts';
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
+import type { MaintenanceServices } from '#lib/maintenance/api/services.ts';
 import type { MetricServices } from '#lib/metrics/api/services.ts';
-import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
+import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
@@ -25,6 +26,7 @@ import type { RemoteServices } from './services.ts';
 /** The services of all features. */
 export interface Engine
   extends
+    MaintenanceServices,
     EmbedServices,
     SiteServices,
     StatusServices,

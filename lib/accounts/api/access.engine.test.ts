@@ -126,6 +126,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
 const OF_ONE_CLUSTER = [
   'get /api/clusters/{cluster}',
   'get /api/clusters/{cluster}/groups',
+  'get /api/clusters/{cluster}/restart-plan',
   'get /api/v1/label/{name}/values',
   'get /federate',
   ...['query', 'query_range', 'series', 'labels'].flatMap((name) => [

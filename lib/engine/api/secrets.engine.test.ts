@@ -187,6 +187,7 @@ const searchRoutes = async (
         `/${route.split('/').at(-1)}?`,
       );
     }
+    if (route === '/api/ok-to-stop') address = `${route}?node=beat`;
     if (route === '/embed/cluster/badge') {
       const body = { panel: 'cluster', cluster: 'beats', ...(at === null ? {} : { at }) };
       address = (await read(NewSnippetSchema, 'POST /api/embeds', { body })).path.replace('?', '/badge?');
@@ -214,6 +215,7 @@ test('no route, event, metric or log line shows a secret, now, at a past time or
       endsAt: new Date(Date.now() + 3_600_000).toISOString(),
       createdBy: 'ann',
       comment: 'painting',
+      title: 'Paint',
     },
   });
   const created = await read(z.object({ id: z.string() }), 'POST /api/dashboards', {
@@ -222,7 +224,7 @@ test('no route, event, metric or log line shows a secret, now, at a past time or
   const objective = { name: 'beats', indicator: { kind: 'nodes', cluster: 'beats' }, targetPercent: 99 };
   await read(z.unknown(), 'POST /api/objectives', { body: objective });
   await read(z.unknown(), 'POST /api/sites', { body: { name: 'instance' } });
-  const objects = { rule: rule.id, silence, dashboard: created.id };
+  const objects = { rule: rule.id, silence, maintenance: silence, dashboard: created.id };
   const failing = await eventually('every receiver failed, and every target', async () => {
     const { receivers } = await read(ReceiversSchema, 'GET /api/receivers');
     const { data } = await read(TargetsSchema, 'GET /api/v1/targets');

@@ -299,7 +299,18 @@ const change = {
 const session = { ...credential, user: 'x', browser: '', address: '127.0.0.1' };
 const token = { ...credential, name: 'x', scope: 'read', cluster: null, editorOf: [], createdBy: 'x' } as const;
 
+const maintenance = { id: 'x', nodes: ['x'], matchers: [], startsAt: AT, endsAt: AT, createdBy: 'x', comment: '' };
+
 export const engine: Engine = {
+  maintenance: {
+    okToStop: async () => ({ answer: 'yes', nodes: ['x'], hosts: [], clusters: [] }),
+    restartPlan: async () => ({ order: [], singlePoints: [] }),
+    begin: async () => null,
+    end: async () => undefined,
+    list: async () => [maintenance],
+    get: async () => maintenance,
+    progress: async () => ({ waiting: [{ node: 'x', obstacle: 'down' }], ageMs: 0 }),
+  },
   monitorName: 'test',
   version: '1.0.0',
   stopping: new AbortController().signal,

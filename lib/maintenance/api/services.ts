@@ -4,7 +4,7 @@ import type { Remote } from '#lib/runtime/rpc.ts';
 
 import type { MaintenanceService } from '../service/reservations.ts';
 
-interface MaintenanceServices extends ServerServices {
+export interface MaintenanceServices extends ServerServices {
   readonly maintenance: Remote<MaintenanceService>;
 }
 

@@ -3,7 +3,9 @@ import type { MessagePort } from 'node:worker_threads';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
+import { sourceOf } from '#lib/detection/nodes/source.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
+import { createForget } from '#lib/detection/service/forget.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
@@ -83,7 +85,10 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
 };
 
 /** What pages read of a monitor. */
-const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, 'push' | 'acceptSize'> => ({
+const readsOf = (
+  monitor: Monitor,
+  now: () => Instant,
+): Omit<DetectionService, 'push' | 'acceptSize' | 'forget'> => ({
   changesSince: (version) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at);
@@ -91,6 +96,7 @@ const readsOf = (monitor: Monitor, now: () => Instant): Omit<DetectionService, '
     return changes;
   },
   node: (id) => nodeDetail(monitor.state, id, now()),
+  source: (id) => sourceOf(monitor.state, id),
   heartbeatTargets: () => heartbeatTargets(monitor.state),
   groups: (query) => groupsPage(monitor.state, query),
 });
@@ -116,7 +122,12 @@ export const createWatch = (
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();
   const delivery = createDeliveryWay(outbox, {
-    ...createAdvice(monitor.state, (input) => step(input), clock),
+    ...createAdvice(
+      monitor.state,
+      (input) => step(input),
+      clock,
+      () => startup.hasPast(),
+    ),
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {
@@ -169,7 +180,7 @@ export const createWatch = (
     onForeignMember: (...member) => void step(unreadableMember(...member)),
   });
 
-  const keepLearned = (): Promise<void> => {
+  const keepLearned = (): Promise<boolean> => {
     keepAt = clock.mono() + KEEP_MS;
     return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
   };
@@ -217,6 +228,7 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
+    forget: createForget(monitor.state, step, async () => !isInterim && startup.hasPast() && keepLearned()),
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });
@@ -252,6 +264,7 @@ export const createWatch = (
     ]);
   };
   return {
+    state: monitor.state,
     services: { detection, watch: control, observers: observers.service },
     attach: (peer: ThreadName, port: MessagePort) =>
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
@@ -267,5 +280,5 @@ export const createWatch = (
         };
         signal.addEventListener('abort', end, { once: true });
       }),
-  } satisfies ThreadContent;
+  } satisfies ThreadContent & Pick<typeof monitor, 'state'>;
 };

@@ -43,6 +43,20 @@ export const kindsThatMove = (lanes: readonly LaneKind[]): EventKind[] =>
     return !WORDLESS.has(area);
   });
 
+/** The kinds of event that end a gap in all lanes. */
+export const GAP_KINDS: readonly EventKind[] = ['monitor.started', 'monitor.isolated'];
+
+/** The node or cluster whose own events, with those of `GAP_KINDS`, decide the lanes; null: others matter, too. */
+export const subjectOf = ({
+  node,
+  cluster,
+  kinds,
+}: TimelineQuery): Pick<NewEvent, 'node' | 'cluster'> | null => {
+  if (cluster !== null)
+    return kinds.every((kind) => kind === 'level' || kind === 'role') ? { cluster, node: null } : null;
+  return node !== null && kinds.every((kind) => kind === 'state') ? { cluster, node } : null;
+};
+
 interface Mark {
   readonly value: string;
   readonly detail: JsonObject;
@@ -123,7 +137,7 @@ const isAlert = (key: string): boolean => key.startsWith(alertKey(''));
 
 /** Start of the gap that an event ends, with the monitor not running or offline; null if it ends none. */
 const unobservedSince = ({ monitor }: Projection, { kind, detail }: NewEvent): Ms | null => {
-  if (kind !== 'monitor.started' && kind !== 'monitor.isolated') return null;
+  if (!GAP_KINDS.includes(kind)) return null;
   const since = monitor.isolatedSince ?? detail.lastAliveAt;
   return typeof since === 'number' ? since : null;
 };

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import type { EventKind, NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
+import { timeline } from '#lib/events/timeline.ts';
 import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 
 import { createEventLog } from './event-log.ts';
@@ -38,6 +39,15 @@ const LOG = Array.from({ length: 1700 }, (_, i): NewEvent => {
     const status = statusOf(i % 100 === 0 ? 'lost' : 'healthy', NODES.slice(0, 3 + (i % 3)));
     return { ...base, kind: 'cluster.level', cluster: 'kv', node: null, title, detail: { status } };
   }
+  if (i % 333 === 332)
+    return {
+      ...base,
+      kind: 'monitor.started',
+      cluster: null,
+      node: null,
+      title,
+      detail: { lastAliveAt: base.at - 5 },
+    };
   const isUp = i % 4 < 2;
   const kind: EventKind = i < NODES.length ? 'node.added' : isUp ? 'node.up' : 'node.down';
   return { ...base, kind, cluster: null, node, title, detail: { state: isUp ? 'up' : 'down' } };
@@ -96,6 +106,24 @@ test('the status at any past time is that of all events until then, wherever the
   assert.equal(first?.from, 9000, 'a lane begins with the state that it had before the range');
   assert.equal(first?.value, reduceAll(LOG.filter(({ at }) => at <= 9000)).nodes.get('n4')?.state);
 
+  for (const subject of [
+    { node: 'n4', cluster: null, kinds: ['state'] },
+    { node: null, cluster: 'kv', kinds: ['level', 'role'] },
+    { node: 'n4', cluster: 'kv', kinds: ['state'] },
+  ] as const) {
+    const query = { from: 0, to: 20_000, ...subject };
+    assert.deepEqual((await history.timeline(query)).lanes, timeline(reduceAll([]), LOG, query).lanes);
+  }
+
+  const { at: edge } = (await reader.checkpointBefore(last)) ?? assert.fail();
+  for (const from of [edge - 1, edge, edge + 1]) {
+    const range = { ...ofCluster, cluster: null, from, to: last };
+    assert.equal(await history.countEvents(range), LOG.filter(({ at }) => at >= from && at <= last).length);
+  }
+  const newest = await history.readEvents(ofCluster, 70, null);
+  const older = await history.readEvents(ofCluster, 5000, newest.next);
+  assert.deepEqual([...newest.events, ...older.events], events.toReversed());
+
   const whole = { from: 0, to: last, kinds: ['state'], cluster: null, node: 'n0' } as const;
   const before = (await history.timeline(whole)).lanes[0]?.segments ?? assert.fail();
   assert.equal(before[0]?.from, 1000);
@@ -114,14 +142,15 @@ test('a range with very many changes of alerts says so, and still has its other 
     rmSync(folder, { recursive: true });
   });
   const storm = LOG.slice(0, 1).flatMap((event) =>
-    Array.from({ length: 20_001 }, (_, i): NewEvent => ({
+    Array.from({ length: 50_001 }, (_, i): NewEvent => ({
       ...event,
       key: `a${i}`,
       at: 5000,
       kind: 'alert.firing',
     })),
   );
-  await writer.appendEvents([...LOG.slice(0, NODES.length), ...storm]);
+  await writer.appendEvents([...LOG.slice(0, NODES.length), ...storm, ...LOG.slice(NODES.length, 20)]);
+  assert.equal((await reader.eventsUntil('0', 4000)).length, 20, 'also those that were stored much later');
   const until = (to: number) =>
     createHistoryReads(reader).timeline({
       from: 2000,

@@ -2,9 +2,10 @@ import type { Lane } from '#lib/events/lane.ts';
 import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
-import { kindsThatMove, timeline } from '#lib/events/timeline.ts';
+import { GAP_KINDS, kindsThatMove, subjectOf, timeline } from '#lib/events/timeline.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
+import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import { link } from '#lib/runtime/rpc.ts';
@@ -38,6 +39,13 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
     const from = await start(at);
     return reduceAll(await reader.eventsUntil(from.id, at), from.projection);
   };
+  const eventsOfLanes = async (after: string, query: TimelineQuery): Promise<Event[]> => {
+    const [kinds, subject] = [kindsThatMove(query.kinds), subjectOf(query)];
+    if (subject === null) return reader.eventsUntil(after, query.to, kinds);
+    const own = await reader.eventsUntil(after, query.to, kinds, subject);
+    const gaps = await reader.eventsUntil(after, query.to, GAP_KINDS);
+    return [...own, ...gaps].sort((a, b) => Number(a.id) - Number(b.id));
+  };
   return {
     ...reader,
     readEvents: async (filter, ...page) => {
@@ -57,7 +65,7 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
         asked.kinds.includes('alert') &&
         from.projection.alerts.size + (await reader.countEvents(ofAlerts)) > MAX_ALERT_EVENTS;
       const query = { ...asked, kinds: asked.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts) };
-      const events = await reader.eventsUntil(from.id, query.to, kindsThatMove(query.kinds));
+      const events = await eventsOfLanes(from.id, query);
       const before = reduceAll(
         events.filter((event) => event.at < query.from),
         from.projection,

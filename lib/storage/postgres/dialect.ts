@@ -17,6 +17,7 @@ export const IS_RESOLUTION = `kind = 'alert.resolved' and ${jsonOf('detail')} #>
 
 export const POSTGRES: Dialect = {
   unique: (column) => sql.raw(digestOf(column)),
+  isUntil: (to) => sql`at <= ${to}`,
   namesAlert: (id) => sql`strpos(detail, ${JSON.stringify(id)}) > 0
     and (${sql.raw(ALERT_ID)} = ${asFound(id)} or ${sql.raw(jsonOf('detail'))} -> 'alerts' ? ${asFound(id)})`,
   firings: (ids, from, to) => sql`

@@ -6,6 +6,8 @@ import type { Ms } from '#lib/model/time.ts';
 export interface Dialect {
   /** What the unique index of a key column is on. */
   unique(column: string): Expression<unknown>;
+  /** Whether an event is at or before `to`. For those before `from`, either answer will do. */
+  isUntil(to: Ms, from: Ms | null): Expression<boolean>;
   /** Whether an event names an alert. */
   namesAlert(id: string): Expression<boolean>;
   /** How often each of these distinct alerts started to fire. */

@@ -3,7 +3,9 @@ import { zstdDecompressSync } from 'node:zlib';
 import { sql } from 'kysely';
 import type { Kysely, SelectQueryBuilder } from 'kysely';
 
-import { changeReads } from './changes.ts';
+import type { Event } from '#lib/model/event.ts';
+
+import { changeReads, chunks } from './changes.ts';
 import type { Dialect } from './dialect.ts';
 import { rowToEvent, severityOf } from './event-rows.ts';
 import type { Schema } from './schema.ts';
@@ -16,60 +18,85 @@ const READ_LIMIT = 1_000_000;
 /** Pages of the event log end early rather than exceed this, since a single event may name thousands of alerts. */
 const PAGE_BYTES = 4 * 1024 * 1024;
 
-const filtered = <O>(
-  query: SelectQueryBuilder<Schema, 'event', O>,
-  filter: EventFilter,
+type Events = SelectQueryBuilder<Schema, 'event', object>;
+
+const inRange = (db: Kysely<Schema>, dialect: Dialect, { from, to }: EventFilter, among: Events): Events => {
+  let events = among;
+  if (to !== null) events = events.where(dialect.isUntil(to, from));
+  if (from === null) return events;
+  // Most indexes are in the order of IDs. No event up to a checkpoint is later than that checkpoint.
+  const before = db
+    .selectFrom('checkpoint')
+    .select('event_id')
+    .where('at', '<', from)
+    .orderBy('event_id', 'desc')
+    .limit(1);
+  return events.where('at', '>=', from).where('id', '>', sql<number>`coalesce(${before}, 0)`);
+};
+
+/** The events of a filter, in parts that don't overlap. Joined by `or`, they would all be read to find the newest. */
+const filtered = (
+  db: Kysely<Schema>,
   dialect: Dialect,
-): SelectQueryBuilder<Schema, 'event', O> => {
-  let narrowed = query;
-  if (filter.from !== null) narrowed = narrowed.where('at', '>=', filter.from);
-  if (filter.to !== null) narrowed = narrowed.where('at', '<=', filter.to);
-  if (filter.kinds.length > 0) narrowed = narrowed.where('kind', 'in', filter.kinds);
-  const { cluster, clusterNodes = [] } = filter;
-  if (cluster !== null)
-    narrowed = narrowed.where((is) =>
-      is.or([
-        is('cluster', '=', cluster),
-        ...(clusterNodes.length === 0
-          ? []
-          : [is.and([is('cluster', 'is', null), is('node', 'in', clusterNodes)])]),
-      ]),
-    );
-  if (filter.node !== null) narrowed = narrowed.where('node', '=', filter.node);
-  if (filter.alert != null) narrowed = narrowed.where(dialect.namesAlert(filter.alert));
-  return narrowed;
+  filter: EventFilter,
+  among: Events = db.selectFrom('event'),
+): [Events, ...Events[]] => {
+  const { kinds, cluster, clusterNodes = [], node, alert } = filter;
+  let events = inRange(db, dialect, filter, among);
+  if (kinds.length > 0) events = events.where('kind', 'in', kinds);
+  if (node !== null) events = events.where('node', '=', node);
+  if (alert != null) events = events.where(dialect.namesAlert(alert));
+  if (cluster === null) return [events];
+  const own = events.where('cluster', '=', cluster);
+  if (clusterNodes.length === 0) return [own];
+  // Most events have no cluster, so SQLite must not use that index.
+  return [own, events.where('node', 'in', clusterNodes).where(sql`length(cluster)`, 'is', null)];
 };
 
 /** Clients may send an ID that is too large for the column. */
 const idOf = (text: string): number => Math.min(Number(text), Number.MAX_SAFE_INTEGER);
 
-/** How many of the first `limit` events fit into a page, at least one, and whether there are more. */
-const pageSize = async <O>(
-  query: SelectQueryBuilder<Schema, 'event', O>,
+/** The IDs of the first `limit` events that fit into a page, at least one, and whether there are more. */
+const pageOf = async (
+  parts: readonly Events[],
   limit: number,
-): Promise<{ readonly count: number; readonly isCut: boolean }> => {
-  const sizes = await query
-    .clearSelect()
-    .select(sql<number>`octet_length(title) + octet_length(detail)`.as('bytes'))
-    .limit(limit + 1)
-    .execute();
+  direction: 'asc' | 'desc',
+): Promise<{ readonly ids: readonly number[]; readonly isCut: boolean }> => {
+  const size = sql<number>`octet_length(title) + octet_length(detail)`.as('bytes');
+  const found = await Promise.all(
+    parts.map((part) =>
+      part
+        .select(['id', size])
+        .orderBy('id', direction)
+        .limit(limit + 1)
+        .execute(),
+    ),
+  );
+  const sizes = found.flat().sort((a, b) => (direction === 'asc' ? a.id - b.id : b.id - a.id));
   let total = 0;
   const tooLarge = sizes.findIndex(({ bytes }, i) => {
     total += bytes;
     return i > 0 && total > PAGE_BYTES;
   });
   const count = Math.min(limit, tooLarge === -1 ? sizes.length : tooLarge);
-  return { count, isCut: sizes.length > count };
+  return { ids: sizes.slice(0, count).map(({ id }) => id), isCut: sizes.length > count };
 };
 
 /** The reads of the state, in either database. */
 export const stateReads = (db: Kysely<Schema>, dialect: Dialect): StateReader => ({
   readEvents: async (filter, limit, cursor, order = 'newest') => {
-    let query = filtered(db.selectFrom('event').selectAll(), filter, dialect);
-    if (cursor !== null) query = query.where('id', order === 'newest' ? '<' : '>', idOf(cursor));
-    query = query.orderBy('id', order === 'newest' ? 'desc' : 'asc');
-    const { count, isCut } = await pageSize(query, limit);
-    const events = (await query.limit(count).execute()).map(rowToEvent);
+    const direction = order === 'newest' ? 'desc' : 'asc';
+    // Of two bounds of the ID, SQLite searches by the first.
+    const rest =
+      cursor === null
+        ? undefined
+        : db.selectFrom('event').where('id', order === 'newest' ? '<' : '>', idOf(cursor));
+    const parts = filtered(db, dialect, filter, rest);
+    const { ids, isCut } = await pageOf(parts, limit, direction);
+    const all = db.selectFrom('event').selectAll().orderBy('id', direction);
+    const events: Event[] = [];
+    for (const some of chunks(ids))
+      events.push(...(await all.where('id', 'in', some).execute()).map(rowToEvent));
     return { events, next: isCut ? (events.at(-1)?.id ?? null) : null };
   },
   eventDensity: async (from, to, steps) => {
@@ -92,8 +119,10 @@ export const stateReads = (db: Kysely<Schema>, dialect: Dialect): StateReader =>
     return density;
   },
   countEvents: async (filter) => {
-    const counted = db.selectFrom('event').select((column) => column.fn.countAll<number>().as('count'));
-    return (await filtered(counted, filter, dialect).executeTakeFirst())?.count ?? 0;
+    let count = 0;
+    for (const part of filtered(db, dialect, filter))
+      count += (await part.select(db.fn.countAll<number>().as('count')).executeTakeFirst())?.count ?? 0;
+    return count;
   },
   alertCounts: async (from, to, alertIds) => {
     const fired = await dialect.firings([...new Set(alertIds)], from, to).execute(db);
@@ -113,10 +142,10 @@ export const stateReads = (db: Kysely<Schema>, dialect: Dialect): StateReader =>
       .execute();
     return rows.map(rowToEvent);
   },
-  eventsUntil: async (id, to, kinds = []) => {
-    const filter = { from: null, to, kinds, cluster: null, node: null };
+  eventsUntil: async (id, to, kinds = [], subject = { cluster: null, node: null }) => {
+    const [events] = filtered(db, dialect, { from: null, to, kinds, ...subject });
     // Only the IDs are sorted: with whole events, SQLite would copy them all into a temporary file.
-    const ids = filtered(db.selectFrom('event').select('id'), filter, dialect).where('id', '>', idOf(id));
+    const ids = events.select('id').where('id', '>', idOf(id));
     const rows = await db
       .selectFrom('event')
       .selectAll()

@@ -13,8 +13,16 @@ import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate, STATE_SCHEMA, stateSchemaO
 import type { StateWriter } from './state-store.ts';
 import { stateWrites } from './writes.ts';
 
+/** Reading this many events takes as long as a million entries of an index. */
+const MANY_EVENTS = 50_000;
+
 const SQLITE: Dialect = {
   unique: (column) => sql.ref(column),
+  // An event may be stored any time after it happened, so only the index of times knows the last ID.
+  isUntil: (to, from) => sql`+at <= ${to} and id <= case
+    when (select 1 from event where at > ${to} limit 1 offset ${MANY_EVENTS})
+    then (select max(+id) from event where at between ${from ?? Number.MIN_SAFE_INTEGER} and ${to})
+    else (select max(id) from event) end`,
   // The text is searched first, which is much faster than parsing it.
   namesAlert: (id) => sql`instr(detail, ${JSON.stringify(id)}) > 0 and (${ALERT_ID} = ${id}
     or ${id} in (select value from json_each(detail, '$.alerts')))`,

@@ -173,8 +173,14 @@ export interface StateReader {
   /**
    * Events with ids above `id` and timestamps up to and including `to`, oldest first.
    * @param kinds all kinds if empty
+   * @param subject only the events that name it
    */
-  eventsUntil(id: string, to: Ms, kinds?: readonly EventKind[]): Promise<Event[]>;
+  eventsUntil(
+    id: string,
+    to: Ms,
+    kinds?: readonly EventKind[],
+    subject?: Pick<EventFilter, 'cluster' | 'node'>,
+  ): Promise<Event[]>;
   lastEventId(): Promise<string>;
   /** The latest checkpoint at or before `at`. */
   checkpointBefore(at: Ms): Promise<Checkpoint | null>;

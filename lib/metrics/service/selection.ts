@@ -13,8 +13,10 @@ import type { Matcher } from '#lib/model/series/matcher.ts';
 import { SampleColumns } from '#lib/model/series/points.ts';
 import type { LookbackSteps, SampleSpan } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
+import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { addLabelTexts } from '../storage/ended-labels.ts';
 import type { SampleReader } from '../storage/reader.ts';
 import type { TolerantReader } from '../storage/tolerant-reader.ts';
 import { headStats } from './head-stats.ts';
@@ -319,6 +321,26 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
         yield;
       }
       return [...found.values()];
+    },
+    /** The values of a label in those label sets; null: the names of their labels. */
+    *labelTexts(
+      label: string | null,
+      selectors: readonly (readonly Matcher[])[],
+      from: Ms,
+      to: Ms,
+    ): Task<Set<string>> {
+      const texts = new Set<string>();
+      const reader = readerOf();
+      if (reader === null || selectors.length > 0 || !isAllTime(from, to) || reader.tombs().length > 0) {
+        for (const labels of yield* this.labelSets(selectors, from, to)) addLabelTexts(texts, labels, label);
+        return texts;
+      }
+      let visited = 0;
+      for (const info of head.match(compileMatchers([]))) {
+        if (info !== null) addLabelTexts(texts, info.labels, label);
+        if ((visited += 1) % SERIES_BETWEEN_YIELDS === 0) yield;
+      }
+      return texts.union(yield* reader.endedLabels(label));
     },
   };
 };

@@ -16,6 +16,7 @@ import { runSync } from '#lib/model/task.ts';
 import type { StoredExemplar } from '../tsdb/exemplars.ts';
 import { encodePage } from '../tsdb/page.ts';
 import { RefSet } from '../tsdb/ref-set.ts';
+import { startLabels } from '../tsdb/start-series.ts';
 import { openSampleReader } from './reader.ts';
 import type { SampleReader } from './reader.ts';
 import { openSampleWriter } from './writer.ts';
@@ -167,4 +168,26 @@ test('reads all blocks while another thread writes more', () =>
     }
     await ended;
     assert.equal(count(), 150);
+  }));
+
+test('the labels of ended series follow new ends and retention, and survive an interrupted read', () =>
+  withStore((writer, reader) => {
+    const end = (ref: number, labels: Record<string, string>): void => {
+      writer.journal({
+        seq: ref,
+        series: [{ ref, clock: null, report: false, labels }],
+        data: new Uint8Array(),
+      });
+      writer.end([ref], ref * DAY);
+    };
+    const textsOf = (label: string | null): string[] => [...runSync(reader.endedLabels(label))];
+    end(1, { __name__: 'a', pod: 'x' });
+    end(2, { __name__: 'b' });
+    reader.endedLabels('__name__').next();
+    assert.deepEqual(['__name__', 'pod', null].map(textsOf), [['a', 'b'], ['x'], ['__name__', 'pod']]);
+    end(3, { __name__: 'c' });
+    end(4, startLabels({ __name__: 'c' }));
+    assert.deepEqual(textsOf('__name__'), ['a', 'b', 'c']);
+    writer.retain([2 * DAY]);
+    assert.deepEqual(['__name__', 'pod', null].map(textsOf), [['b', 'c'], [], ['__name__']]);
   }));

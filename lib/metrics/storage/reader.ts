@@ -10,6 +10,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { SampleColumns } from '#lib/model/series/points.ts';
 import type { SampleSpan } from '#lib/model/series/points.ts';
 import { tooManySamples } from '#lib/model/series/query-error.ts';
+import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { isUnavailable } from '#lib/runtime/sqlite-errors.ts';
 import { createDamages } from '#lib/storage/damages.ts';
@@ -25,6 +26,7 @@ import { decodeRefs } from '../tsdb/refs.ts';
 import type { SeriesInfo, StoredSeries } from '../tsdb/series-index.ts';
 import { heldAtSteps, TIER_WINDOWS_MS } from '../tsdb/thinning.ts';
 import type { Tomb } from '../tsdb/tomb.ts';
+import { prepareEndedLabels } from './ended-labels.ts';
 import { prepareEnded } from './ended-series.ts';
 import { isImported } from './imported-block.ts';
 import { createReadCache } from './read-cache.ts';
@@ -69,6 +71,8 @@ export interface SampleReader {
   recover(): Recovered;
   /** Series that ended at or after `from` and are no longer in memory. Yields null where the task can be paused. */
   ended(from: Ms, test: SeriesTest): Generator<SeriesInfo | null, void>;
+  /** The values of a label in all series that have ended; null: the names of their labels. */
+  endedLabels(label: string | null): Task<ReadonlySet<string>>;
   /**
    * The samples of sealed blocks that overlap a span, by series. Yields where the task can be paused.
    * @param damaged called for each page that is skipped because it can't be read
@@ -280,6 +284,7 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
   return {
     recover: () => recover(head),
     ended: (from, test) => ended(sqlMs(from), test),
+    endedLabels: prepareEndedLabels(head),
     *samples(refs, span, damaged, most = Number.POSITIVE_INFINITY) {
       const wanted = [...refs].sort((a, b) => a - b);
       const found = new Map(wanted.map((ref) => [ref, new SampleColumns()]));

@@ -42,6 +42,14 @@ export const tolerant = (reader: SampleReader, onFailure: () => void): TolerantR
         failed(cause);
       }
     },
+    *endedLabels(label) {
+      try {
+        return yield* reader.endedLabels(label);
+      } catch (cause) {
+        failed(cause);
+        return new Set();
+      }
+    },
     warning: () => (warning !== null && performance.now() - failedAt < WARN_MS ? warning : null),
   };
 };

@@ -1,5 +1,4 @@
 import type { Selection } from '#lib/metrics/service/selection.ts';
-import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -21,7 +20,7 @@ type Filter = [selectors: Selectors, from: Ms, to: Ms, routing?: Routing, signal
  * @param read runs a cooperative task
  */
 export const createLabelQueries = (
-  selection: Pick<Selection, 'labelSets'>,
+  selection: Pick<Selection, 'labelSets' | 'labelTexts'>,
   read: <T>(work: Task<T>) => Promise<T>,
   storeFor: (routing?: Routing, signal?: AbortSignal) => ReturnType<StoreFor>,
 ) => {
@@ -32,12 +31,12 @@ export const createLabelQueries = (
   const labelNames = async (...[selectors, from, to, ...asked]: Filter): Promise<string[]> =>
     sorted(
       (await storeFor(...asked)?.labelNames(selectors, from, to)) ??
-        (await series(selectors, from, to)).flatMap((labels) => Object.keys(labels)),
+        (await read(selection.labelTexts(null, selectors, from, to))),
     );
   const labelValues = async (name: string, ...[selectors, from, to, ...asked]: Filter): Promise<string[]> =>
     sorted(
       (await storeFor(...asked)?.labelValues(name, selectors, from, to)) ??
-        (await series(selectors, from, to)).flatMap((labels) => labelOf(labels, name) || []),
+        (await read(selection.labelTexts(name, selectors, from, to))),
     );
   return {
     series,

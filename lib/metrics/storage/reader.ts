@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import type { StatementSync } from 'node:sqlite';
 import { zstdDecompressSync } from 'node:zlib';
 
 import { LRUCache } from 'lru-cache';
@@ -122,7 +123,8 @@ const dataOfRecord = ({ data, crc }: Readonly<Record<string, unknown>>): Uint8Ar
 };
 
 interface Block {
-  readonly db: DatabaseSync;
+  /** @throws Error if its file can't be opened */
+  readonly db: () => DatabaseSync;
   readonly file: string;
   readonly id: number;
   /** How far its samples are thinned: a place in `TIER_WINDOWS_MS`. */
@@ -146,8 +148,8 @@ const bestOf = <T extends { readonly tier: number; readonly day: string }>(block
 };
 
 const LOCKED_MS = 5000;
-/** A month of blocks. */
-const KNOWN_BLOCKS = 64;
+/** Of 12 bytes each. A long query reads hundreds of blocks for each batch of series. */
+const KNOWN_PAGES = 1_000_000;
 
 /**
  * Adds a page's samples of the requested series.
@@ -175,10 +177,14 @@ const addPage = (
 
 /** Queries read the same blocks again and again, so it remembers where their pages start. */
 const createPageStarts = () => {
-  const known = new LRUCache<string, PageStarts>({ max: KNOWN_BLOCKS });
+  const known = new LRUCache<string, PageStarts>({
+    max: 1024,
+    maxSize: KNOWN_PAGES,
+    sizeCalculation: ({ pages }) => pages.length + 1,
+  });
   return ({ db, file, id }: Block): PageStarts => {
     const key = `${file} ${id}`;
-    const starts = known.get(key) ?? pageStartsOf(db, id);
+    const starts = known.get(key) ?? pageStartsOf(db(), id);
     known.set(key, starts);
     return starts;
   };
@@ -211,7 +217,7 @@ const statusOf = (head: DatabaseSync, { db, id }: Block): BlockStatus[] => {
   if (row === undefined) return [];
   const [firstAt, lastAt] = [Number(row.min_ms), Number(row.max_ms)];
   try {
-    const series = Number(db.prepare('SELECT n FROM bindex WHERE block = ?').get(id)?.n ?? 0);
+    const series = Number(db().prepare('SELECT n FROM bindex WHERE block = ?').get(id)?.n ?? 0);
     return [{ id, level: Number(row.level), firstAt, lastAt, samples: Number(row.samples), series }];
   } catch {
     return []; // queries report it
@@ -230,8 +236,8 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
     return messageOf(cause);
   };
   /**
-   * The blocks that overlap a range, oldest first. All files are opened up front: a file that is deleted later
-   * stays readable.
+   * The blocks that overlap a range, oldest first. Files that a merge may delete are opened up front, and then stay
+   * readable. Thinned ones are opened when they are read: there are hundreds, and their pages may be cached.
    */
   const openBlocks = (
     from: Ms,
@@ -247,6 +253,11 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
         return null;
       }
     };
+    const onDemand = (name: string) => (): DatabaseSync => {
+      const db = open.get(name) ?? openForReading(path.join(folder, name));
+      open.set(name, db);
+      return db;
+    };
     const rows = head
       .prepare(
         'SELECT id, file, tier, min_ms, samples FROM block WHERE max_ms >= ? AND min_ms <= ? ORDER BY min_ms',
@@ -261,10 +272,11 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
         day: `${Math.floor(Number(row.min_ms) / DAY_MS)} ${isImported(Number(row.id))}`,
       }));
     const blocks = bestOf(rows).flatMap(({ id, file, tier, version }) => {
+      if (tier > 0) return [{ db: onDemand(file), file, id, tier, version }];
       const known = open.get(file);
       const db = known === undefined ? fileOf(file) : known;
       open.set(file, db);
-      return db === null ? [] : [{ db, file, id, tier, version }];
+      return db === null ? [] : [{ db: () => db, file, id, tier, version }];
     });
     return { blocks, close: () => open.forEach((db) => db?.close()) };
   };
@@ -294,15 +306,13 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
         for (const each of blocks) {
           const { db, id, tier } = each;
           if (tier > 0) damaged(THINNED[tier] ?? '');
-          const block = readable(each, damaged, () => ({
-            pages: pagesWith(startsOf(each), wanted),
-            pageData: db.prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?'),
-          }));
-          for (const [page, own] of block?.pages ?? []) {
+          let pageData: StatementSync | undefined;
+          for (const [page, own] of readable(each, damaged, () => pagesWith(startsOf(each), wanted)) ?? []) {
             try {
-              const open = cachedPage(`${each.version} ${page}`, () =>
-                openPage(pageOfRow(block?.pageData.get(id, page))),
-              );
+              const open = cachedPage(`${each.version} ${page}`, () => {
+                pageData ??= db().prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?');
+                return openPage(pageOfRow(pageData.get(id, page)));
+              });
               read += addPage(open, own, found, span, tier);
             } catch (cause) {
               damaged(`page ${page} of block ${id} is damaged: ${failed(each.file, cause)}`);
@@ -339,7 +349,7 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
         for (const each of blocks) {
           const { db, id } = each;
           const refs = readable(each, ignored, () => {
-            const row = db.prepare('SELECT data FROM bindex WHERE block = ? AND part = 0').get(id);
+            const row = db().prepare('SELECT data FROM bindex WHERE block = ? AND part = 0').get(id);
             return row === undefined ? [] : decodeRefs(bytesOf(row.data));
           });
           for (const ref of refs ?? []) held.add(ref);

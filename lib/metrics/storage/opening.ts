@@ -15,6 +15,9 @@ import { blockFilesIn, blocksIn, registerBlocks } from './registering.ts';
 import { listedFiles } from './rows.ts';
 import { BLOCK_CHECKS, HEAD_CHECKS, HEAD_SCHEMA, headSchemaOf, prepare } from './schema.ts';
 
+/** Each day leaves small files of thinned samples, which never change. Queries report damage in the older ones. */
+const VERIFIED_FILES = 32;
+
 /** Verifies a block file. If it is damaged, it is set aside, and its intact pages are kept. */
 export const repairBlockFile = (file: string): void => {
   if (!repair(file, BLOCK_CHECKS, true) || !existsSync(file)) return;
@@ -38,7 +41,7 @@ const repairBlockFiles = (folder: string, head: DatabaseSync): void => {
         file,
         'It is missing, and its samples with it. If you put it back, the next start reads it.',
       );
-  for (const file of [...interrupted, ...toVerify(listed), ...unlisted])
+  for (const file of [...interrupted, ...toVerify(listed).slice(0, VERIFIED_FILES), ...unlisted])
     try {
       repairBlockFile(file);
     } catch {

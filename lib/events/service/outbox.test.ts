@@ -48,6 +48,16 @@ test('delivers a round over many nodes completely, in several parts', () => {
   assert.deepEqual(outbox.pending(), { events: 0, series: 0, dropped: 0 });
 });
 
+test('keeps the events of a first start with 20,000 nodes, and drops the oldest of far more', () => {
+  const outbox = createOutbox('b');
+  const ofNodes = (kind: NewEvent['kind']): NewEvent[] =>
+    Array.from({ length: 20_000 }, (_, i) => ({ ...EVENT, kind, key: `${kind}-${i}` }));
+  outbox.add([EVENT, ...ofNodes('node.added'), ...ofNodes('node.up')], []);
+  assert.equal(outbox.next()?.events[0], EVENT);
+  outbox.add(ofNodes('node.down'), []);
+  assert.equal(outbox.next()?.events[0]?.key, 'node.added-10000');
+});
+
 test('collects the series of a large fleet for a moment, but not events, a few series or a full delivery', () => {
   const outbox = createOutbox('b');
   /** Adds batches in a tick. @returns how many are delivered in it */

@@ -18,7 +18,8 @@ export interface Delivery {
   readonly firstSeries: number;
 }
 
-const EVENT_BOUND = 10_000;
+/** A first start adds two events for each node within seconds, and a job may have 20,000. */
+const EVENT_BOUND = 50_000;
 /** Two rounds over 10,000 nodes, each of which adds a batch per round. */
 const VALUE_BOUND = 250_000;
 const DELIVERY_EVENTS = 500;
@@ -30,7 +31,7 @@ const COLLECT_MS = 240;
 const valuesOf = ({ values, stale }: SeriesBatch): number => values.length + stale.length;
 
 /**
- * Buffers what `data` hasn't accepted yet: at most 10,000 events and 250,000 values of series. The oldest are
+ * Buffers what `data` hasn't accepted yet: at most 50,000 events and 250,000 values of series. The oldest are
  * dropped first. Never blocks.
  * @param boot unique for each start, since batch numbers start from zero
  */
@@ -50,7 +51,7 @@ export const createOutbox = (boot: string) => {
       if (events.length > EVENT_BOUND) {
         limitReached('events waiting for thread data', 'the oldest will be missing from history');
         dropped += events.length - EVENT_BOUND;
-        events = events.slice(-EVENT_BOUND);
+        events.splice(0, events.length - EVENT_BOUND);
       }
       for (const batch of madeBatches) {
         series.push(batch);

@@ -108,7 +108,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
     if (witnesses.hasChanged(at.mono) || isDue || (isFull && isolation.isIsolated())) {
       isolation.evaluate(at);
-      nodeEvaluator.round(at, isFull);
+      nodeEvaluator.round(at, isFull, isBehind);
     }
     if (clusterEvaluator.round(at, isFull)) planning.outdate(); // some endpoints are only probed on the leader
     periodicSeries.writeDue(at);

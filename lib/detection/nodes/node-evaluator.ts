@@ -37,8 +37,11 @@ export interface NodeEvaluator {
   pushed(node: NodeId, heartbeat: ArrivedHeartbeat, at: Instant): void;
   /** The held connection of an endpoint closed between two probes. Requests a liveness probe immediately. */
   reset(node: NodeId | null): void;
-  /** Evaluates every node that may have changed since the last round; all nodes when `isFull`. */
-  round(at: Instant, isFull: boolean): void;
+  /**
+   * Evaluates every node that may have changed since the last round; all nodes when `isFull`.
+   * @param isBehind whether first probes are postponed, so that the silence of their nodes doesn't grow
+   */
+  round(at: Instant, isFull: boolean, isBehind?: boolean): void;
   /** The number of evaluations so far. */
   count(): number;
 }
@@ -63,6 +66,7 @@ const CONFIRM_MS = 250;
 /** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
 const CONFIRM_RESETS = 10;
 const HOST_ANSWERS_MS = 3000;
+const LARGE_FLEET = 1000;
 
 const PUSHES_ELSEWHERE: Decision = {
   state: 'unknown',
@@ -113,6 +117,19 @@ const requestFromOthers = (
       for (const { node } of group.plan.members)
         if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint), afterMs);
 };
+
+/**
+ * Whether a group needn't learn of a verdict before the next full round, which evaluates all that aren't healthy. After
+ * a start, a large fleet has first heartbeats in every tick, and each evaluation reads all its members.
+ */
+const canWait = ({ plan, status }: Group, before: Decision, after: Decision): boolean =>
+  before.state === 'unknown' &&
+  after.state === 'up' &&
+  plan.members.length > LARGE_FLEET &&
+  status()?.level === 'degraded';
+
+const awaitsFirstProbe = ({ runtime }: MonitoredNode): boolean =>
+  runtime.plan.liveness !== null && runtime.plan.via === undefined && runtime.last() === null;
 
 const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean): void => {
   entry.peakHistory = level === null ? entry.peakHistory : Math.max(entry.peakHistory ?? 0, level);
@@ -220,7 +237,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (transition === null) return;
     output.emit([transition]);
     versions.touch(`n:${id}`);
-    for (const group of entry.groups) registry.changed.add(group);
+    for (const group of entry.groups) if (!canWait(group, before, decision)) registry.changed.add(group);
     if (decision.state === before.state) return;
     entry.peakPhi = level; // the largest φ before belongs to the previous state
     derivedMetrics.writeNode(entry, at);
@@ -317,7 +334,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       if (runtime?.plan.liveness != null) output.request(runtime.plan.liveness, 0, true);
     },
     count: () => evaluations,
-    round: (at, isFull) => {
+    round: (at, isFull, isBehind = false) => {
       const isHistoryDue = at.mono - lastHistory >= HISTORY_STEP_MS;
       if (isHistoryDue) {
         lastHistory = at.mono;
@@ -326,6 +343,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       const due = registry.due();
       for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : due.late(at.mono)) {
         try {
+          if (isBehind && !isFull && !isHistoryDue && awaitsFirstProbe(entry)) continue;
           visit(entry, at, isFull, isHistoryDue);
           postpone(registry.due(), entry);
         } catch (cause) {

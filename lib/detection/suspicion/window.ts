@@ -1,5 +1,8 @@
 import type { Ms } from '#lib/model/time.ts';
 
+/** Thousands of windows are created at once, but get their first values over seconds. */
+const EMPTY = new Float64Array();
+
 /**
  * Mean and standard deviation of the last `size` heartbeat intervals. A ring buffer with Welford's update. Every
  * `size` updates, it recomputes the exact sums, because rounding errors add up. O(1) per value, amortized.
@@ -8,7 +11,7 @@ export class IntervalWindow {
   count = 0;
   mean: Ms = 0;
   readonly #size: number;
-  #ring: Float64Array;
+  #ring = EMPTY;
   #next = 0;
   #m2 = 0;
   #sinceExact = 0;
@@ -16,7 +19,6 @@ export class IntervalWindow {
   /** @param size how many intervals are kept */
   constructor(size: number) {
     this.#size = size;
-    this.#ring = new Float64Array(Math.min(size, 32));
   }
 
   push(x: Ms): void {
@@ -24,7 +26,7 @@ export class IntervalWindow {
     const before = this.mean;
     if (this.count < size) {
       if (this.count === this.#ring.length) {
-        const grown = new Float64Array(Math.min(size, this.count * 2));
+        const grown = new Float64Array(Math.min(size, Math.max(32, this.count * 2)));
         grown.set(this.#ring);
         this.#ring = grown;
       }

@@ -49,6 +49,8 @@ const PROOFS: Readonly<
   'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
+  year: { args: ['bench/year.ts'], isMarkdown: true },
+  'large-start': { args: ['bench/large-start.ts'], isMarkdown: true },
   load: { args: ['bench/load.ts', '600'] },
   prometheus: { args: ['bench/prometheus.ts'], isMarkdown: true },
   logs: { args: ['bench/logs.ts', '1000000'], isUnbuilt: true, isMarkdown: true },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
@@ -190,4 +190,22 @@ test('the labels of ended series follow new ends and retention, and survive an i
     assert.deepEqual(textsOf('__name__'), ['a', 'b', 'c']);
     writer.retain([2 * DAY]);
     assert.deepEqual(['__name__', 'pod', null].map(textsOf), [['b', 'c'], [], ['__name__']]);
+  }));
+
+test('a query names a thinned block that can’t be opened, and returns the others', () =>
+  withStore(async (writer, reader, folder) => {
+    for (const day of [1, 2, 3]) {
+      const at = day * DAY;
+      const pages = [encodePage([{ ref: 0, samples: [{ at, value: day, stale: false }] }])];
+      await writer.seal({ throughSeq: day, minMs: at, maxMs: at, samples: 1, pages, refs: [0] });
+      await writer.merge();
+    }
+    writer.retain([3 * DAY]);
+    writeFileSync(path.join(folder, `blk-${DAY}-1-1.db`), 'damaged');
+    const warnings: string[] = [];
+    const found = runSync(
+      reader.samples([0], { from: 0, to: 4 * DAY, steps: null }, (text) => warnings.push(text)),
+    );
+    assert.deepEqual(found.get(0)?.points.values, [2, 3]);
+    assert.match(warnings.join(), /block -4 can’t be read/);
   }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
@@ -16,6 +16,7 @@ import { runSync } from '#lib/model/task.ts';
 import type { StoredExemplar } from '../tsdb/exemplars.ts';
 import { encodePage } from '../tsdb/page.ts';
 import { RefSet } from '../tsdb/ref-set.ts';
+import { startLabels } from '../tsdb/start-series.ts';
 import { openSampleReader } from './reader.ts';
 import type { SampleReader } from './reader.ts';
 import { openSampleWriter } from './writer.ts';
@@ -167,4 +168,44 @@ test('reads all blocks while another thread writes more', () =>
     }
     await ended;
     assert.equal(count(), 150);
+  }));
+
+test('the labels of ended series follow new ends and retention, and survive an interrupted read', () =>
+  withStore((writer, reader) => {
+    const end = (ref: number, labels: Record<string, string>): void => {
+      writer.journal({
+        seq: ref,
+        series: [{ ref, clock: null, report: false, labels }],
+        data: new Uint8Array(),
+      });
+      writer.end([ref], ref * DAY);
+    };
+    const textsOf = (label: string | null): string[] => [...runSync(reader.endedLabels(label))];
+    end(1, { __name__: 'a', pod: 'x' });
+    end(2, { __name__: 'b' });
+    reader.endedLabels('__name__').next();
+    assert.deepEqual(['__name__', 'pod', null].map(textsOf), [['a', 'b'], ['x'], ['__name__', 'pod']]);
+    end(3, { __name__: 'c' });
+    end(4, startLabels({ __name__: 'c' }));
+    assert.deepEqual(textsOf('__name__'), ['a', 'b', 'c']);
+    writer.retain([2 * DAY]);
+    assert.deepEqual(['__name__', 'pod', null].map(textsOf), [['b', 'c'], [], ['__name__']]);
+  }));
+
+test('a query names a thinned block that can’t be opened, and returns the others', () =>
+  withStore(async (writer, reader, folder) => {
+    for (const day of [1, 2, 3]) {
+      const at = day * DAY;
+      const pages = [encodePage([{ ref: 0, samples: [{ at, value: day, stale: false }] }])];
+      await writer.seal({ throughSeq: day, minMs: at, maxMs: at, samples: 1, pages, refs: [0] });
+      await writer.merge();
+    }
+    writer.retain([3 * DAY]);
+    writeFileSync(path.join(folder, `blk-${DAY}-1-1.db`), 'damaged');
+    const warnings: string[] = [];
+    const found = runSync(
+      reader.samples([0], { from: 0, to: 4 * DAY, steps: null }, (text) => warnings.push(text)),
+    );
+    assert.deepEqual(found.get(0)?.points.values, [2, 3]);
+    assert.match(warnings.join(), /block -4 can’t be read/);
   }));

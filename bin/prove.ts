@@ -49,6 +49,8 @@ const PROOFS: Readonly<
   'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
+  year: { args: ['bench/year.ts'], isMarkdown: true },
+  'large-start': { args: ['bench/large-start.ts'], isMarkdown: true },
   load: { args: ['bench/load.ts', '600'] },
   prometheus: { args: ['bench/prometheus.ts'], isMarkdown: true },
   logs: { args: ['bench/logs.ts', '1000000'], isUnbuilt: true, isMarkdown: true },
@@ -62,6 +64,7 @@ const PROOFS: Readonly<
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   stops: { args: ['bench/stops.ts'], isUnbuilt: true },
+  maintenance: { args: ['bench/maintenance.ts'], needsKafka: true },
   senders: { args: ['bench/senders.ts'], isUnbuilt: true, isMarkdown: true },
   durability: {
     args: ['node_modules/@playwright/test/cli.js', 'test', 'e2e/durability.spec.ts'],

@@ -108,7 +108,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
     if (witnesses.hasChanged(at.mono) || isDue || (isFull && isolation.isIsolated())) {
       isolation.evaluate(at);
-      nodeEvaluator.round(at, isFull);
+      nodeEvaluator.round(at, isFull, isBehind);
     }
     if (clusterEvaluator.round(at, isFull)) planning.outdate(); // some endpoints are only probed on the leader
     periodicSeries.writeDue(at);
@@ -185,6 +185,10 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
         return planning.found(input.cluster, input.found);
       case 'maintained':
         return flagMaintenance(parts, new Set(input.nodes));
+      case 'forgotten':
+        pushes.forget(input.node);
+        planning.outdate();
+        return follow(at);
       case 'size-accepted':
         return clusterEvaluator.acceptSize(input.cluster, input.actor);
       case 'event':

@@ -1,33 +1,33 @@
 import { compareExpressions, compareRequests } from './prometheus/compatibility.ts';
 import { compareDisk } from './prometheus/disk.ts';
+import { compareExporters } from './prometheus/exporters.ts';
 import { measureHeartbeats } from './prometheus/heartbeats.ts';
-import { measureIdle } from './prometheus/idle.ts';
 import { compareQueries } from './prometheus/queries.ts';
 import { compareRemoteWrite } from './prometheus/remote-write.ts';
-import { compareScraping } from './prometheus/scraping.ts';
+import { soak } from './prometheus/soak.ts';
 import { measureStart } from './prometheus/start.ts';
 
 /**
- * Compares what Quorate and an installed Prometheus cost for the same work, and what they respond: `node bench/prometheus.ts [PART]`. CPU is
- * what the operating system accounts to each process.
+ * Compares what Quorate and an installed Prometheus cost for the same work, and what they respond: `node bench/prometheus.ts [PART [ARGUMENTS]]`. CPU is
+ * what the operating system accounts to each process. `soak` takes an hour, so it only runs when it is named.
  */
-const PARTS: Readonly<Record<string, () => Promise<boolean>>> = {
-  scraping: compareScraping,
+const PARTS: Readonly<Record<string, (...args: string[]) => Promise<boolean>>> = {
+  exporters: compareExporters,
+  soak,
   queries: compareQueries,
   disk: compareDisk,
   'remote-write': compareRemoteWrite,
   start: measureStart,
-  idle: measureIdle,
   heartbeats: measureHeartbeats,
   requests: compareRequests,
   expressions: compareExpressions,
 };
 
-const [, , only] = process.argv;
-const names = Object.keys(PARTS).filter((name) => only === undefined || name === only);
+const [, , only, ...args] = process.argv;
+const names = Object.keys(PARTS).filter((name) => (only === undefined ? name !== 'soak' : name === only));
 let areMet = names.length > 0;
 for (const name of names) {
   console.log(`\n## ${name}\n`);
-  areMet = (await PARTS[name]?.()) === true && areMet;
+  areMet = (await PARTS[name]?.(...args)) === true && areMet;
 }
 process.exitCode = areMet ? 0 : 1;

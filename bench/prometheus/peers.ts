@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,11 +8,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { eventually, freePort, startProduct } from '../../e2e/product.ts';
 
-/** A running Quorate or Prometheus. */
+/** A running Quorate, Prometheus or VictoriaMetrics. */
 export interface Peer {
   readonly url: string;
-  /** How its requests name it. */
-  readonly userAgent: RegExp;
   readonly pid: number;
   /** Where it keeps its data. */
   readonly folder: string;
@@ -77,45 +75,82 @@ export const serveTargets = async (targets: number, series: number, changing: nu
 export const memoryOf = ({ pid }: Peer): number =>
   Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1024;
 
-/** Prometheus doesn't probe its targets, so Quorate doesn't either. */
-const WITHOUT_NODES = 'self: { scrape_targets_as_nodes: false }\n';
+export interface Usage {
+  /** Of a core. */
+  readonly percent: number;
+  /** Resident, in MB: the median of a reading each second. */
+  readonly memory: number;
+}
 
-export const startQuorate = async (config: string): Promise<Peer> => {
-  const product = await startProduct({ config: config + WITHOUT_NODES });
+/** What a server uses in the next seconds. */
+export const usageOf = async (peer: Peer, seconds: number): Promise<Usage> => {
+  const readings: number[] = [];
+  using _ = setInterval(() => readings.push(memoryOf(peer)), 1000);
+  return { percent: 100 * (await shareOfCore(peer, seconds * 1000)), memory: median(readings) };
+};
+
+/** What a program on the `PATH` says about its version. @throws Error if it isn't there */
+export const versionOf = (program: string): string => {
+  const { error, stdout, stderr } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  if (error !== undefined) throw new Error(`${program} must be on the PATH`, { cause: error });
+  return `${stdout}${stderr}`.trim().split('\n')[0] || 'this build names no version';
+};
+
+export const startDefaultQuorate = async (config: string): Promise<Peer> => {
+  const product = await startProduct({ config });
   return {
     url: product.url,
-    userAgent: /Quorate/,
     pid: product.process.pid ?? 0,
     folder: product.dataDir,
     stop: () => product.stop().then(() => undefined),
   };
 };
 
-export const startPrometheus = async (config: string): Promise<Peer> => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'prometheus-'));
-  writeFileSync(path.join(folder, 'prometheus.yml'), config);
+/** A Quorate that, like Prometheus, doesn't probe its scrape targets. */
+export const startQuorate = (config: string): Promise<Peer> =>
+  startDefaultQuorate(`${config}self: { scrape_targets_as_nodes: false }\n`);
+
+const startProgram = async (
+  program: string,
+  config: string,
+  flagsOf: (file: string, data: string, address: string) => string[],
+): Promise<Peer> => {
+  const folder = mkdtempSync(path.join(tmpdir(), `${program}-`));
+  const [file, data] = [path.join(folder, 'prometheus.yml'), path.join(folder, 'data')];
+  writeFileSync(file, config);
   const address = `127.0.0.1:${await freePort()}`;
-  const server = spawn(
-    'prometheus',
-    [
-      `--config.file=${path.join(folder, 'prometheus.yml')}`,
-      `--storage.tsdb.path=${path.join(folder, 'data')}`,
-      `--web.listen-address=${address}`,
-      '--web.enable-remote-write-receiver',
-      '--log.level=error',
-    ],
-    { stdio: 'ignore' },
-  );
-  await eventually('Prometheus is ready', async () => (await fetch(`http://${address}/-/ready`)).ok);
+  const server = spawn(program, flagsOf(file, data, address), { stdio: ['ignore', 'ignore', 'inherit'] });
+  const exited = once(server, 'exit');
+  await eventually(`${program} is ready`, async () => (await fetch(`http://${address}/-/ready`)).ok);
   return {
     url: `http://${address}`,
-    userAgent: /^Prometheus\/\S+$/, // ours begins like this, too
     pid: server.pid ?? 0,
-    folder: path.join(folder, 'data'),
+    folder: data,
     stop: async () => {
       server.kill();
-      await once(server, 'exit');
+      await exited;
       rmSync(folder, { recursive: true, force: true });
     },
   };
 };
+
+export const startPrometheus = (config: string): Promise<Peer> =>
+  startProgram('prometheus', config, (file, data, address) => [
+    `--config.file=${file}`,
+    `--storage.tsdb.path=${data}`,
+    `--web.listen-address=${address}`,
+    '--web.enable-remote-write-receiver',
+    '--log.level=error',
+  ]);
+
+export const startVictoriaMetrics = (config: string): Promise<Peer> =>
+  startProgram('victoria-metrics', config, (file, data, address) => [
+    `-promscrape.config=${file}`,
+    `-storageDataPath=${data}`,
+    `-httpListenAddr=${address}`,
+    '-loggerLevel=ERROR',
+    // Only for counting all series at the end.
+    '-search.latencyOffset=1s',
+    '-search.maxUniqueTimeseries=2000000',
+    '-search.maxQueryDuration=2m',
+  ]);

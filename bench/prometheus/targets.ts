@@ -4,21 +4,15 @@ import { Random } from '../random.ts';
 
 /**
  * Serves many scrape targets, one for each path `/0`, `/1` …: `node bench/prometheus/targets.ts SERIES SHARE`. In each
- * scrape, this share of the values differs from the scrape before by the same client. Prints its port, and returns at
- * `/served` how many samples each client got.
+ * scrape, this share of the values differs from the scrape before by the same client. Prints its port.
  */
 const SERIES = Number(process.argv[2]);
 const SHARE = Number(process.argv[3]);
 
 const random = new Random(1);
-const served: Record<string, number> = {};
 const values = new Map<string, number[]>();
 
 const server = createServer((request, response) => {
-  if (request.url === '/served') {
-    response.end(JSON.stringify(served));
-    return;
-  }
   const client = request.headers['user-agent'] ?? '';
   const key = `${client} ${request.url}`;
   const mine = values.get(key) ?? Array.from({ length: SERIES }, (_, i) => i * 1000);
@@ -31,7 +25,6 @@ const server = createServer((request, response) => {
   let body = '# HELP requests_total Requests.\n# TYPE requests_total counter\n';
   for (const [i, value] of mine.entries())
     body += `requests_total{code="${i % 5}00",handler="/api/v1/path-${i}",method="get"} ${value}\n`;
-  served[client] = (served[client] ?? 0) + SERIES;
   response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(body);
 });
 server.keepAliveTimeout = 120_000;

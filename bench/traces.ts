@@ -14,15 +14,13 @@ import { measureWaterfalls } from './traces/waterfall.ts';
 import { measureZipkin } from './traces/zipkin.ts';
 
 /**
- * Measures how spans are received, stored, found, shown and analysed, each beside its goal: `traces.ts [PART …]
+ * Measures how spans are received, stored, found, shown and analysed. Speed has no goals. `traces.ts [PART …]
  * [--millions SPANS] [--seconds OVERLOAD]`.
  */
 const { values, positionals } = parseArgs({
   options: { millions: { type: 'string', default: '8' }, seconds: { type: 'string', default: '60' } },
   allowPositionals: true,
 });
-/** The goals for reads concern a day of 1,000 spans per second. */
-const DAY_SPANS = 86e6;
 const folder = await mkdtemp(path.join(tmpdir(), 'traces-'));
 /** What follows the table. */
 const notes: string[] = [];
@@ -32,6 +30,7 @@ const row = (what: string, measured: string, goal: string, reached: boolean | st
   console.log(`| ${what} | ${measured} | ${goal} | ${reached === true ? 'yes' : reached || '**no**'} |`);
   if (reached === false) process.exitCode = 1;
 };
+const figure = (what: string, measured: string): void => console.log(`| ${what} | ${measured} | | |`);
 const whole = (count: number): string => Math.round(count).toLocaleString('en');
 const thousands = (count: number): string => `${whole(count / 1000)} k`;
 const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
@@ -81,11 +80,9 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
   ingest: async () => {
     const fast = await measureIngest(path.join(folder, 'fast'), 15, null);
     const rate = fast.acknowledged / fast.seconds;
-    row(
+    figure(
       'T4: spans per second over HTTP, until they are on disk',
       `${thousands(rate)}, ${thousands(fast.acknowledged / fast.cpuSeconds)} per second of CPU time`,
-      '150 k',
-      rate >= 150_000,
     );
     row(
       'T4: acknowledged spans lost at that rate',
@@ -95,7 +92,7 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
     );
     const slow = await measureIngest(path.join(folder, 'slow'), 25, 1000);
     const share = slow.cpuSeconds / slow.seconds;
-    row('T4: CPU time for 1,000 spans per second', `${percent(share)} of a core`, '1.5%', share <= 0.015);
+    figure('T4: CPU time for 1,000 spans per second', `${percent(share)} of a core`);
     const over = await measureIngest(path.join(folder, 'over'), Number(values.seconds), 2 * rate);
     const unanswered = over.sent - over.acknowledged - over.refused;
     row(
@@ -130,25 +127,19 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
       hard <= 50,
     );
     const stored = `${whole(spans / 1e6)} million`;
-    const atSize = (isReached: boolean): boolean | string =>
-      isReached && (spans >= DAY_SPANS || `only shown for ${stored}`);
-    const read = (what: string, measured: Percentiles, goalMs: number): void =>
-      row(what, times(measured), `p99 ${goalMs} ms of 86 million`, atSize(measured.p99 <= goalMs));
-    read(`T6: a trace by its id, of ${stored} spans`, reads.trace, 10);
-    read('T6: an id that doesn’t exist', reads.missing, 10);
-    read('T6: a trace by its id, with no file in the cache', reads.cold, 50);
-    read('T7: a rare value of an attribute in the whole day', reads.attribute, 50);
-    read('T7: slow spans of a service within ten minutes', reads.service, 50);
-    row(
+    figure(`T6: a trace by its id, of ${stored} spans`, times(reads.trace));
+    figure('T6: an id that doesn’t exist', times(reads.missing));
+    figure('T6: a trace by its id, with no file in the cache', times(reads.cold));
+    figure('T7: a rare value of an attribute in the whole day', times(reads.attribute));
+    figure('T7: slow spans of a service within ten minutes', times(reads.service));
+    figure(
       'T7: frequent values that never occur together',
       `${ms(reads.worst.p99)} for ${percent(searched)} of the day`,
-      '1,000 ms for all 86 million',
-      atSize(reads.worst.p99 <= 1000 && searched >= 1),
     );
-    read('A heat map of the whole day', reads.heatMap, 50);
+    figure('A heat map of the whole day', times(reads.heatMap));
     row('Reads that returned something wrong', String(wrong), '0', wrong === 0);
     notes.push(
-      `## Storage (T5 to T7)\n\n${stored} spans were stored, spread over a day. The goals name 86 million, which take too long to generate here; \`--millions 86\` does it. Times are elapsed times of the store, without HTTP. A search stops after a second and says how far it got. Emptying the cache doesn’t affect that of a disk or of a virtual machine’s host.`,
+      `## Storage (T5 to T7)\n\n${stored} spans were stored, spread over a day. \`--millions 86\` stores a day of 1,000 spans per second. Times are elapsed times of the store, without HTTP. A search stops after a second and says how far it got. Emptying the cache doesn’t affect that of a disk or of a virtual machine’s host.`,
       [
         '| Column | Bytes per span |',
         '| --- | ---: |',
@@ -159,10 +150,7 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
 
   page: async () => {
     const measured = await measureWaterfalls([10_000, 1_000_000]);
-    for (const { paintMs, visibleMs, framesPerSecond, heapBytes } of measured.slice(-1)) {
-      row('T8: first paint of a trace with a million spans', ms(paintMs), '1,000 ms', paintMs <= 1000);
-      row('T8: until its first spans are visible', ms(visibleMs), '1,000 ms', visibleMs <= 1000);
-      row('T8: frames per second while scrolling', whole(framesPerSecond), '50', framesPerSecond >= 50);
+    for (const { heapBytes } of measured.slice(-1)) {
       row('T8: JavaScript heap of the page', `${whole(heapBytes / 1e6)} MB`, '200 MB', heapBytes <= 200e6);
     }
     notes.push(

@@ -2,8 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
-import type { IncomingHttpHeaders, IncomingMessage, RequestListener, Server } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { createSecureServer } from 'node:http2';
+import type { Http2ServerResponse } from 'node:http2';
+import type { Server } from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 
@@ -12,12 +14,8 @@ import { freePort } from '../../e2e/product.ts';
 const FRESH_MS = 1000;
 const SERVER_NAME = 'exporter.test';
 /** As in Go, idle connections stay open. */
-const NO_TIMEOUTS = {
-  keepAliveTimeout: 0,
-  headersTimeout: 0,
-  requestTimeout: 0,
-  handshakeTimeout: 2 ** 31 - 1,
-};
+const NO_TIMEOUTS = { keepAliveTimeout: 0, headersTimeout: 0, requestTimeout: 0 };
+const LIKE_GO = { allowHTTP1: true, handshakeTimeout: 2 ** 31 - 1 };
 
 const only = (headers: IncomingHttpHeaders, ...names: string[]): IncomingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
@@ -56,20 +54,23 @@ export const createFront = async (folder: string) => {
     return response;
   };
   const close = (address: string): void => {
-    servers.get(address)?.close().closeAllConnections();
+    servers.get(address)?.close();
     servers.delete(address);
   };
   return {
     tlsConfig: { ca_file: path.join(folder, 'front.pem'), server_name: SERVER_NAME },
     /** @returns the exporter's new address */
     open: async (exporter: string, host: string, hasTls: boolean): Promise<string> => {
-      const respond: RequestListener = (request, response) =>
+      const respond = (
+        request: Pick<IncomingMessage, 'headers'>,
+        response: ServerResponse | Http2ServerResponse,
+      ): void =>
         void responseOf(exporter, only(request.headers, 'accept', 'accept-encoding')).then(
           ({ status, headers, body }) => response.writeHead(status, headers).end(body),
           () => response.writeHead(502).end(),
         );
       const server = hasTls
-        ? createTlsServer({ ...NO_TIMEOUTS, cert, key }, respond)
+        ? Object.assign(createSecureServer({ ...LIKE_GO, cert, key }, respond), NO_TIMEOUTS)
         : createServer(NO_TIMEOUTS, respond);
       await once(server.listen(port, host), 'listening');
       servers.set(`${host}:${port}`, server);

@@ -9,7 +9,7 @@ export const keepOpen = async (url: string, running: AsyncDisposableStack): Prom
   );
   // Without a GPU, animations would take the CPU from the servers.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(600_000);
   const response = await openPage(page, url);
   if (response?.ok() !== true) throw new Error(`${url} responded with ${response?.status()}`);
 };

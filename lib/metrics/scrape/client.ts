@@ -87,10 +87,10 @@ export const expiredError = (
 const inflated = async (
   { url, maxBytes }: HttpRequest,
   response: Omit<Extract<HttpResult, { ok: true }>, 'ok'>,
-  signal: AbortSignal,
+  expiring: () => AbortSignal,
 ): Promise<HttpResult> => {
   try {
-    return { ok: true, ...response, body: await inflate(response.body, maxBytes, signal) };
+    return { ok: true, ...response, body: await inflate(response.body, maxBytes, expiring) };
   } catch (cause) {
     if (cause instanceof BodyTooLarge) return tooLargeResult(maxBytes);
     return { ok: false, error: `gzip body of ${url.host} is damaged: ${messageOf(cause)}` };
@@ -107,7 +107,7 @@ export const bodyResult = (
 ): HttpResult | Promise<HttpResult> => {
   const contentType = headerOf('content-type');
   return headerOf('content-encoding') === 'gzip'
-    ? inflated(request, { status, contentType, body }, expiring())
+    ? inflated(request, { status, contentType, body }, expiring)
     : { ok: true, status, contentType, body };
 };
 

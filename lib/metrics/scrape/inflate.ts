@@ -1,5 +1,5 @@
 import { addAbortSignal } from 'node:stream';
-import { createGunzip, gunzipSync } from 'node:zlib';
+import { constants, createGunzip, gunzipSync } from 'node:zlib';
 
 const SYNC_INPUT_BYTES = 1024 * 1024;
 const SYNC_OUTPUT_BYTES = 8 * 1024 * 1024;
@@ -12,6 +12,12 @@ export class BodyTooLarge extends Error {}
 const isTooLarge = (cause: unknown): boolean =>
   cause instanceof Error && 'code' in cause && cause.code === 'ERR_BUFFER_TOO_LARGE';
 
+/** A gzip body ends with its size. With room for that and one more byte, the result needn't be joined from pieces. */
+const chunkSizeFor = ({ buffer, byteOffset, length }: Uint8Array): number => {
+  const stated = length < 4 ? 0 : new DataView(buffer).getUint32(byteOffset + length - 4, true);
+  return Math.min(Math.max(stated + 1, constants.Z_DEFAULT_CHUNK), PIECE_BYTES);
+};
+
 /**
  * Decompresses a gzip body. Small bodies are inflated synchronously. Larger ones, such as gzip bombs, are inflated
  * asynchronously until the signal aborts, so that an abandoned body doesn't hold memory.
@@ -20,19 +26,19 @@ const isTooLarge = (cause: unknown): boolean =>
 export const inflate = async (
   body: Uint8Array,
   maxBytes: number,
-  signal: AbortSignal,
+  signal: () => AbortSignal,
 ): Promise<Uint8Array> => {
   if (body.length <= SYNC_INPUT_BYTES)
     try {
       return gunzipSync(body, {
         maxOutputLength: Math.min(maxBytes, SYNC_OUTPUT_BYTES),
-        chunkSize: 65_536,
+        chunkSize: chunkSizeFor(body),
       });
     } catch (cause) {
       if (!isTooLarge(cause)) throw cause;
       if (maxBytes <= SYNC_OUTPUT_BYTES) throw new BodyTooLarge();
     }
-  const gunzip = addAbortSignal(signal, createGunzip({ chunkSize: PIECE_BYTES }));
+  const gunzip = addAbortSignal(signal(), createGunzip({ chunkSize: PIECE_BYTES }));
   gunzip.end(body);
   const parts: Uint8Array[] = [];
   let bytes = 0;

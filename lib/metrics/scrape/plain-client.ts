@@ -1,4 +1,6 @@
 import type { Access } from '#lib/model/targets/access.ts';
+import { needsHandshake } from '#lib/model/targets/certificate.ts';
+import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -49,11 +51,14 @@ const expired = ({ request, phase, reader, startedAt }: Exchange, now: Ms): Http
   return { ok: false, error: expiredError(phase, request.url.host, now - startedAt, reader.bytes, length) };
 };
 
+const refusesHttp1 = (error: Error | null): boolean =>
+  error?.message.includes('no application protocol') === true;
+
 const isRedirect = ({ status, headers }: ResponseReader): boolean =>
   status >= 300 && status < 400 && headers.has('location');
 
 /**
- * An HTTP/1.1 client for one target without TLS or a proxy. Scraping thousands of targets is mostly reading their
+ * An HTTP/1.1 client for one target without a proxy. Scraping thousands of targets is mostly reading their
  * responses, so their memory is used again.
  */
 class PlainClient extends PlainConnection implements HttpClient {
@@ -63,17 +68,21 @@ class PlainClient extends PlainConnection implements HttpClient {
   #current: Exchange | null = null;
   /** The next request is usually the same as the last. */
   #last: { readonly request: HttpRequest; readonly own: object; readonly head: Buffer } | null = null;
-  /** Follows redirects. Created when there is one. */
-  #redirected: HttpClient | null = null;
+  /** Follows redirects, and speaks HTTP/2. Created when it is needed. */
+  #fallback: HttpClient | null = null;
+  #needsHttp2 = false;
+  /** The last TLS handshake. */
+  #handshake: { readonly at: Ms; readonly expiries: Expiries | undefined } | null = null;
 
   constructor(origin: string, access: Access, connector: Connector, now: () => Ms) {
-    super(new URL(origin), connector);
+    super(new URL(origin), connector, origin.startsWith('https:') ? access : undefined);
     this.#origin = origin;
     this.#access = access;
     this.#now = now;
   }
 
   get(request: HttpRequest, done: (result: HttpResult) => void): PendingRequest {
+    if (this.#needsHttp2 && this.#fallback !== null) return this.#fallback.get(request, done);
     const begin = (own: Readonly<Record<string, string>>): Exchange => ({
       request,
       head: this.#headOf(request, own),
@@ -116,11 +125,14 @@ class PlainClient extends PlainConnection implements HttpClient {
 
   close(): void {
     this.drop();
-    this.#redirected?.close();
+    this.#fallback?.close();
   }
 
   protected override onConnect(): void {
     if (this.#current?.phase === 'connect') this.#current.phase = 'first byte';
+    if (!this.#origin.startsWith('https:')) return;
+    const expiries = this.connector.certificates.of(this.host, this.port, this.#access);
+    this.#handshake = { at: this.#current?.startedAt ?? this.#now(), expiries };
   }
 
   protected override onData(count: number): void {
@@ -139,8 +151,10 @@ class PlainClient extends PlainConnection implements HttpClient {
   protected override onClose(error: Error | null): void {
     const exchange = this.#current;
     if (exchange === null || exchange.reader.isDone) return;
+    this.#needsHttp2 = refusesHttp1(error);
     if (exchange.reader.end()) this.#finish(exchange);
     else if (exchange.isRetryable && !exchange.reader.hasBegun) this.#send(exchange);
+    else if (this.#needsHttp2) this.#fallBack(exchange);
     else this.#fail(exchange, error ?? new Error('other side closed'));
   }
 
@@ -154,6 +168,8 @@ class PlainClient extends PlainConnection implements HttpClient {
   }
 
   #send(exchange: Exchange): void {
+    const last = this.#handshake;
+    if (last !== null && needsHandshake(this.#now() - last.at, last.expiries, Date.now())) this.drop();
     exchange.isRetryable = this.isOpen;
     exchange.phase = this.isOpen ? 'first byte' : 'connect';
     this.write(exchange.head);
@@ -162,7 +178,8 @@ class PlainClient extends PlainConnection implements HttpClient {
   #settle(exchange: Exchange, result: HttpResult): void {
     if (this.#current !== exchange) return;
     this.#current = null;
-    exchange.done(result);
+    const expiries = this.#handshake?.expiries;
+    exchange.done(result.ok && expiries !== undefined ? { expiries, ...result } : result);
     buffers.giveBack(exchange.reader.buffer);
   }
 
@@ -176,16 +193,18 @@ class PlainClient extends PlainConnection implements HttpClient {
     );
   }
 
+  #fallBack(exchange: Exchange): void {
+    this.#fallback ??= createUndiciClient(this.#origin, this.#access, this.connector, this.#now);
+    const pending = this.#fallback.get(exchange.request, (result) => this.#settle(exchange, result));
+    exchange.expiring ??= new AbortController();
+    exchange.expiring.signal.addEventListener('abort', () => pending.expire(), { once: true });
+  }
+
   #finish(exchange: Exchange): void {
     const { request, reader } = exchange;
     const expiring = (): AbortSignal => (exchange.expiring ??= new AbortController()).signal;
     if (!reader.isReusable) this.drop();
-    if (isRedirect(reader) && this.#access.http?.followRedirects === true) {
-      this.#redirected ??= createUndiciClient(this.#origin, this.#access, this.connector, this.#now);
-      const pending = this.#redirected.get(request, (result) => this.#settle(exchange, result));
-      expiring().addEventListener('abort', () => pending.expire(), { once: true });
-      return;
-    }
+    if (isRedirect(reader) && this.#access.http?.followRedirects === true) return this.#fallBack(exchange);
     const headerOf = (name: string): string | null => reader.headers.get(name) ?? null;
     if (headerOf('content-encoding') === 'gzip') exchange.phase = 'decompressing';
     const result = bodyResult(request, reader.status, headerOf, reader.body, expiring);

@@ -14,7 +14,7 @@ export const createScrapeClient = (
   connector: Connector,
   now: () => Ms,
 ): HttpClient => {
-  const isPlain = origin.startsWith('http:') && access.http?.proxy == null;
+  const isPlain = access.http?.proxy == null;
   const client = (isPlain ? createPlainClient : createUndiciClient)(origin, access, connector, now);
   return access.authorization === null ? client : withBackOff(client, now);
 };

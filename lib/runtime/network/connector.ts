@@ -18,6 +18,7 @@ import { createAccessTokens } from './access-tokens.ts';
 import { blockedText, unblockedSubnets } from './blocked-addresses.ts';
 import { createCertificates } from './certificates.ts';
 import { createHttpClients } from './http-clients.ts';
+import { secureOptions } from './secure-options.ts';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -122,17 +123,29 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
   /**
    * A socket, as from `net.connect`.
    * @param tls for a TLS connection, as from `tls.connect`
-   * @param onread reads into memory of the caller, without TLS
+   * @param onread reads into memory of the caller
+   * @param protocols what TLS offers by ALPN
    */
-  const tcp = (name: string, port: number, tls?: Access, onread?: OnReadOpts): Socket => {
+  const tcp = (
+    name: string,
+    port: number,
+    tls?: Access,
+    onread?: OnReadOpts,
+    protocols?: string[],
+  ): Socket => {
     const host = canonical(name);
     const error = errorOf(host, host);
     if (error !== null) return new Socket().destroy(error);
-    const to = { host, port, lookup, ...EVERY_ADDRESS };
+    const to = { host, port, lookup, ...EVERY_ADDRESS, ...(onread === undefined ? {} : { onread }) };
     const socket =
       tls === undefined
-        ? connect({ ...to, ...(onread === undefined ? {} : { onread }) })
-        : connectTls({ ...to, ...(isIP(host) === 0 ? { servername: host } : {}), ...tlsOptions(tls) });
+        ? connect(to)
+        : connectTls({
+            ...to,
+            ...(isIP(host) === 0 ? { servername: host } : {}),
+            ...secureOptions(tls),
+            ALPNProtocols: protocols,
+          });
     if (tls !== undefined) socket.once('secureConnect', () => certificates.note(name, port, tls, socket));
     outgoingConnections.add(1);
     return socket

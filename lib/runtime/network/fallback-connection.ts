@@ -40,7 +40,7 @@ interface Transfer {
   isOver: boolean;
 }
 
-/** A keep-alive connection by undici, for what `PlainConnection` lacks: TLS, proxies and redirects. */
+/** A keep-alive connection by undici, for proxies, redirects, HTTP/2, and probes with TLS. */
 export class FallbackConnection {
   readonly #options: FallbackOptions;
   #client: Dispatcher | null = null;

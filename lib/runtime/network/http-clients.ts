@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { createCertificates } from './certificates.ts';
 import { proxyFor } from './proxy.ts';
+import { secureOptions } from './secure-options.ts';
 
 type KeepAlive = Pick<
   Client.Options,
@@ -59,7 +60,7 @@ export const createHttpClients = ({ connect, lookup, errorOf, certificates }: Wa
           {
             timeout: keepAlive.connectTimeout ?? 0,
             ...(socketPath === undefined ? {} : { socketPath }),
-            ...tlsOptions(access),
+            ...(origin.startsWith('https:') ? secureOptions(access) : tlsOptions(access)),
           },
           access,
         ),

@@ -1,5 +1,7 @@
 import type { Socket } from 'node:net';
 
+import type { Access } from '#lib/model/targets/access.ts';
+
 import type { Connector } from './connector.ts';
 
 /** Every socket reads into it, one at a time, so that arriving data needs no new memory. */
@@ -19,19 +21,22 @@ export const requestHead = (method: string, url: URL, headers: Readonly<Record<s
 };
 
 /**
- * A keep-alive HTTP/1.1 connection without TLS or a proxy, for scrapes and probes; `FallbackConnection` does the rest.
+ * A keep-alive HTTP/1.1 connection without a proxy, for scrapes and probes; `FallbackConnection` does the rest.
  * They extend it and don't pass callbacks: in a large fleet, each further object is a cache miss for every request.
  */
 export abstract class PlainConnection {
   #socket: Socket | null = null;
+  readonly #tls: Access | undefined;
   protected readonly connector: Connector;
   protected readonly host: string;
   protected readonly port: number;
 
-  constructor(url: URL, connector: Connector) {
+  /** @param tls absent: without TLS */
+  constructor(url: URL, connector: Connector, tls?: Access) {
+    this.#tls = tls;
     this.connector = connector;
     this.host = url.hostname;
-    this.port = Number(url.port || 80);
+    this.port = Number(url.port || (tls === undefined ? 80 : 443));
   }
 
   protected onConnect?(): void;
@@ -57,14 +62,16 @@ export abstract class PlainConnection {
 
   #open(): Socket {
     let error: Error | null = null;
-    const opened = this.connector.tcp(this.host, this.port, undefined, {
-      buffer: READ_BUFFER,
-      callback: this.#read.bind(this), // a socket that was dropped reads nothing more
-    });
+    // A socket that was dropped reads nothing more.
+    const onread = { buffer: READ_BUFFER, callback: this.#read.bind(this) };
+    const opened = this.connector.tcp(this.host, this.port, this.#tls, onread, ['http/1.1']);
     return opened
-      .once('connect', () => this.onConnect?.())
-      .on('error', (cause) => (error = cause))
-      .on('end', () => this.#closed(opened, null))
+      .once(this.#tls === undefined ? 'connect' : 'secureConnect', () => this.onConnect?.())
+      .on('error', (cause) => {
+        error ??= cause;
+        opened.destroy(); // a TLS alert leaves the socket open
+      })
+      .on('end', () => this.#closed(opened, error))
       .on('close', () => this.#closed(opened, error));
   }
 

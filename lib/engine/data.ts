@@ -28,7 +28,7 @@ import { runMaintenance } from '#lib/maintenance/service/loop.ts';
 import { createReservations } from '#lib/maintenance/service/reservations.ts';
 import { machineReadings } from '#lib/query/machine-readings.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
-import { seriesReadings } from '#lib/detection/from-series/readings.ts';
+import { createSeriesReader } from '#lib/detection/from-series/readings.ts';
 import { createWatchLink } from '#lib/detection/service/watch-link.ts';
 import { createQueries } from '#lib/query/service/queries.ts';
 import { createRemotes } from '#lib/query/service/remotes.ts';
@@ -290,13 +290,14 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     },
   };
 
+  const readSeries = createSeriesReader(samples.selection);
   const watch = createWatchLink<Advice>({
     storage,
     appender: samples.appender(),
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
     onEvents: incidents.evaluate,
     readMachines: () => scheduler.run('query', machineReadings(samples.selection, clock.wall())),
-    readClusters: () => scheduler.run('rules', seriesReadings(samples.selection, clock.wall())),
+    readClusters: () => scheduler.run('rules', readSeries(clock.wall())),
     recovered: () => (ready ? recovered : null),
   });
 

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { runSync } from '#lib/model/task.ts';
 import jmx from '#lib/systems/kafka/testdata/jmx.json' with { type: 'json' };
 
+import { createSeriesReader } from './readings.ts';
 import { createWorld } from './testdata/world.ts';
 import type { Scrapes } from './testdata/world.ts';
 
@@ -164,4 +166,24 @@ test('a target that was never read is a member only if a voter is missing', () =
   };
   assert.equal(membersWith(ZK), 'abc');
   assert.equal(membersWith([...ZK, 'observer_sync_time_count 1', 'follower_sync_time_count 0']), 'abcd');
+});
+
+test('a sample that arrives after the rest of its scrape is read, but not for another job', () => {
+  const names = [
+    ['etcd_server_is_leader', 'a'],
+    ['etcd_server_has_leader', 'b'],
+  ];
+  const read = createSeriesReader({
+    select: ([wanted]) =>
+      names
+        .filter(([name]) => name === wanted?.value)
+        .map(([name = '', job = '']) => ({
+          labels: { __name__: name, job, instance: 'n' },
+          samples: [{ at: 0, value: 1, stale: false }],
+        })),
+  });
+  const scraped = (): string => runSync(read(1000)).find(({ key }) => key === 'a')?.members[0]?.text ?? '';
+  assert.equal(scraped(), 'etcd_server_is_leader{} 1\n');
+  names.push(['etcd_server_has_leader', 'a']);
+  assert.match(scraped(), /etcd_server_has_leader\{\} 1/);
 });

@@ -39,10 +39,15 @@ const SITE_LABELS = ['env', 'environment', 'cluster'];
 const JOB_LABELS = [...SITE_LABELS, 'namespace', 'job'];
 
 const valuesOf = (labels: Labels, names: readonly string[]): string =>
-  names.flatMap((name) => labels[name] ?? []).join('.');
+  names
+    .map((name) => labels[name])
+    .filter((value) => value !== undefined)
+    .join('.');
 
-const only = (labels: Labels, names: readonly string[]): Labels =>
-  Object.fromEntries(names.map((name) => [name, labels[name] ?? '']));
+const jobOf = ({ labels }: Recent): string => valuesOf(labels, JOB_LABELS);
+
+const isAlike = (a: Labels, b: Labels, names: readonly string[]): boolean =>
+  names.every((name) => (a[name] ?? '') === (b[name] ?? ''));
 
 const instanceOf = ({ memberLabel = 'instance' }: SeriesSource, { labels }: Recent): string => {
   const address = labels[memberLabel] ?? '';
@@ -66,12 +71,17 @@ const metricsOf = ({ rules }: SeriesSource): ReadonlySet<string> => {
   return new Set(all.values().filter((name) => !all.has(name.replace(/(_bucket|_sum|_count)?$/, '_bucket'))));
 };
 
+/** What the last scrape of a member says. */
+interface MemberReading {
+  readonly fields: ReturnType<typeof evaluateAll>;
+  readonly text: string;
+}
+
 /** The series of one job, which may scrape several clusters. */
 interface Job {
   readonly source: SeriesSource;
-  readonly metrics: ReadonlySet<string>;
-  readonly byInstance: ReadonlyMap<string, readonly Recent[]>;
   readonly ups: readonly Recent[];
+  read(instance: string, marker: Recent, intervalMs: Ms): MemberReading;
 }
 
 /** A target that fails is a member too, unless the job also scrapes something else. */
@@ -84,19 +94,10 @@ const failingIn = ({ ups }: Job, markers: readonly Recent[]): SeriesReading['mem
 };
 
 const readingOf = (job: Job, key: string, markers: readonly Recent[]): SeriesReading => {
-  const { source, metrics, byInstance } = job;
+  const { source } = job;
   const intervalMs = intervalOf(markers);
-  const wanted = { metrics, labels: source.labels ?? [] };
   const read = [...new Map(markers.map((marker) => [instanceOf(source, marker), marker]))].map(
-    ([instance, marker]) => {
-      const samples = lastScrape(marker, byInstance.get(instance) ?? [], intervalMs ?? 0, wanted);
-      return {
-        instance,
-        marker,
-        samples,
-        fields: evaluateAll(source.rules, { kind: 'metrics', samples }, instance),
-      };
-    },
+    ([instance, marker]) => ({ instance, marker, ...job.read(instance, marker, intervalMs ?? 0) }),
   );
   const unread = failingIn(job, markers);
   const voters = read.filter(({ fields }) => fields.role !== 'observer').length;
@@ -114,11 +115,11 @@ const readingOf = (job: Job, key: string, markers: readonly Recent[]): SeriesRea
   );
   const hasOwnPod = (marker: Recent): boolean =>
     source.isExporter !== true || (byPod.size > 1 && byPod.get(podOf(marker))?.length === 1);
-  const members = read.map(({ instance, marker, samples, fields }) => ({
+  const members = read.map(({ instance, marker, fields, text: scraped }) => ({
     instance,
     id: 'otherId' in fields ? text(fields.otherId) : hasOwnPod(marker) ? podOf(marker) : null,
     at: marker.at,
-    text: textOf([...samples, ...shared]),
+    text: scraped + textOf(shared),
   }));
   return {
     source: source.id,
@@ -130,34 +131,68 @@ const readingOf = (job: Job, key: string, markers: readonly Recent[]): SeriesRea
   };
 };
 
-function* readJob(store: SeriesStore, source: SeriesSource, labels: Labels, now: Ms): Task<Job> {
-  const metrics = metricsOf(source);
-  const names = [...metrics].map((name) => name.replace(SINCE_RISE, ''));
-  const ofTarget = JOB_LABELS.filter((name) => labels[name] !== undefined || !source.labels?.includes(name));
-  const series = yield* recentOf(store, names, only(labels, ofTarget), now);
-  return {
-    source,
-    metrics,
-    byInstance: Map.groupBy(series, (each) => instanceOf(source, each)),
-    ups: yield* recentOf(store, ['up'], only(labels, JOB_LABELS), now),
-  };
-}
+const areSame = (a: readonly Recent[], b: readonly Recent[]): boolean =>
+  a.length === b.length &&
+  a.every(
+    ({ at, value, hasEnded }, i) =>
+      at === b[i]?.at && Object.is(value, b[i].value) && hasEnded === b[i].hasEnded,
+  );
 
-/** Finds clusters in recent series, as a cooperative task. Without any, it only looks up the markers. */
-export function* seriesReadings(store: SeriesStore, now: Ms): Task<SeriesReading[]> {
-  const readings: SeriesReading[] = [];
-  for (const source of SERIES_SOURCES) {
-    const all = (yield* recentOf(store, source.markers, {}, now)).filter(
+/** Reads the clusters of one source. Most members have no new samples since the round before, and keep their reading. */
+const createSourceReader = (store: SeriesStore, source: SeriesSource) => {
+  const wanted = { metrics: metricsOf(source), labels: source.labels ?? [] };
+  const names = [...wanted.metrics].map((name) => name.replace(SINCE_RISE, ''));
+  const keyLabels = [...JOB_LABELS, ...(source.clusterLabels ?? [])];
+  let known = new Map<string, { readonly from: readonly Recent[]; readonly reading: MemberReading }>();
+
+  return function* (now: Ms): Task<SeriesReading[]> {
+    const before = known;
+    known = new Map();
+    const all = (yield* recentOf(store, source.markers, now, () => true)).filter(
       (each) => source.isMember?.(each) ?? true,
     );
-    const keyLabels = [...JOB_LABELS, ...(source.clusterLabels ?? [])];
-    for (const ofJob of Map.groupBy(all, ({ labels }) => valuesOf(labels, JOB_LABELS)).values()) {
-      const job = yield* readJob(store, source, ofJob[0]?.labels ?? {}, now);
+    if (all.length === 0) return [];
+    const series = yield* recentOf(store, names, now, (name) => wanted.metrics.has(name + SINCE_RISE));
+    const byInstance = Map.groupBy(series, (each) => instanceOf(source, each));
+    const ups = Map.groupBy(yield* recentOf(store, ['up'], now, () => false), jobOf);
+    const readings: SeriesReading[] = [];
+    for (const [name, ofJob] of Map.groupBy(all, jobOf)) {
+      const shared = ofJob[0]?.labels ?? {};
+      const ofTarget = JOB_LABELS.filter(
+        (label) => shared[label] !== undefined || !wanted.labels.includes(label),
+      );
+      const read: Job['read'] = (instance, marker, intervalMs) => {
+        const own = byInstance.get(instance)?.filter(({ labels }) => isAlike(labels, shared, ofTarget)) ?? [];
+        const [key, from] = [JSON.stringify([name, instance, intervalMs]), [marker, ...own]];
+        let entry = before.get(key);
+        if (entry === undefined || !areSame(entry.from, from)) {
+          const samples = lastScrape(marker, own, intervalMs, wanted);
+          const fields = evaluateAll(source.rules, { kind: 'metrics', samples }, instance);
+          entry = { from, reading: { fields, text: textOf(samples) } };
+        }
+        known.set(key, entry);
+        return entry.reading;
+      };
+      const job = {
+        source,
+        read,
+        ups: ups.get(name)?.filter(({ labels }) => isAlike(labels, shared, JOB_LABELS)) ?? [],
+      };
       for (const [key, markers] of Map.groupBy(ofJob, ({ labels }) => valuesOf(labels, keyLabels))) {
         readings.push(readingOf(job, key, markers));
         yield;
       }
     }
-  }
-  return readings;
-}
+    return readings;
+  };
+};
+
+/** Returns a cooperative task that finds clusters in recent series. Without any, it only looks up the markers. */
+export const createSeriesReader = (store: SeriesStore): ((now: Ms) => Task<SeriesReading[]>) => {
+  const readers = SERIES_SOURCES.map((source) => createSourceReader(store, source));
+  return function* (now) {
+    const readings: SeriesReading[][] = [];
+    for (const read of readers) readings.push(yield* read(now));
+    return readings.flat();
+  };
+};

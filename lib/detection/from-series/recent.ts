@@ -1,4 +1,6 @@
 import type { Labels } from '#lib/model/series/labels.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { Sample } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
@@ -20,38 +22,53 @@ export interface Recent {
 export type SeriesStore = Pick<Queryable, 'select'>;
 
 const LOOKBACK_MS = 300_000;
+const GAPS = 9;
 
-/** The series of these metrics that have an `instance`, the least recent first. */
+const columnsOf = (samples: Iterable<Sample>): SampleColumns => {
+  if (samples instanceof SampleColumns) return samples;
+  const columns = new SampleColumns();
+  for (const { at, value, stale } of samples) columns.push(at, value, stale);
+  return columns;
+};
+
+/** Null: there are only stale markers. */
+const summaryOf = (labels: Labels, samples: Iterable<Sample>): Recent | null => {
+  const { points, stale } = columnsOf(samples);
+  const { instants, values } = points;
+  const times = stale.size === 0 ? instants : instants.filter((_, i) => !stale.has(i));
+  const [firstAt, at, value] = [times[0], instants.at(-1), values.findLast((_, i) => !stale.has(i))];
+  if (firstAt === undefined || at === undefined || value === undefined) return null;
+  const gaps: Ms[] = [];
+  for (let i = Math.max(1, times.length - GAPS); i < times.length; i += 1)
+    gaps.push((times[i] ?? 0) - (times[i - 1] ?? 0));
+  const since = instants[values.findLastIndex((other, i) => other !== value || stale.has(i)) + 1] ?? at;
+  return { labels, firstAt, at, value, hasEnded: stale.has(instants.length - 1), since, gaps };
+};
+
+/**
+ * The series of these metrics that have an `instance`, the least recent first.
+ * @param needsPast false: it is enough to read the last sample of that metric, and to leave out series that have ended
+ */
 export function* recentOf(
   store: SeriesStore,
   names: Iterable<string>,
-  wanted: Labels,
   now: Ms,
+  needsPast: (metric: string) => boolean,
 ): Task<Recent[]> {
   const found: Recent[] = [];
   for (const metric of names) {
-    const matchers = Object.entries({ __name__: metric, ...wanted }).map(([name, value]) => ({
-      name,
-      op: '=' as const,
-      value,
-    }));
-    for (const series of store.select(matchers, now - LOOKBACK_MS, now, null)) {
-      yield;
-      if (series?.labels.instance === undefined) continue;
-      const all = [...series.samples];
-      const samples = all.filter(({ stale }) => !stale);
-      const [first, last, end] = [samples[0], samples.at(-1), all.at(-1)];
-      if (first === undefined || last === undefined || end === undefined) continue;
-      const times = samples.slice(-10).map(({ at }) => at);
-      found.push({
-        labels: series.labels,
-        firstAt: first.at,
-        at: end.at,
-        value: last.value,
-        hasEnded: end !== last,
-        since: all[all.findLastIndex(({ value, stale }) => stale || value !== last.value) + 1]?.at ?? end.at,
-        gaps: times.slice(1).map((at, i) => at - (times[i] ?? at)),
-      });
+    const steps = needsPast(metric) ? null : { from: now, stepMs: LOOKBACK_MS };
+    for (const series of store.select(
+      [{ name: '__name__', op: '=', value: metric }],
+      now - LOOKBACK_MS,
+      now,
+      steps,
+    )) {
+      if (series === null) yield;
+      else if (series.labels.instance !== undefined) {
+        const recent = summaryOf(series.labels, series.samples);
+        if (recent !== null) found.push(recent);
+      }
     }
   }
   return found.sort((a, b) => a.at - b.at || Number(b.hasEnded) - Number(a.hasEnded));

@@ -9,7 +9,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
-import { seriesReadings } from '../readings.ts';
+import { createSeriesReader } from '../readings.ts';
 import type { SeriesStore } from '../recent.ts';
 
 /** The lines of each target, by `instance` or `job/instance`. The value `rising` is that of a counter. */
@@ -22,12 +22,13 @@ const EPOCH = Date.UTC(2026, 0, 1);
 export const createWorld = (config = '') => {
   const series = new Map<string, { labels: Labels; samples: Sample[] }>();
   const store: SeriesStore = {
-    select: (matchers, from) =>
+    select: (matchers, from, _to, steps) =>
       series
         .values()
         .filter(({ labels }) => matchers.every(({ name, value }) => (labels[name] ?? '') === value))
-        .map(({ labels, samples }) => ({ labels, samples: samples.filter(({ at }) => at >= from) })),
+        .map(({ labels, samples }) => ({ labels, samples: samples.filter(({ at }) => at >= from).slice(steps === null ? 0 : -1) })),
   };
+  const readSeries = createSeriesReader(store);
   let now = 0;
   let monitor: ReturnType<typeof createMonitor>;
   const step = (input: Input): void => assert.deepEqual(monitor.step(input, { wall: EPOCH + now, mono: now }).failures, []);
@@ -54,7 +55,7 @@ export const createWorld = (config = '') => {
       for (const end = now + ms; now < end; now += TICK_MS) {
         if (now % INTERVAL_MS === 0) {
           for (const [target, lines] of Object.entries(scrapes)) for (const line of lines) append(target, line);
-          step({ kind: 'series', readings: runSync(seriesReadings(store, EPOCH + now)) });
+          step({ kind: 'series', readings: runSync(readSeries(EPOCH + now)) });
         }
         step({ kind: 'tick', loopCounters: { main: now / 10, data: now / 10 } });
       }

@@ -10,23 +10,19 @@ const KEPT_MS = 300_000;
 /** Our own stalls on the monotonic clock: time in which no node could be heard. */
 export const createStallLog = () => {
   /** Disjoint, oldest first. */
-  let stalls: readonly Span[] = [];
+  const stalls: Span[] = [];
   return {
     /** Stalls may overlap and arrive in any order; overlaps count once. */
     add: (from: Ms, to: Ms): void => {
       if (to <= from) return;
-      const isBefore = (stall: Span): boolean => stall.to < from;
-      const isAfter = (stall: Span): boolean => stall.from > to;
-      const joined = stalls.filter((stall) => !isBefore(stall) && !isAfter(stall));
-      const union = {
-        from: Math.min(from, ...joined.map((stall) => stall.from)),
-        to: Math.max(to, ...joined.map((stall) => stall.to)),
-      };
-      stalls = [
-        ...stalls.filter((stall) => isBefore(stall) && stall.to >= to - KEPT_MS),
-        union,
-        ...stalls.filter(isAfter),
-      ];
+      // A busy machine stalls at every tick, so only the end of the list is touched.
+      const first = stalls.findLastIndex((stall) => stall.to < from) + 1;
+      const joined = stalls.slice(first, stalls.findLastIndex((stall) => stall.from <= to) + 1);
+      stalls.splice(first, joined.length, {
+        from: Math.min(from, joined[0]?.from ?? from),
+        to: Math.max(to, joined.at(-1)?.to ?? to),
+      });
+      while ((stalls[0]?.to ?? to) < to - KEPT_MS) stalls.shift();
     },
     /**
      * How long a node last heard at `last` has been silent, excluding our own stalls.

@@ -7,6 +7,7 @@ import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 
 import { readClusters, readNodes, readReplicationGroups, readStatus } from './read.ts';
 
@@ -112,4 +113,43 @@ test('while a thread doesn’t answer, the status says so instead of failing', a
     [withoutWatch.ready, withoutWatch.monitor.degraded, withoutWatch.monitor.reasons[0]?.text],
     [false, true, 'The monitoring thread isn’t responding. This data is out of date.'],
   );
+});
+
+test('strips grow without the event log, until the level changes and the log has that', async () => {
+  let [at, since, reads] = [1000, 0, 0];
+  let [level, logged]: [Level, Level] = ['healthy', 'healthy'];
+  setEngine({
+    ...idle,
+    detection: {
+      ...idle.detection,
+      changesSince: async () => {
+        const clusters = [{ ...someCluster, status: { ...someCluster.status, level, since } }];
+        return { ...live, at, clusters, boot: 'strips' };
+      },
+    },
+    history: {
+      ...idle.history,
+      timeline: async (query) => {
+        reads += 1;
+        const segments = [{ from: 0, to: query.to, value: logged, detail: null }];
+        return {
+          ...(await idle.history.timeline(query)),
+          lanes: [{ kind: 'level', subject: someCluster.status.id, segments }],
+        };
+      },
+    },
+  });
+  const next = async (): Promise<string> => {
+    at += 1000;
+    const end = (await readClusters({ lang: 'en' })).clusters[0]?.summary.strip.at(-1);
+    assert.equal(end?.to, new Date(at).toISOString());
+    return `${end.level} ${reads}`;
+  };
+  assert.deepEqual([await next(), await next()], ['healthy 1', 'healthy 1']);
+  since = at + 1; // lost and healthy again
+  assert.equal(await next(), 'healthy 2');
+  [level, since] = ['lost', at + 1];
+  assert.equal(await next(), 'healthy 3');
+  logged = 'lost';
+  assert.deepEqual([await next(), await next()], ['lost 4', 'lost 4']);
 });

@@ -5,18 +5,16 @@ import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { promptOr } from '#lib/http/prompt.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
-import { LEVELS } from '#lib/model/clusters/node.ts';
-import type { ClusterId, Level, NodeState } from '#lib/model/clusters/node.ts';
+import type { Level, NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';
-import type { ClustersState, StripSegment } from './dto.ts';
+import type { ClustersState } from './dto.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
 import type {
   ClusterDto,
@@ -29,34 +27,10 @@ import type {
   TimelineDto,
 } from './schema.ts';
 import { live } from './services.ts';
-import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
-
-const SIX_HOURS_MS = 6 * 3_600_000;
+import { liveStrips, stripsOrNone } from './strips.ts';
 
 const RANK: Readonly<Record<Level, number>> = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, healthy: 4 };
-const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
-
-/** The level of each cluster over the six hours before `at`. */
-const strips = async (engine: StatusServices, at: Ms): Promise<Map<ClusterId, StripSegment[]>> => {
-  const { lanes } = await engine.history.timeline({
-    from: at - SIX_HOURS_MS,
-    to: at,
-    cluster: null,
-    node: null,
-    kinds: ['level'],
-  });
-  return new Map(
-    lanes.map((lane) => [
-      lane.subject,
-      lane.segments.flatMap(({ from, to, value }) => (isLevel(value) ? [{ from, to, level: value }] : [])),
-    ]),
-  );
-};
-
-/** The strips, or none while the store is loading or busy. */
-export const stripsOrNone = (engine: StatusServices, at: Ms): Promise<Map<ClusterId, StripSegment[]>> =>
-  promptOr(strips(engine, at), new Map());
 
 export interface ReadOptions {
   readonly lang: Lang;
@@ -76,7 +50,10 @@ const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
   const engine = live();
   const shown = snapshot(engine, at);
   const state = await shown.state();
-  const [strips, places] = await Promise.all([stripsOrNone(engine, state.at), shown.places()]);
+  const [strips, places] = await Promise.all([
+    at === null ? liveStrips(engine, state) : stripsOrNone(engine, state.at),
+    shown.places(),
+  ]);
   return { ...state, strips, places };
 };
 

@@ -1,7 +1,7 @@
 import 'server-only';
 
 import type { State } from '#lib/detection/api/state.ts';
-import type { LiveNode } from '#lib/detection/live.ts';
+import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
 import { iso } from '#lib/http/dto.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
@@ -16,12 +16,13 @@ import { pause } from '#lib/runtime/clock.ts';
 import { clusterDto, clusterRowDto, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { statusDto } from './monitor-dto.ts';
-import { sortClusters, stripsOrNone } from './read.ts';
+import { sortClusters } from './read.ts';
 import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
+import { liveStrips } from './strips.ts';
 
 const STRIPS_MS: Ms = 10_000;
 const STATUS_MS: Ms = 1000;
@@ -92,6 +93,14 @@ const compactNode = (node: LiveNode, { phi }: SentNode): NonNullable<StreamDelta
 
 /** A value as text, without the timestamps that change all the time. */
 const lasting = (value: object): string => JSON.stringify({ ...value, at: '', readingAgeMs: 0 });
+
+/** Whether all that the row of a cluster is made of has stayed the same. */
+const isRowKept = (cluster: LiveCluster, now: ClustersState, before: ClustersState | null): boolean =>
+  before?.clusters.get(cluster.status.id) === cluster &&
+  before.places === now.places &&
+  before.strips === now.strips &&
+  (before.nodes === now.nodes ||
+    cluster.status.members.every(({ node }) => before.nodes.get(node) === now.nodes.get(node)));
 
 interface Frames {
   /** What changed since the previous call; null: nothing, and the previous delta is recent. */
@@ -166,6 +175,7 @@ export const createFrames = (
 
   const changedClusters = (shown: ClustersState): Partial<StreamDelta> => {
     const rows = (scope.overview ? [...shown.clusters.values()] : []).flatMap((cluster) => {
+      if (isRowKept(cluster, shown, sent)) return [];
       const row = clusterRowDto(cluster, shown, lang);
       const text = lasting(row);
       if (sentClusters.get(row.id) === text) return [];
@@ -194,7 +204,7 @@ export const createFrames = (
     const places = scope.overview || scope.cluster !== null ? await now.places() : [];
     if (at - stripsAt >= STRIPS_MS) {
       stripsAt = at;
-      strips = await stripsOrNone(engine, at);
+      strips = await liveStrips(engine, state);
     }
     if (status === null || at - statusAt >= STATUS_MS) {
       statusAt = at;

@@ -1,0 +1,71 @@
+import 'server-only';
+
+import type { State } from '#lib/detection/api/state.ts';
+import { promptOr } from '#lib/http/prompt.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
+
+import type { StripSegment } from './dto.ts';
+import type { StatusServices } from './services.ts';
+
+type Strips = ReadonlyMap<ClusterId, readonly StripSegment[]>;
+type History = { readonly history: Pick<StatusServices['history'], 'timeline'> };
+
+const SIX_HOURS_MS = 6 * 3_600_000;
+const KEPT_MS = 30_000;
+
+const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
+
+/** The level of each cluster over the six hours before `at`. */
+const strips = async (engine: History, at: Ms): Promise<Strips> => {
+  const { lanes } = await engine.history.timeline({
+    from: at - SIX_HOURS_MS,
+    to: at,
+    cluster: null,
+    node: null,
+    kinds: ['level'],
+  });
+  return new Map(
+    lanes.map((lane) => [
+      lane.subject,
+      lane.segments.flatMap(({ from, to, value }) => (isLevel(value) ? [{ from, to, level: value }] : [])),
+    ]),
+  );
+};
+
+/** The strips, or none while the store is loading or busy. */
+export const stripsOrNone = (engine: History, at: Ms): Promise<Strips> =>
+  promptOr(strips(engine, at), new Map());
+
+const lastRead = new WeakMap<History, { readonly at: Ms; readonly strips: Strips }>();
+
+/** The strips until now. Pages ask every second, so the last ones are extended while no level changes. */
+export const liveStrips = async (
+  engine: History,
+  { at, clusters }: Pick<State, 'at' | 'clusters'>,
+): Promise<Strips> => {
+  const last = lastRead.get(engine);
+  const isCurrent =
+    last !== undefined &&
+    at >= last.at &&
+    at - last.at < KEPT_MS &&
+    clusters.values().every(({ status }) => {
+      const end = last.strips.get(status.id)?.at(-1);
+      return end?.to === last.at && end.level === status.level && status.since <= last.at;
+    });
+  if (!isCurrent) {
+    const read = await stripsOrNone(engine, at);
+    lastRead.set(engine, { at, strips: read });
+    return read;
+  }
+  const start = at - SIX_HOURS_MS;
+  const moved = ({ from, to, level }: StripSegment): StripSegment => ({
+    from: Math.max(from, start),
+    to: to === last.at ? at : to,
+    level,
+  });
+  return new Map(
+    last.strips.entries().map(([id, strip]) => [id, strip.filter(({ to }) => to > start).map(moved)]),
+  );
+};

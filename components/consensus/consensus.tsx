@@ -16,12 +16,11 @@ import { Lead } from '#components/shell/headline.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useRead } from '#components/shell/read.ts';
+import { useCluster } from '#components/shell/use-cluster.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/view/api.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
@@ -164,7 +163,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
 /** One cluster: who leads which term, who supports or contradicts the leader, and the history. */
 export const Consensus = ({ id }: { id: string }) => {
   const row = useSnapshot().clusters.find((cluster) => cluster.id === id);
-  const { data: cluster, error } = useRead(address('/api/clusters/{cluster}', { cluster: id }), 1000, row);
+  const { data: cluster, error } = useCluster(id, row);
   if (cluster === undefined)
     return (
       <Loading error={error}>

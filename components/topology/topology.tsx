@@ -17,10 +17,9 @@ import { PageFailure } from '#components/shell/failure.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { useHref } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useRead } from '#components/shell/read.ts';
+import { useCluster } from '#components/shell/use-cluster.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/view/api.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 import { placeKindsOf } from '#lib/view/topology/groups.ts';
@@ -102,11 +101,7 @@ export const Topology = () => {
   const snapshot = useSnapshot();
   const id = params.get('cluster') ?? snapshot.clusters[0]?.id ?? null;
   const row = snapshot.clusters.find((cluster) => cluster.id === id);
-  const { data: cluster, error } = useRead(
-    id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),
-    1000,
-    row,
-  );
+  const { data: cluster, error } = useCluster(id, row);
   const { data: infrastructure } = useInfrastructure();
   const services = infrastructure?.counts.workloads ?? 0;
   const views = VIEWS.filter((each) =>

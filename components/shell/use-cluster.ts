@@ -1,0 +1,27 @@
+import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
+import { address } from '#lib/view/api.ts';
+import { isFleet } from '#lib/view/topology/fleet.ts';
+
+import { useRead } from './read.ts';
+
+const REFRESH_MS = 1000;
+
+/**
+ * Reads a whole cluster, and keeps it current. Of a large plain group, pages show only what the live stream has, so its
+ * members are read again only when their number changes.
+ * @param row the cluster in the live stream
+ */
+export const useCluster = (
+  id: string | null,
+  row: ClusterRowDto | undefined,
+): { data: ClusterDto | undefined; error: Error | undefined } => {
+  const size = Object.values(row?.summary.nodes ?? {}).reduce((sum, count) => sum + count, 0);
+  const isStreamed = row?.protocol === 'none' && row.system === 'heartbeats' && isFleet(size);
+  const { data, error } = useRead(
+    id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),
+    isStreamed ? 0 : REFRESH_MS,
+    isStreamed ? size : row,
+  );
+  if (!isStreamed || data?.id !== row.id) return { data, error };
+  return { data: { ...data, ...row, leader: data.leader, quorum: data.quorum }, error };
+};

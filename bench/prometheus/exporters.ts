@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import { INTERVAL_SECONDS, OF_FLEET, startFleet } from './fleet.ts';
 import type { Fleet } from './fleet.ts';
 import {
+  cpuByThread,
   median,
   memoryOf,
   startDefaultQuorate,
@@ -117,11 +118,13 @@ const compare = async ({ series, isProbed, goals }: Size, roundSeconds: number):
     keep(await startVictoriaMetrics(stringify(fleet.scraping))),
   ] as const;
   const atStart = await Promise.all(started);
-  await keepOpen(`${peers[0].url}/${isProbed ? 'clusters/orders' : ''}`, running);
+  const browser = await keepOpen(`${peers[0].url}/${isProbed ? 'clusters/orders' : ''}`, running);
   await pause(WARM_UP_ROUNDS * roundSeconds * 1000);
-  const from = nowSeconds();
+  const [from, before] = [nowSeconds(), cpuByThread(peers[0])];
   const costs = await Promise.all(peers.map((peer) => measure(peer, roundSeconds)));
-  const to = nowSeconds();
+  const [to, after] = [nowSeconds(), cpuByThread(peers[0])];
+  await browser.close();
+  const unseen = await Promise.all(peers.map(async (peer) => (await usageOf(peer, roundSeconds)).percent));
 
   printRow(
     `${fleet.targets} targets, ${fleet.series} series`,
@@ -140,6 +143,7 @@ const compare = async ({ series, isProbed, goals }: Size, roundSeconds: number):
       2,
       goals.cpu,
     ),
+    printCost('The same for a round after the page is closed', unseen, 2),
     printCost(
       'Resident memory, MB',
       costs.map(({ memory }) => memory),
@@ -149,14 +153,19 @@ const compare = async ({ series, isProbed, goals }: Size, roundSeconds: number):
     goals.started === undefined ||
       printCost('The same 8 s after the start, without a page', atStart, 0, goals.started),
   ].every(Boolean);
-  await pause(INTERVAL_SECONDS * 1000); // until the last scrapes are stored
-  return (await checkWork(peers, fleet, from, to)) && areMet;
+  const isWhole = await checkWork(peers, fleet, from, to);
+  const threads = [...after]
+    .map(([name, seconds]) => ({ name, percent: (100 * (seconds - (before.get(name) ?? 0))) / (to - from) }))
+    .filter(({ percent }) => percent > 0)
+    .map(({ name, percent }) => `${name} ${percent.toFixed(2)}`);
+  console.log(`\nQuorate's threads with the page, mean % of a core: ${threads.join(', ')}.`);
+  return isWhole && areMet;
 };
 
 /**
  * Quorate, Prometheus and VictoriaMetrics scrape the same real exporters at once. Prints a table for each size.
  * @param only a key of `SIZES`; absent: all
- * @param roundSeconds the length of each of the five rounds
+ * @param roundSeconds the length of each of the six rounds
  * @returns whether the goals are met, and all did the whole work
  */
 export const compareExporters = async (only?: string, roundSeconds = '60'): Promise<boolean> => {

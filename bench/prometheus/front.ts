@@ -2,9 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
-import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { createSecureServer } from 'node:http2';
-import type { Http2ServerResponse } from 'node:http2';
 import type { Server } from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -16,6 +15,11 @@ const SERVER_NAME = 'exporter.test';
 /** As in Go, idle connections stay open. */
 const NO_TIMEOUTS = { keepAliveTimeout: 0, headersTimeout: 0, requestTimeout: 0 };
 const LIKE_GO = { allowHTTP1: true, handshakeTimeout: 2 ** 31 - 1 };
+
+/** A response in either version of HTTP. */
+interface Outgoing {
+  writeHead(status: number, headers: IncomingHttpHeaders): { end(body: Uint8Array | string): unknown };
+}
 
 const only = (headers: IncomingHttpHeaders, ...names: string[]): IncomingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
@@ -61,13 +65,10 @@ export const createFront = async (folder: string) => {
     tlsConfig: { ca_file: path.join(folder, 'front.pem'), server_name: SERVER_NAME },
     /** @returns the exporter's new address */
     open: async (exporter: string, host: string, hasTls: boolean): Promise<string> => {
-      const respond = (
-        request: Pick<IncomingMessage, 'headers'>,
-        response: ServerResponse | Http2ServerResponse,
-      ): void =>
+      const respond = (request: Pick<IncomingMessage, 'headers'>, response: Outgoing): void =>
         void responseOf(exporter, only(request.headers, 'accept', 'accept-encoding')).then(
           ({ status, headers, body }) => response.writeHead(status, headers).end(body),
-          () => response.writeHead(502).end(),
+          () => response.writeHead(502, {}).end(''),
         );
       const server = hasTls
         ? Object.assign(createSecureServer({ ...LIKE_GO, cert, key }, respond), NO_TIMEOUTS)

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -22,11 +22,23 @@ export const median = (values: readonly number[]): number =>
 
 const TICKS_PER_SECOND = 100;
 
-/** User and system time that a process has used so far, in seconds (proc(5)). */
-export const cpuOf = ({ pid }: Pick<Peer, 'pid'>): number => {
-  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+const cpuIn = (file: string): number => {
+  const stat = readFileSync(file, 'utf8');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
+};
+
+/** User and system time that a process has used so far, in seconds (proc(5)). */
+export const cpuOf = ({ pid }: Pick<Peer, 'pid'>): number => cpuIn(`/proc/${pid}/stat`);
+
+/** The CPU time of each thread so far, in seconds. Threads with the same name are added up. */
+export const cpuByThread = ({ pid }: Peer): Map<string, number> => {
+  const seconds = new Map<string, number>();
+  for (const id of readdirSync(`/proc/${pid}/task`)) {
+    const name = readFileSync(`/proc/${pid}/task/${id}/comm`, 'utf8').trim();
+    seconds.set(name, (seconds.get(name) ?? 0) + cpuIn(`/proc/${pid}/task/${id}/stat`));
+  }
+  return seconds;
 };
 
 /** The share of one core that a process uses in the next milliseconds. */

@@ -1,9 +1,10 @@
 import { chromium } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 
 import { openPage } from '../../e2e/open-page.ts';
 
 /** Keeps a page open in a browser until `running` ends. */
-export const keepOpen = async (url: string, running: AsyncDisposableStack): Promise<void> => {
+export const keepOpen = async (url: string, running: AsyncDisposableStack): Promise<Browser> => {
   const browser = running.use(
     await chromium.launch({ executablePath: process.env.PLAYWRIGHT_CHROMIUM_PATH ?? '/usr/bin/chromium' }),
   );
@@ -12,4 +13,5 @@ export const keepOpen = async (url: string, running: AsyncDisposableStack): Prom
   page.setDefaultTimeout(600_000);
   const response = await openPage(page, url);
   if (response?.ok() !== true) throw new Error(`${url} responded with ${response?.status()}`);
+  return browser;
 };

@@ -28,6 +28,10 @@ export class BufferedResponse extends Response {
     return this.#stream().json();
   }
 
+  override clone(): BufferedResponse {
+    return new BufferedResponse(this.parts, Object.fromEntries(this.headers), this.status);
+  }
+
   #stream(): Response {
     const { parts } = this;
     return (this.#streamed ??= new Response(

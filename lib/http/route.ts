@@ -6,6 +6,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Permission } from '#lib/model/rights/principal.ts';
 
+import { BufferedResponse } from './buffered-response.ts';
 import { currentQuery } from './deprecated.ts';
 import { withFormerFields } from './former-fields.ts';
 import { requireLoopback } from './loopback.ts';
@@ -116,6 +117,8 @@ export interface TypedRoute<
   readonly answer: Type;
 }
 
+const JSON_HEADERS = { 'content-type': 'application/json', 'cache-control': 'no-store' };
+
 /** Runs a handler and responds with its result as JSON, or with the problem it threw. */
 export const respond = async (work: () => Promise<unknown>, status = 200): Promise<Response> => {
   try {
@@ -123,7 +126,7 @@ export const respond = async (work: () => Promise<unknown>, status = 200): Promi
     if (body instanceof Response) return body;
     return body === undefined
       ? new Response(null, { status: 204 })
-      : Response.json(body, { status, headers: { 'cache-control': 'no-store' } });
+      : new BufferedResponse([Buffer.from(JSON.stringify(body))], JSON_HEADERS, status);
   } catch (cause) {
     const problem = problemOf(cause);
     const headers = { 'cache-control': 'no-store', ...retryHeaders(problem.status) };

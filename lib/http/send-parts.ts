@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream';
-import { createGzip } from 'node:zlib';
+import { createGzip, gzipSync } from 'node:zlib';
 
 /** Shorter bodies aren't compressed. */
 const MIN_COMPRESSED_BYTES = 1024;
@@ -30,8 +30,9 @@ export const sendParts = (
   const isCompressible = length >= MIN_COMPRESSED_BYTES;
   if (isCompressible) outgoing.setHeader('vary', 'Accept-Encoding').once('finish', () => release(parts));
   if (isCompressible && GZIP.test(outgoing.req.headers['accept-encoding'] ?? '')) {
-    const gzip = createGzip();
     outgoing.writeHead(status, { ...headers, 'content-encoding': 'gzip' });
+    if (length <= SMALL_PART_BYTES) return void outgoing.end(gzipSync(Buffer.concat(parts)));
+    const gzip = createGzip();
     pipeline(gzip, outgoing, () => undefined); // it only fails if the client has left
     for (const part of parts) gzip.write(part);
     gzip.end();

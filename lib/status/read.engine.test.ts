@@ -131,7 +131,7 @@ test('strips grow without the event log, until the level changes and the log has
       ...idle.history,
       timeline: async (query) => {
         reads += 1;
-        const segments = [{ from: 0, to: query.to, value: logged, detail: null }];
+        const segments = [{ from: 0, to: query.to, value: logged, detail: {} }];
         return {
           ...(await idle.history.timeline(query)),
           lanes: [{ kind: 'level', subject: someCluster.status.id, segments }],

@@ -16,6 +16,7 @@ const listingChannels = (route: Route): Route => ({
   answer: ReceiversSchema.extend({ channels: ReceiversSchema.shape.receivers }),
   run: async (request, params) => {
     const response = await route.run(request, params);
+    response.headers.delete('content-length');
     return Response.json(set('channels', 'receivers')(await response.json()), response);
   },
 });

@@ -5,10 +5,9 @@ import type { IncomingMessage } from 'node:http';
 
 import { getRequestListener } from '@hono/node-server';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
-import { Hono } from 'hono';
-import { compress } from 'hono/compress';
 
 import { BufferedResponse } from '#lib/http/buffered-response.ts';
+import { compressed } from '#lib/http/compressed.ts';
 import { createCors } from '#lib/http/cors.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
@@ -80,23 +79,18 @@ const respond = async (request: Request): Promise<Response> => withHeaders(reque
 /** Accepts the WebSocket of a request for which `isTail` holds. */
 export const respondToTail = acceptTail(respond);
 
-const compressing = new Hono().use(compress()).all('*', ({ req }) => respond(req.raw));
-const COMPRESSED = /gzip|deflate|\*/i;
-
 const failed = (cause: unknown): Response => {
   console.error(cause);
   return new Response('Internal Server Error', { status: 500 });
 };
 
-/** Clients that send many small requests mostly don't ask for compression, which would make a stream of each response. */
 const send = async (request: Request, { outgoing }: { readonly outgoing: unknown }): Promise<Response> => {
-  const isPlain = request.method !== 'HEAD' && !COMPRESSED.test(request.headers.get('accept-encoding') ?? '');
-  const response = await (isPlain ? answer(request).catch(failed) : compressing.fetch(request));
+  const response = await compressed(request, withHeaders(request, await answer(request).catch(failed)));
   const parts = response instanceof BufferedResponse ? response.parts : response.status === 204 ? [] : null;
   // What is in memory is written directly, which costs less. An object can't have a header twice, as cookies need.
   if (parts === null || response.headers.has('set-cookie') || !(outgoing instanceof ServerResponse))
-    return isPlain ? withHeaders(request, response) : response;
-  outgoing.writeHead(response.status, { ...Object.fromEntries(response.headers), ...headersFor(request) });
+    return response;
+  outgoing.writeHead(response.status, Object.fromEntries(response.headers));
   for (const part of parts) outgoing.write(part);
   outgoing.end();
   return RESPONSE_ALREADY_SENT;

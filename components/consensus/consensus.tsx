@@ -79,7 +79,7 @@ const Roles = ({
   );
 };
 
-const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: unknown }) => {
+const Body = ({ cluster, changed }: { cluster: ClusterDto; changed: string }) => {
   const t = useTranslations();
   const { spanMs } = useRange();
   const { history, error } = useRoleHistory(cluster.id, spanMs, changed);
@@ -180,7 +180,7 @@ export const Consensus = ({ id }: { id: string }) => {
       {cluster.leader === null ? (
         <StatesOnly cluster={cluster} />
       ) : (
-        <Body cluster={cluster} changed={row?.leader} />
+        <Body cluster={cluster} changed={JSON.stringify(row?.leader)} />
       )}
       {cluster.tried !== null && <p className="note mt-5">{cluster.tried.text}</p>}
     </>

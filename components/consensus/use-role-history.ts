@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 
 import { openEnd, useEventLog } from '#components/charts/use-event-log.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
+import { useSnapshot } from '#components/shell/live.ts';
 import type { MemberHistory } from '#lib/consensus/role-history.ts';
 import { successions } from '#lib/consensus/successions.ts';
 import type { LeaderChange, Succession } from '#lib/consensus/successions.ts';
@@ -44,15 +45,16 @@ const changesOf = ({ events }: Log): LeaderChange[] =>
     ];
   });
 
-/** Roles and changes of leader over a range that ends at the page's time. Refreshes when `changed` changes. */
-export const useRoleHistory = (cluster: string, spanMs: Ms, changed: unknown) => {
+/** Roles and changes of leader over a range that ends at the page's time. Refreshes with `changed`, and with the cluster's events. */
+export const useRoleHistory = (cluster: string, spanMs: Ms, changed: string) => {
+  const newest = useSnapshot().events.find((event) => event.cluster === cluster)?.id;
   const { log, error } = useEventLog(
     spanMs,
     {
       lanes: { cluster, kinds: ['role'] },
       events: { cluster, kind: ['leader.lost', 'leader.elected'], from: null },
     },
-    changed,
+    `${changed} ${newest}`,
   );
   const history = useMemo(
     (): RoleHistory | undefined =>

@@ -1,3 +1,4 @@
+import { sizeOf } from '#components/overview/headline.ts';
 import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
@@ -15,7 +16,7 @@ export const useCluster = (
   id: string | null,
   row: ClusterRowDto | undefined,
 ): { data: ClusterDto | undefined; error: Error | undefined } => {
-  const size = Object.values(row?.summary.nodes ?? {}).reduce((sum, count) => sum + count, 0);
+  const size = row === undefined ? 0 : sizeOf(row);
   const isStreamed = row?.protocol === 'none' && row.system === 'heartbeats' && isFleet(size);
   const { data, error } = useRead(
     id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),

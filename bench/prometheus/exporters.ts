@@ -50,7 +50,7 @@ const printCost = (name: string, values: readonly number[], digits: number, goal
   printRow(
     name,
     ...values.map((value) => value.toFixed(digits)),
-    ...ratios.map((ratio) => ratio.toFixed(2)),
+    ...ratios.map((ratio) => (Number.isFinite(ratio) ? ratio.toFixed(2) : '')),
     verdict,
   );
   return isMet;

@@ -8,8 +8,10 @@ import { Problem } from '#lib/http/problem.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { shownState, STATE_RANK, verdictRank } from '#lib/model/clusters/shown.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
-import type { Level, NodeState } from '#lib/model/clusters/node.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
+import type { NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -29,8 +31,6 @@ import type {
 import { live } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import { liveStrips, stripsOrNone } from './strips.ts';
-
-const RANK: Readonly<Record<Level, number>> = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, healthy: 4 };
 
 export interface ReadOptions {
   readonly lang: Lang;
@@ -60,7 +60,7 @@ const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
 /** Worst first, then by name, so that the order is stable. */
 export const sortClusters = ({ clusters }: Pick<ClustersState, 'clusters'>): LiveCluster[] =>
   [...clusters.values()].sort(
-    (a, b) => RANK[a.status.level] - RANK[b.status.level] || a.status.name.localeCompare(b.status.name),
+    (a, b) => verdictRank(a.status) - verdictRank(b.status) || a.status.name.localeCompare(b.status.name),
   );
 
 export const readClusters = async ({ lang, at = null }: ReadOptions): Promise<ClustersDto> => {
@@ -115,15 +115,15 @@ export interface NodeQuery extends ReadOptions {
   readonly cursor?: number | null;
 }
 
-const STATE_RANK = { down: 0, suspect: 1, recovering: 2, unknown: 3, up: 4 } as const;
 /** φ if the node's silence stands out. Lower values change all the time, which would mix up the pages of a list. */
 const notablePhi = ({ phi }: LiveNode): number => (phi !== null && phi >= SILENCE_STANDS_OUT_PHI ? phi : 0);
 const SORTS = {
   worst: (a: LiveNode, b: LiveNode) =>
-    STATE_RANK[a.status.state] - STATE_RANK[b.status.state] || notablePhi(b) - notablePhi(a),
+    STATE_RANK[shownState(a.status)] - STATE_RANK[shownState(b.status)] || notablePhi(b) - notablePhi(a),
   name: () => 0,
   zone: (a: LiveNode, b: LiveNode) => (a.status.labels.zone ?? '').localeCompare(b.status.labels.zone ?? ''),
-  suspicion: (a: LiveNode, b: LiveNode) => (b.phi ?? -1) - (a.phi ?? -1),
+  suspicion: (a: LiveNode, b: LiveNode) =>
+    Number(isMaintained(a.status)) - Number(isMaintained(b.status)) || (b.phi ?? -1) - (a.phi ?? -1),
 } as const;
 export const SORT_NAMES = ['worst', 'name', 'zone', 'suspicion'] as const;
 

@@ -6,10 +6,11 @@ import { isFleet } from '#lib/view/topology/fleet.ts';
 import { useRead } from './read.ts';
 
 const REFRESH_MS = 1000;
+const FLEET_REFRESH_MS = 30_000;
 
 /**
- * Reads a whole cluster, and keeps it current. Of a large plain group, pages show only what the live stream has, so its
- * members are read again only when their number changes.
+ * Reads a whole cluster, and keeps it current. Of a large plain group, pages take the states from the live stream, so its
+ * members are read again seldom, and when their number changes.
  * @param row the cluster in the live stream
  */
 export const useCluster = (
@@ -20,7 +21,7 @@ export const useCluster = (
   const isStreamed = row?.protocol === 'none' && row.system === 'heartbeats' && isFleet(size);
   const { data, error } = useRead(
     id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),
-    isStreamed ? 0 : REFRESH_MS,
+    isStreamed ? FLEET_REFRESH_MS : REFRESH_MS,
     isStreamed ? size : row,
   );
   if (!isStreamed || data?.id !== row.id) return { data, error };

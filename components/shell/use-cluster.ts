@@ -1,0 +1,29 @@
+import { sizeOf } from '#components/overview/headline.ts';
+import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
+import { address } from '#lib/view/api.ts';
+import { isFleet } from '#lib/view/topology/fleet.ts';
+
+import { useRead } from './read.ts';
+
+const REFRESH_MS = 1000;
+const FLEET_REFRESH_MS = 30_000;
+
+/**
+ * Reads a whole cluster, and keeps it current. Of a large plain group, pages take the states from the live stream, so its
+ * members are read again seldom, and when their number changes.
+ * @param row the cluster in the live stream
+ */
+export const useCluster = (
+  id: string | null,
+  row: ClusterRowDto | undefined,
+): { data: ClusterDto | undefined; error: Error | undefined } => {
+  const size = row === undefined ? 0 : sizeOf(row);
+  const isStreamed = row?.protocol === 'none' && row.system === 'heartbeats' && isFleet(size);
+  const { data, error } = useRead(
+    id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),
+    isStreamed ? FLEET_REFRESH_MS : REFRESH_MS,
+    isStreamed ? size : row,
+  );
+  if (!isStreamed || data?.id !== row.id) return { data, error };
+  return { data: { ...data, ...row, leader: data.leader, quorum: data.quorum }, error };
+};

@@ -18,6 +18,13 @@ const chunkSizeFor = ({ buffer, byteOffset, length }: Uint8Array): number => {
   return Math.min(Math.max(stated + 1, constants.Z_DEFAULT_CHUNK), PIECE_BYTES);
 };
 
+/** Node keeps a result until the whole heap is collected. Transferred, which copies nothing, it is freed soon after its use. */
+const takenOver = (result: Buffer<ArrayBuffer>): Uint8Array => {
+  const { buffer, byteOffset, length } = result;
+  const mayBePooled = length < Buffer.poolSize / 2;
+  return mayBePooled ? result : Buffer.from(buffer.transfer(), byteOffset, length);
+};
+
 /**
  * Decompresses a gzip body. Small bodies are inflated synchronously. Larger ones, such as gzip bombs, are inflated
  * asynchronously until the signal aborts, so that an abandoned body doesn't hold memory.
@@ -30,10 +37,11 @@ export const inflate = async (
 ): Promise<Uint8Array> => {
   if (body.length <= SYNC_INPUT_BYTES)
     try {
-      return gunzipSync(body, {
+      const result = gunzipSync(body, {
         maxOutputLength: Math.min(maxBytes, SYNC_OUTPUT_BYTES),
         chunkSize: chunkSizeFor(body),
       });
+      return takenOver(result);
     } catch (cause) {
       if (!isTooLarge(cause)) throw cause;
       if (maxBytes <= SYNC_OUTPUT_BYTES) throw new BodyTooLarge();

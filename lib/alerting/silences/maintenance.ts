@@ -71,11 +71,11 @@ export const explainedBy = (
   const isUp = (id: NodeId): boolean => (nodes.get(id)?.state ?? 'up') === 'up';
   const isMaintained = (id: NodeId): boolean =>
     maintenances.some((each) => at < each.endsAt && each.nodes.has(id));
-  const status = OF_ABSENCE.has(alertname) ? clusters.get(cluster) : undefined;
+  const status = clusters.get(cluster);
   const isAbout = ({ nodes: own, addresses }: Maintenance): boolean => {
-    if (status !== undefined)
+    if (status?.members.some((member) => own.has(member.node)) === false) return false;
+    if (status !== undefined && OF_ABSENCE.has(alertname))
       return (
-        status.members.some((member) => own.has(member.node)) &&
         hasOnlyMaintenance(status, nodes, isMaintained, at) &&
         (alertname !== 'MemberUnreadable' ||
           status.members.every((member) => member.readError === null || isMaintained(member.node)))

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { plainGroup } from '#lib/consensus/plain-group.ts';
+import { emptyProjection } from '#lib/events/projection.ts';
+import type { NodeStatus } from '#lib/events/projection.ts';
+
+import { explainedBy, maintenancesAt } from './maintenance.ts';
+import { silenceMatchers } from './silence.ts';
+
+const END = 600_000;
+const silence = {
+  id: 'm',
+  matchers: silenceMatchers(['node="a"']),
+  startsAt: 1000,
+  endsAt: END,
+  createdBy: '',
+  comment: '',
+  title: 'Disk',
+};
+
+const isWithheld = (
+  labels: Record<string, string>,
+  { down = ['a'], at = 60_000, since = 2000 } = {},
+): boolean => {
+  const nodeOf = (id: string): NodeStatus => ({
+    id,
+    name: id,
+    address: `${id}.example:80`,
+    labels: {},
+    state: down.includes(id) ? 'down' : 'up',
+    flags: [],
+    since: 0,
+    certainty: { kind: 'certain', confidence: 1 },
+    incarnation: { id: null, startedAt: null },
+  });
+  const clusterOf = (name: string, ids: string[]) =>
+    [
+      name,
+      plainGroup(
+        name,
+        'raft',
+        ids.map((node) => ({ ...nodeOf(node), node, readError: null })),
+        null,
+        0,
+      ),
+    ] as const;
+  const projection = {
+    ...emptyProjection,
+    nodes: new Map(['a', 'b', 'c', 'x'].map((id) => [id, nodeOf(id)])),
+    clusters: new Map([clusterOf('own', ['a', 'b', 'c']), clusterOf('other', ['x'])]),
+  };
+  return explainedBy(maintenancesAt([silence], projection, at), labels, since, projection, at).length > 0;
+};
+
+test('a node’s maintenance explains its own alerts, not those of its host or of another cluster', () => {
+  assert.ok(isWithheld({ node: 'a', cluster: 'own' }));
+  assert.ok(isWithheld({ instance: 'a.example:80' }));
+  assert.ok(!isWithheld({ instance: 'a.example:9100' }));
+  assert.ok(!isWithheld({ node: 'b' }));
+  assert.ok(!isWithheld({ node: 'a', cluster: 'other' }));
+});
+
+test('it explains a small margin only while nothing else has failed', () => {
+  assert.ok(isWithheld({ alertname: 'QuorumAtRisk', cluster: 'own' }));
+  assert.ok(!isWithheld({ alertname: 'QuorumAtRisk', cluster: 'own' }, { down: ['a', 'b'] }));
+  assert.ok(!isWithheld({ alertname: 'NoLeader', cluster: 'own' }));
+});
+
+test('after its end, only its own alerts get time to resolve, and only while the node is up', () => {
+  const after = { down: [], at: END + 5000 };
+  assert.ok(isWithheld({ node: 'a' }, after));
+  for (const other of [{ down: ['a'] }, { since: 0 }, { since: END + 1 }, { at: END + 180_000 }])
+    assert.ok(!isWithheld({ node: 'a' }, { ...after, ...other }), JSON.stringify(other));
+});

@@ -51,9 +51,9 @@ test('the editor of a cluster can make each change in it, and none in another', 
   const open = routes.filter(({ isForClusterEditors }) => isForClusterEditors);
   assert.ok(open.length >= 15);
   for (const route of open) {
-    // The incidents last, so that even their editors can't close them yet.
+    // The incidents last, so that even their editors can't close them yet. Configured nodes can't be forgotten.
     const isTaken = ({ ok, status }: Response): boolean =>
-      route.path.endsWith('/close') ? status === 409 : ok;
+      route.path.endsWith('/close') || route.path === '/api/nodes/{node}' ? status === 409 : ok;
     const [own, other] = [await changeOf(root, route, 'orders'), await changeOf(root, route, 'billing')];
     assert.deepEqual(
       [

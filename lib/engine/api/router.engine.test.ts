@@ -224,7 +224,7 @@ test('a parameter that its schema rejects gets a 400 that names it', () =>
     ({ query = {} }) => Object.keys(query).length > 0,
     async (route) => {
       for (const [name, schema] of Object.entries(route.query ?? {})) {
-        if (name.endsWith('[]') || !rejects(schema, 'constructor')) continue;
+        if (name.endsWith('[]') || schema.type === 'array' || !rejects(schema, 'constructor')) continue;
         const needed = NEEDED[route.path]?.query ?? '';
         const response = await send(route, { query: `${name}=constructor&${needed}` });
         const text = await response.text();

@@ -6,6 +6,7 @@ import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
+import { renderText } from '#lib/messages/render.ts';
 import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import { profileRoutes } from './profile-routes.ts';
@@ -102,7 +103,10 @@ export const stateRoutes = [
     summary:
       'Forget a pushed node that is gone, until it pushes again; 409 says where to remove any other node',
     clusterScope: ({ params }) => scopeOfNodes([params.node]),
-    handle: ({ params }) => live().detection.forget(params.node),
+    handle: async ({ params, lang }) => {
+      const why = await live().detection.forget(params.node);
+      if (why !== null) throw new Problem('conflict', renderText(why, lang));
+    },
   }),
   ...profileRoutes,
   route('get /api/timeline', {

@@ -1,7 +1,7 @@
 import { message } from '#lib/messages/message.ts';
-import { renderText } from '#lib/messages/render.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { Text } from '#lib/model/text.ts';
 
 import type { MonitorConfig } from '../monitor-config.ts';
 import type { NodePlan } from '../plan.ts';
@@ -33,10 +33,10 @@ export const sourceOf = ({ nodes, config }: MonitorState, node: NodeId): NodeSou
   return { kind: kindOf(config(), plan), job: plan.pool, address: plan.address };
 };
 
-/** @throws `conflict`, with what to do instead, unless the node came by its own heartbeats and is gone */
-export const assertForgettable = (state: MonitorState, node: NodeId): void => {
+/** What to do instead of forgetting a node; null: it came by its own heartbeats and is gone. */
+export const whyKept = (state: MonitorState, node: NodeId): Text | null => {
   const { kind, job } = sourceOf(state, node);
   const found = state.nodes.get(node)?.decision.state;
-  if (kind === 'pushed' && (found === 'down' || found === 'unknown')) return;
-  throw refusal('conflict', renderText(message(`forget.${kind}`, { node, job }), 'en'));
+  if (kind === 'pushed' && (found === 'down' || found === 'unknown')) return null;
+  return message(`forget.${kind}`, { node, job });
 };

@@ -3,6 +3,7 @@ import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/li
 import type { MainEvent } from '#lib/events/main-event.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
+import type { Text } from '#lib/model/text.ts';
 
 import type { NodesConfig } from '../config/config.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
@@ -18,8 +19,8 @@ export interface DetectionService {
   groups(query: GroupsQuery): GroupsPage | null;
   /** @throws `not-found` */
   source(node: NodeId): NodeSource;
-  /** Retires a pushed node that is gone. Resolves when that is stored. @throws `not-found`, `conflict` */
-  forget(node: NodeId): Promise<void>;
+  /** Retires a pushed node that is gone. @returns null once that is stored, or why it stays @throws `not-found` */
+  forget(node: NodeId): Promise<Text | null>;
   /** Stops expecting the missing members of a cluster. */
   acceptSize(cluster: string, actor: string | null): void;
   /**

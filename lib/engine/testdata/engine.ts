@@ -686,7 +686,7 @@ metricStore: null,
     node: async (id) => (id === 'x' ? detail : null),
     heartbeatTargets: async () => [],
     source: async () => ({ kind: 'configured', job: 'kv', address: null }),
-    forget: async () => undefined,
+    forget: async () => null,
     acceptSize: async () => undefined,
     groups: async () => ({
       observedAt: AT,

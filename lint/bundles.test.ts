@@ -29,7 +29,7 @@ const NOT_FOR_STORAGE = [
 const TELEMETRY = ['lib/traces/service/span-store.ts', 'lib/logs/service/store.ts'];
 const UNWANTED: Readonly<Record<string, readonly string[]>> = {
   'server.js': ['nodemailer', ...TELEMETRY],
-  'watch-thread.js': ['nodemailer', 'kysely', 'yaml', ...TELEMETRY],
+  'watch-thread.js': ['nodemailer', 'kysely', 'yaml', 'lib/messages/en.json', ...TELEMETRY],
   'data-thread.js': ['bson', 'hono', 'lib/messages/zh.json', ...TELEMETRY],
   'store-thread.js': [...NOT_FOR_STORAGE, ...TELEMETRY],
   'history-thread.js': [...NOT_FOR_STORAGE, ...TELEMETRY],

@@ -138,10 +138,11 @@ function* olderOf(
   damaged: Damaged,
 ): Generator<null, ReadonlyMap<number, SampleColumns> | null> {
   if (reader === null) return null;
-  const refs = batch.flatMap((infos, n) =>
-    infos
-      .filter((_info, run) => !coversSteps(recent[n]?.[run], span.steps, sealedUntil))
-      .map(({ ref }) => ref),
+  const refs: number[] = [];
+  batch.forEach((infos, n) =>
+    infos.forEach(({ ref }, run) => {
+      if (!coversSteps(recent[n]?.[run], span.steps, sealedUntil)) refs.push(ref);
+    }),
   );
   return refs.length === 0 ? null : yield* reader.samples(refs, span, damaged, MAX_SAMPLES);
 }
@@ -214,9 +215,12 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
       const older = until === null ? null : yield* olderOf(readerOf(), batch, recent, span, until, damaged);
       for (let n = 0; n < batch.length; n += 1) {
         const infos = batch[n] ?? [];
-        let runs = recent[n] ?? [];
-        if (older !== null) runs = [...infos.flatMap(({ ref }) => older.get(ref) ?? []), ...runs];
-        if (runs.some((run) => run.length === 0)) runs = runs.filter((run) => run.length > 0);
+        const runs: SampleColumns[] = [];
+        for (const { ref } of infos) {
+          const run = older?.get(ref);
+          if (run !== undefined && run.length > 0) runs.push(run);
+        }
+        for (const run of recent[n] ?? []) if (run.length > 0) runs.push(run);
         const labels = infos[0]?.labels;
         if (runs.length === 0 || labels === undefined) continue;
         const removed = deleted[i + n] ?? null;

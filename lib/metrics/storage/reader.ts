@@ -151,6 +151,11 @@ const LOCKED_MS = 5000;
 /** Of 12 bytes each. A long query reads hundreds of blocks for each batch of series. */
 const KNOWN_PAGES = 1_000_000;
 
+const isAllWanted = (
+  { isRising, points: { instants } }: SampleColumns,
+  { from, to, steps }: SampleSpan,
+): boolean => steps === null && isRising && (instants[0] ?? from) >= from && (instants.at(-1) ?? to) <= to;
+
 /**
  * Adds a page's samples of the requested series.
  * @returns the number of samples read
@@ -167,9 +172,9 @@ const addPage = (
     index = page.refs.indexOf(ref, Math.max(0, index));
     if (index < 0) continue;
     const samples = page.read(index);
-    const columns = found.get(ref) ?? new SampleColumns();
-    columns.append(tier === 0 ? samples : heldAtSteps(samples, TIER_WINDOWS_MS[tier] ?? 0, span), span);
-    found.set(ref, columns);
+    const columns = found.get(ref);
+    if (columns?.length === 0 && tier === 0 && isAllWanted(samples, span)) found.set(ref, samples);
+    else columns?.append(tier === 0 ? samples : heldAtSteps(samples, TIER_WINDOWS_MS[tier] ?? 0, span), span);
     read += samples.length;
   }
   return read;

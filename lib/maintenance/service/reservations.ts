@@ -4,6 +4,7 @@ import type { Silences } from '#lib/alerting/silences/service/silences.ts';
 import { isOverdue } from '#lib/alerting/silences/silence.ts';
 import type { Silence } from '#lib/alerting/silences/silence.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import { escapeRegex } from '#lib/model/alerts/silence-matchers.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
@@ -58,7 +59,7 @@ const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): LabelMat
     : {
         name,
         op: '=~',
-        value: values.map((value) => value.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|'),
+        value: values.map(escapeRegex).join('|'),
       };
 };
 

@@ -5,7 +5,8 @@ import { matcherText } from '../series/matcher-text.ts';
 /** The labels that say what an alert is about. Others, such as `severity`, would only repeat them. */
 const SUBJECTS = ['alertname', 'cluster', 'node', 'instance', 'job', 'watchdog'] as const;
 
-const escaped = (text: string): string => text.replaceAll(/[\\.+*?()|[\]{}^$]/g, '\\$&');
+/** A pattern that matches exactly this text. */
+export const escapeRegex = (text: string): string => text.replaceAll(/[\\.+*?()|[\]{}^$]/g, '\\$&');
 
 /**
  * Matchers for a silence, one per line: all labels of a single alert, its name first, or the names and subjects of several. A label
@@ -23,6 +24,6 @@ export const matchersFor = (alerts: readonly { readonly labels: Labels }[]): str
     const values = [...new Set(alerts.map(({ labels }) => labelOf(labels, name)))].sort();
     const [value = ''] = values;
     if (values.length === 1) return value === '' ? [] : [matcherText({ name, op: '=', value })];
-    return [matcherText({ name, op: '=~', value: values.map(escaped).join('|') })];
+    return [matcherText({ name, op: '=~', value: values.map(escapeRegex).join('|') })];
   }).join('\n');
 };

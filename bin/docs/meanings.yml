@@ -260,7 +260,7 @@ series:
   quorate_rule_group_last_evaluation_timestamp_seconds: When a `rule_group` was last evaluated.
   quorate_rule_group_last_duration_seconds: How long that took.
   quorate_rule_group_last_failed_rules: How many of its rules failed.
-  quorate_maintenance_overdue_nodes: How many nodes of a `maintenance` that is past its end aren’t back.
+  quorate_maintenance_overdue_nodes: How many nodes of a `maintenance` that is past its end aren’t known to be back.
   quorate_site_up: 1 while its state is known.
   quorate_site_silent: 1 once it hasn’t reported its state for 30 s, or for 10 minutes after it was added.
   quorate_site_duplicated: 1 while several instances report with its token.

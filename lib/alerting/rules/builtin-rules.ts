@@ -139,7 +139,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     expr: 'quorate_maintenance_overdue_nodes > 0',
     severity: 'critical',
     summary: 'The maintenance “{{ $labels.title }}” has overrun.',
-    description: 'Its time is up, but not all of its nodes are back and have caught up.',
+    description: 'Its time is up, but not all of its nodes are known to be back and caught up.',
   },
   {
     name: 'ScrapeFailing',

@@ -296,7 +296,7 @@ export const TESTS: Readonly<Record<string, string>> = {
           - exp_labels: { title: db-1, severity: critical }
             exp_annotations:
               summary: The maintenance “db-1” has overrun.
-              description: Its time is up, but not all of its nodes are back and have caught up.
+              description: Its time is up, but not all of its nodes are known to be back and caught up.
       - { alertname: MaintenanceOverrun, eval_time: 1m, exp_alerts: [] }
 `,
   ScrapeFailing: `

@@ -115,7 +115,7 @@ groups:
           severity: critical
         annotations:
           summary: The maintenance “{{ $labels.title }}” has overrun.
-          description: Its time is up, but not all of its nodes are back and have caught up.
+          description: Its time is up, but not all of its nodes are known to be back and caught up.
       - alert: ScrapeFailing
         expr: up == 0 unless on () quorate_monitor_isolated == 1
         for: 1m

@@ -4,6 +4,7 @@ import type { TestContext } from 'node:test';
 
 import { message } from '#lib/messages/message.ts';
 import { openSampleReader } from '#lib/metrics/storage/reader.ts';
+import { sealedSamples } from '#lib/metrics/storage/testdata/sealed-samples.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { runSync } from '#lib/model/task.ts';
@@ -93,7 +94,7 @@ test('stores samples, ended series and detector states, and deletes what is too 
   await remote.end([0], 10);
   await remote.putPools({ http: 'state' });
   const read = (): unknown => {
-    const found = runSync(samples.samples([0], { from: 0, to: 20, steps: null }, assert.fail));
+    const found = runSync(sealedSamples(samples, [0], { from: 0, to: 20, steps: null }, assert.fail));
     const ended = [...samples.ended(0, compileMatchers([]))].filter((info) => info !== null);
     return [[...(found.get(0)?.points.values ?? [])], ended.map(({ labels }) => labels)];
   };

@@ -4,17 +4,18 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
-import { loadConfig } from '#lib/settings/load.ts';
+import { formatValue } from '#lib/model/series/format-value.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { formatValue } from '#lib/model/series/format-value.ts';
 import { printLabels } from '#lib/query/promql/label-set.ts';
 import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { federationText } from '../exposition/format.ts';
 import { targetsOf } from '../service/targets.ts';
 import { createHead } from '../tsdb/head.ts';
 import { compileMatchers } from '../tsdb/matcher.ts';
+import { headSamples } from '../tsdb/testdata/head-samples.ts';
 import { createTargetIngest } from './target.ts';
 import type { ScrapeTarget } from './target.ts';
 
@@ -145,7 +146,7 @@ const ourSamples = (
   runSync(ingest.accept(answer, 1000, 0));
   return [...head.match(compileMatchers([]))].flatMap((info) => {
     if (info === null || !isCompared(info.labels)) return [];
-    return Array.from(head.samples(info, 0, 1000), ({ value }) => shown(info.labels, value));
+    return Array.from(headSamples(head, info, 0, 1000), ({ value }) => shown(info.labels, value));
   });
 };
 

@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { enableFeatures } from '#lib/model/series/features.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
-import { enableFeatures } from '#lib/model/series/features.ts';
 
 import { DEFAULT_EXPOSITION } from '../exposition/settings.ts';
 import { scrapeTarget } from '../service/testdata/scrape-target.ts';
 import { createHead } from '../tsdb/head.ts';
 import { compileMatchers } from '../tsdb/matcher.ts';
+import { headSamples } from '../tsdb/testdata/head-samples.ts';
 import { createTargetIngest, type ScrapeTarget } from './target.ts';
 
 const AT = 60_000;
@@ -27,7 +28,7 @@ const createTarget = (more: Partial<ScrapeTarget> = {}) => {
       [...head.match(compileMatchers([{ name: '__name__', op: '=', value: name }]))].flatMap((info) => {
         if (info === null) return [];
         const { __name__: _name, ...labels } = info.labels;
-        const last = [...head.samples(info, 0, 1e12)].at(-1);
+        const last = [...headSamples(head, info, 0, 1e12)].at(-1);
         return last === undefined ? [] : [[labels, last.stale ? Number.NaN : last.value] as const];
       }),
   };

@@ -13,6 +13,7 @@ import type { Sample } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 
 import { openSampleReader } from '../storage/reader.ts';
+import { sealedSamples } from '../storage/testdata/sealed-samples.ts';
 import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
 import { createSamples } from './samples.ts';
@@ -493,7 +494,7 @@ test('removes unregistered block files and old blocks, and skips damaged pages w
   const reader = openSampleReader(folder);
   const warnings: string[] = [];
   const found = runSync(
-    reader.samples(new Set([0, 1]), { from: 0, to: 2 * 86_400_000, steps: null }, (warning) =>
+    sealedSamples(reader, new Set([0, 1]), { from: 0, to: 2 * 86_400_000, steps: null }, (warning) =>
       warnings.push(warning),
     ),
   );

@@ -51,7 +51,7 @@ export function* withStarts(owners: Infos, starts: Infos, read: (infos: Infos) =
     else if (last === null) yield found;
     else {
       const own = byOwner.get(labelsKey(found.labels))?.[0];
-      yield last.infos[0] === own ? { ...found, startOf: lookupIn(last) } : found;
+      yield last.infos.some((info) => info === own) ? { ...found, startOf: lookupIn(last) } : found;
     }
   }
 }

@@ -9,6 +9,7 @@ import { DAY_MS } from '#lib/model/time.ts';
 
 import { encodePage } from '../tsdb/page.ts';
 import { openSampleReader } from './reader.ts';
+import { sealedSamples } from './testdata/sealed-samples.ts';
 import { openSampleWriter } from './writer.ts';
 
 const NOW = 9 * DAY_MS;
@@ -27,7 +28,9 @@ test('imported blocks are merged, thinned, limited and recovered beside sealed o
   });
   const assertWhole = (): void => {
     const reader = openSampleReader(folder);
-    const found = runSync(reader.samples([0, 2, 4, 6], { from: 0, to: NOW, steps: null }, () => undefined));
+    const found = runSync(
+      sealedSamples(reader, [0, 2, 4, 6], { from: 0, to: NOW, steps: null }, () => undefined),
+    );
     const { next, lastSeq } = reader.recover();
     reader.close();
     assert.deepEqual(

@@ -12,6 +12,7 @@ import { runSync } from '#lib/model/task.ts';
 
 import { encodePage } from '../tsdb/page.ts';
 import { openSampleReader } from './reader.ts';
+import { sealedSamples } from './testdata/sealed-samples.ts';
 import { openSampleWriter } from './writer.ts';
 
 const MINUTE = 60_000;
@@ -48,7 +49,7 @@ const setUp = (t?: TestContext) => {
     },
     read: (refs: readonly number[], warnings: string[] = []): Record<number, string> => {
       const span = { from: 0, to: 100 * DAY, steps: null };
-      const found = runSync(reader.samples(refs, span, (warning) => warnings.push(warning)));
+      const found = runSync(sealedSamples(reader, refs, span, (warning) => warnings.push(warning)));
       return Object.fromEntries(
         [...found].map(([ref, columns]) => [
           ref,
@@ -113,7 +114,7 @@ test('a day is still there in five minutes, and then in hours, when its samples 
   const count = (): readonly [number, string[]] => {
     const warnings = new Set<string>();
     const span = { from: 0, to: DAY - 1, steps: null };
-    const found = runSync(reader.samples([0, 1], span, (warning) => warnings.add(warning)));
+    const found = runSync(sealedSamples(reader, [0, 1], span, (warning) => warnings.add(warning)));
     return [found.get(1)?.length ?? 0, [...warnings].map((warning) => warning.split(':')[0] ?? '')];
   };
   assert.deepEqual(count(), [1440, []]);
@@ -123,7 +124,7 @@ test('a day is still there in five minutes, and then in hours, when its samples 
   writer.retain([DAY, DAY, 0]);
   assert.deepEqual(count(), [24, ['older samples are thinned to 60 minutes']]);
   const held = runSync(
-    reader.samples([0], { from: 10 * HOUR - 5 * MINUTE, to: 12 * HOUR, steps }, () => undefined),
+    sealedSamples(reader, [0], { from: 10 * HOUR - 5 * MINUTE, to: 12 * HOUR, steps }, () => undefined),
   );
   assert.deepEqual(held.get(0)?.points.instants, [10 * HOUR, 11 * HOUR, 12 * HOUR]);
   writer.retain([DAY, DAY, DAY]);
@@ -134,7 +135,7 @@ test('a query that has begun still reads the blocks that were merged meanwhile',
   const { seal, reader, mergeAll } = setUp(t);
   for (const halfHour of [0, 1, 2, 3]) await seal(halfHour * 30 * MINUTE, 2, [0, 1]);
   await seal(DAY, 1, [0]);
-  const reading = reader.samples([0, 1], { from: 0, to: DAY - 1, steps: null }, assert.fail);
+  const reading = sealedSamples(reader, [0, 1], { from: 0, to: DAY - 1, steps: null }, assert.fail);
   reading.next();
   await mergeAll();
   const found = runSync(reading);

@@ -18,7 +18,6 @@ import { listedFiles, pageOfRow } from './rows.ts';
 
 /** What the blocks of each level are merged into. Blocks of the last level are as long as they get. */
 const WINDOWS_MS: readonly Ms[] = [7_200_000, 86_400_000];
-const ALL = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY, steps: null };
 
 interface StoredBlock {
   readonly id: number;
@@ -71,7 +70,7 @@ function* joinSeries(
     for (const [i, source] of sources.entries()) {
       const value = next[i]?.value;
       if (value?.[0] !== ref) continue;
-      joined.append(value[1], ALL);
+      joined.append(value[1]);
       next[i] = source.next();
     }
     yield [ref, joined];

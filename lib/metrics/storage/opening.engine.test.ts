@@ -11,6 +11,7 @@ import { removeDatabase } from '#lib/storage/sqlite/repair.ts';
 import { encodePage } from '../tsdb/page.ts';
 import { openSampleReader } from './reader.ts';
 import { blockFilesIn } from './registering.ts';
+import { sealedSamples } from './testdata/sealed-samples.ts';
 import { openSampleWriter } from './writer.ts';
 
 const HOUR = 3_600_000;
@@ -44,8 +45,9 @@ const afterStart = async (folder: string) => {
   const writer = openSampleWriter(folder);
   await writer.merge();
   const reader = openSampleReader(folder);
-  const values = runSync(reader.samples([5], { from: 0, to: 99 * HOUR, steps: null }, assert.fail)).get(5)
-    ?.points.values;
+  const values = runSync(
+    sealedSamples(reader, [5], { from: 0, to: 99 * HOUR, steps: null }, assert.fail),
+  ).get(5)?.points.values;
   const { series, next, lastSeq } = reader.recover();
   reader.close();
   writer.close();

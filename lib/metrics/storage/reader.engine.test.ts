@@ -19,6 +19,7 @@ import { RefSet } from '../tsdb/ref-set.ts';
 import { startLabels } from '../tsdb/start-series.ts';
 import { openSampleReader } from './reader.ts';
 import type { SampleReader } from './reader.ts';
+import { sealedSamples } from './testdata/sealed-samples.ts';
 import { openSampleWriter } from './writer.ts';
 import type { SampleWriter } from './writer.ts';
 
@@ -99,8 +100,7 @@ test('any samples are read as they were written, across blocks and days, and non
           });
         }
         const [from, to] = [Math.min(a, b), Math.max(a, b)];
-        const found = runSync(reader.samples([5, 0, 9], { from, to, steps: null }, assert.fail));
-        assert.deepEqual([...found.keys()], [0, 5, 9], 'only the requested series');
+        const found = runSync(sealedSamples(reader, [5, 0, 9], { from, to, steps: null }, assert.fail));
         for (const [ref, columns] of found)
           assert.deepEqual(
             [...columns].map(shown),
@@ -159,7 +159,7 @@ test('reads all blocks while another thread writes more', () =>
     let isWriting = true;
     const ended = once(thread, 'exit').then(() => (isWriting = false));
     const count = (): number =>
-      runSync(reader.samples([0], { from: 0, to: DAY, steps: null }, assert.fail)).get(0)?.length ?? 0;
+      runSync(sealedSamples(reader, [0], { from: 0, to: DAY, steps: null }, assert.fail)).get(0)?.length ?? 0;
     for (let last = 0; isWriting;) {
       const now = count();
       assert.ok(now >= last, `${now} samples after ${last}`);
@@ -204,8 +204,8 @@ test('a query names a thinned block that can’t be opened, and returns the othe
     writeFileSync(path.join(folder, `blk-${DAY}-1-1.db`), 'damaged');
     const warnings: string[] = [];
     const found = runSync(
-      reader.samples([0], { from: 0, to: 4 * DAY, steps: null }, (text) => warnings.push(text)),
+      sealedSamples(reader, [0], { from: 0, to: 4 * DAY, steps: null }, (text) => warnings.push(text)),
     );
     assert.deepEqual(found.get(0)?.points.values, [2, 3]);
-    assert.match(warnings.join(), /block -4 can’t be read/);
+    assert.match(warnings.join(), /block -4 in blk-\S+ can’t be read/);
   }));

@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { z } from 'zod';
 
 import type { Matcher } from '#lib/model/series/matcher.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { StoredSeries } from '../tsdb/series-index.ts';
 import type { Tomb } from '../tsdb/tomb.ts';
@@ -81,3 +82,7 @@ export const pagesWith = ({ pages, refs }: PageStarts, wanted: readonly number[]
   }
   return found;
 };
+
+/** SQLite parameters must be safe integers. */
+export const sqlMs = (at: Ms): number =>
+  Math.round(Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, at)));

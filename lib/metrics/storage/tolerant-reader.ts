@@ -34,7 +34,7 @@ export const tolerant = (reader: SampleReader, onFailure: () => void): TolerantR
     ...reader,
     tombs: () => (tombs = or(tombs, reader.tombs)),
     firstAt: () => or(null, reader.firstAt),
-    sealedUntil: (from, to) => or(null, () => reader.sealedUntil(from, to)),
+    cursors: (from, to, warn) => or([], () => reader.cursors(from, to, warn)),
     *ended(from, test) {
       try {
         yield* reader.ended(from, test);

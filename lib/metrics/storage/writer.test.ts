@@ -14,6 +14,7 @@ import { encodePage } from '../tsdb/page.ts';
 import { RefSet } from '../tsdb/ref-set.ts';
 import type { StoredSeries } from '../tsdb/series-index.ts';
 import { openSampleReader } from './reader.ts';
+import { sealedSamples } from './testdata/sealed-samples.ts';
 import { openSampleWriter, type SealedBlock } from './writer.ts';
 
 const DAY = 86_400_000;
@@ -39,7 +40,7 @@ const setUp = (t: TestContext) => {
     values: (ref: number): number[] => {
       const warnings: string[] = [];
       const found = runSync(
-        reader.samples([ref], { from: 0, to: 100 * DAY, steps: null }, (text) => warnings.push(text)),
+        sealedSamples(reader, [ref], { from: 0, to: 100 * DAY, steps: null }, (text) => warnings.push(text)),
       );
       assert.deepEqual(warnings, []);
       return [...(found.get(ref)?.points.values ?? [])];
@@ -126,7 +127,7 @@ test('a block with many pages is stored as a whole, while records go on', async 
   await sealing;
   const warnings: string[] = [];
   const found = runSync(
-    reader.samples(refs, { from: 0, to: 2 * DAY, steps: null }, (text) => warnings.push(text)),
+    sealedSamples(reader, refs, { from: 0, to: 2 * DAY, steps: null }, (text) => warnings.push(text)),
   );
   assert.deepEqual(
     [...found.values()].flatMap(({ points }) => points.values),
@@ -145,7 +146,7 @@ test('reading more samples than a query may hold ends with Prometheus’s error'
   writer().journal(record(1, series(0, 'a')));
   await writer().seal(block(1, DAY, 0, 1, 2, 3));
   const span = { from: 0, to: 2 * DAY, steps: null };
-  const read = (most: number) => runSync(reader.samples([0], span, assert.fail, most));
+  const read = (most: number) => runSync(sealedSamples(reader, [0], span, assert.fail, most));
   assert.deepEqual(read(3).get(0)?.points.values, [1, 2, 3]);
   assert.throws(() => read(2), {
     name: 'PromqlEvalError',
@@ -246,7 +247,7 @@ test('histograms stay what they are when other samples of their page are deleted
   await writer().seal({ throughSeq: 1, minMs: DAY, maxMs: DAY, samples: 2, pages, refs: [0, 1] });
   writer().bury({ matchers: [{ name: '__name__', op: '=', value: 'deleted' }], from: 0, to: 2 * DAY }, DAY);
   await writer().clean(5 * DAY);
-  const found = runSync(reader.samples([0, 1], { from: 0, to: 2 * DAY, steps: null }, assert.fail));
+  const found = runSync(sealedSamples(reader, [0, 1], { from: 0, to: 2 * DAY, steps: null }, assert.fail));
   assert.deepEqual([found.get(0)?.length ?? 0, found.get(1)?.points.at(0)?.histogram], [0, latency]);
 });
 

@@ -55,29 +55,29 @@ export class Writer {
 
 /** @throws RangeError at the end of the bytes */
 export class Reader {
-  readonly #bytes: Uint8Array;
+  readonly bytes: Uint8Array;
   #at: number;
   constructor(bytes: Uint8Array, from = 0) {
-    this.#bytes = bytes;
+    this.bytes = bytes;
     this.#at = from;
   }
   byte(): number {
-    const value = this.#bytes[this.#at++];
+    const value = this.bytes[this.#at++];
     if (value === undefined) throw new RangeError('the data ends too early');
     return value;
   }
   get isAtEnd(): boolean {
-    return this.#at === this.#bytes.length;
+    return this.#at === this.bytes.length;
   }
   /** @throws RangeError if fewer bytes are left */
   expect(size: number): void {
-    if (this.#at + size > this.#bytes.length) throw new RangeError('the data ends too early');
+    if (this.#at + size > this.bytes.length) throw new RangeError('the data ends too early');
   }
   /** The next bytes, without a copy. */
   take(size: number): Uint8Array {
     this.expect(size);
     this.#at += size;
-    return this.#bytes.subarray(this.#at - size, this.#at);
+    return this.bytes.subarray(this.#at - size, this.#at);
   }
   skip(size: number): void {
     this.expect(size);
@@ -111,7 +111,6 @@ export class Reader {
   }
   signed(): number {
     const value = this.varint();
-    if (value === 0) return 0;
-    return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
+    return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
   }
 }

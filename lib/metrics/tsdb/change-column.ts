@@ -63,19 +63,26 @@ const writeIntegers = ({ forms, planes }: Streams<Writer>, integers: readonly nu
   forms.byte(bytes);
   writePlanes(planes, words, bytes);
 };
-const readIntegers = ({ forms, planes }: Streams<Reader>, count: number): number[] => {
+const readIntegers = (
+  { forms, planes }: Streams<Reader>,
+  into: Float64Array,
+  first: number,
+  end: number,
+): void => {
   let integer = forms.signed();
-  const integers = [integer];
-  if (count === 1) return integers;
+  into[first] = integer;
+  const count = end - first - 1;
+  if (count === 0) return;
   const least = forms.signed();
-  const bytes = planes.take(forms.byte() * (count - 1));
-  for (let i = 1; i < count; i += 1) {
+  const size = forms.byte() * count;
+  const { bytes, position } = planes;
+  planes.skip(size);
+  for (let i = 0; i < count; i += 1) {
     let above = 0;
-    for (let at = bytes.length - count + i; at >= 0; at -= count - 1) above = above * 256 + (bytes[at] ?? 0);
+    for (let at = size - count + i; at >= 0; at -= count) above = above * 256 + (bytes[position + at] ?? 0);
     integer += above + least;
-    integers.push(integer);
+    into[first + 1 + i] = integer;
   }
-  return integers;
 };
 
 /** Doubles are stored by the bits in which each differs from the one before. */
@@ -84,10 +91,10 @@ const writeDoubles = ({ planes }: Streams<Writer>, values: readonly number[]): v
   for (let i = words.length - 1; i > 1; i -= 1) words[i] = (words[i] ?? 0) ^ (words[i - 2] ?? 0);
   writePlanes(planes, words, 8);
 };
-const readDoubles = ({ planes }: Streams<Reader>, count: number): number[] => {
+const readDoubles = ({ planes }: Streams<Reader>, count: number): Float64Array => {
   const words = readPlanes(planes, count, 8);
   for (let i = 2; i < words.length; i += 1) words[i] = (words[i] ?? 0) ^ (words[i - 2] ?? 0);
-  return Array.from(new Float64Array(words.buffer));
+  return new Float64Array(words.buffer);
 };
 
 /** A column of numbers without those that repeat the one before. */
@@ -141,25 +148,34 @@ export const writeChanges = (
   }
 };
 
-/** @throws RangeError if the column doesn't have this number of values */
-export const readChanges = (from: Streams<Reader>, count: number): number[] => {
-  if (count === 0) return [];
+let decoded = new Float64Array(1024);
+
+/**
+ * @returns an array that starts with the numbers. The next call overwrites it
+ * @throws RangeError if the column doesn't have this number of values
+ */
+export const readChanges = (from: Streams<Reader>, count: number): Float64Array => {
+  if (decoded.length < count) decoded = new Float64Array(2 * count);
+  const values = decoded;
+  if (count === 0) return values;
   const form = from.forms.byte();
   const scale = form % ALL_CHANGE;
   const changes = form >= ALL_CHANGE ? count : from.forms.varint();
   if (changes < 1 || changes > count || scale > DOUBLES) throw new RangeError('a column can’t be read');
-  const changed = scale === DOUBLES ? readDoubles(from, changes) : readIntegers(from, changes);
+  // The changes lie at the end, so that repeating one never overwrites the next.
+  const first = count - changes;
+  if (scale === DOUBLES) values.set(readDoubles(from, changes), first);
+  else readIntegers(from, values, first, count);
   if (scale > 0 && scale < DOUBLES) {
     const factor = POWERS[scale] ?? 0;
-    for (let i = 0; i < changes; i += 1) changed[i] = (changed[i] ?? 0) / factor;
+    for (let i = first; i < count; i += 1) values[i] = (values[i] ?? 0) / factor;
   }
-  if (changes === count) return changed;
-  const values: number[] = [];
-  for (let i = 0; i < changes; i += 1) {
-    const value = changed[i] ?? 0;
-    const end = i === changes - 1 ? count : values.length + 1 + from.gaps.varint();
-    if (end > count) throw new RangeError('a column is longer than it says');
-    while (values.length < end) values.push(value);
+  if (changes === count) return values;
+  for (let i = first, length = 0; i < count; i += 1) {
+    const value = values[i] ?? 0;
+    const end = i === count - 1 ? count : length + 1 + from.gaps.varint();
+    if (end > i + 1) throw new RangeError('a column is longer than it says');
+    while (length < end) values[length++] = value;
   }
   return values;
 };

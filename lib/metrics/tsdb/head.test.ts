@@ -3,22 +3,23 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { changes } from '#lib/metrics/service/testdata/scrape-target.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
 import { crc32c } from './crc32c.ts';
-import { changes } from '#lib/metrics/service/testdata/scrape-target.ts';
 import { createHead } from './head.ts';
-import type { Taken } from './segments.ts';
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { compileMatchers } from './matcher.ts';
 import { decodePage, encodePage } from './page.ts';
 import { Segment } from './segment.ts';
+import type { Taken } from './segments.ts';
+import { headSamples } from './testdata/head-samples.ts';
 
 const all = (head: ReturnType<typeof createHead>, name: string): Sample[] =>
   head
     .match(compileMatchers([{ name: '__name__', op: '=', value: name }]))
     .flatMap((info) =>
-      info === null ? [] : [...head.samples(info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY)],
+      info === null ? [] : [...headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY)],
     )
     .toArray();
 const shown = (samples: readonly Sample[]): string =>
@@ -278,9 +279,9 @@ test('a time range returns exactly the samples within it, whatever was written',
       }
       for (const info of head.match(compileMatchers([]))) {
         if (info === null) continue;
-        const whole = head.samples(info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
+        const whole = headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
         assert.deepEqual(
-          [...head.samples(info, from, from + length)],
+          [...headSamples(head, info, from, from + length)],
           [...whole].filter((sample) => sample.at >= from && sample.at <= from + length),
         );
       }

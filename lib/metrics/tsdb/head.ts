@@ -1,4 +1,4 @@
-import type { SampleColumns } from '#lib/model/series/points.ts';
+import type { SampleSpan } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createAppenders } from './appender.ts';
@@ -6,6 +6,7 @@ import type { AppenderOptions, Appenders } from './appender.ts';
 import type { SeriesTest } from './matcher.ts';
 import type { RefSet } from './ref-set.ts';
 import { Retirement } from './retirement.ts';
+import type { SampleBuffer } from './sample-buffer.ts';
 import type { Changes } from './segment.ts';
 import { Segments } from './segments.ts';
 import type { Added, ClosedSegment, Taken } from './segments.ts';
@@ -25,13 +26,8 @@ export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'r
   readonly firstRecord: number | null;
   /** Adds all series in the segments that overlap a time range to `held`. */
   mark(from: Ms, to: Ms, held: RefSet): void;
-  /**
-   * The samples in `[from, to]`, segment by segment, oldest first.
-   * @param isLastOnly only the last one is needed; others may be omitted
-   */
-  samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly?: boolean): SampleColumns;
-  /** Whether it is certain that a series has a sample in `[from, to]`, and that `wants` rejects the newest one. */
-  endsUnwanted(info: SeriesInfo, from: Ms, to: Ms, wants: (value: number) => boolean): boolean;
+  /** Adds the samples in a span, segment by segment, oldest first. */
+  read(info: SeriesInfo, span: SampleSpan, into: SampleBuffer): void;
   /** A reference for a series that is only on disk. */
   readonly newRef: () => number;
   readonly seriesCount: number;
@@ -83,8 +79,7 @@ export const createHead = (
       return segments.firstRecord;
     },
     mark: (from, to, held) => segments.mark(from, to, held),
-    samples: (info, from, to, isLastOnly = false) => segments.samples(info, from, to, isLastOnly),
-    endsUnwanted: (info, from, to, wants) => segments.endsUnwanted(info, from, to, wants),
+    read: (info, span, into) => segments.read(info, span, into),
     get seriesCount() {
       return index.size;
     },

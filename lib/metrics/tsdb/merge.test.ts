@@ -3,12 +3,13 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { columnsOf, SampleColumns } from '#lib/model/series/points.ts';
 import type { LookbackSteps } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
 import { mergeRuns } from './merge.ts';
+import { encodePage, openPage } from './page.ts';
 import { decodeRefs, encodeRefs } from './refs.ts';
+import { SampleBuffer } from './sample-buffer.ts';
 
 const run = (text: string): Sample[] =>
   text.split(' ').map((part) => {
@@ -68,9 +69,10 @@ test('reduced runs merge to the same value at every step as complete runs', () =
     )
     .map((all) => all.toSorted((a, b) => a.at - b.at));
   const runOf = (pieces: readonly Sample[][], steps: LookbackSteps | null): Sample[] => {
-    const columns = new SampleColumns();
-    for (const each of pieces) columns.append(columnsOf(each), { from: 2, to: 38, steps });
-    return [...columns].sort((a, b) => a.at - b.at);
+    const buffer = new SampleBuffer();
+    for (const samples of pieces)
+      openPage(encodePage([{ ref: 0, samples }])).read(0, { from: 2, to: 38, steps }, buffer);
+    return [...buffer.take()].sort((a, b) => a.at - b.at);
   };
   fc.assert(
     fc.property(
@@ -90,10 +92,14 @@ test('reduced runs merge to the same value at every step as complete runs', () =
     { numRuns: 2000 },
   );
   const every = Array.from({ length: 100 }, (_, at) => ({ at, value: at, stale: false }));
-  const kept = new SampleColumns();
-  kept.append(columnsOf(every), { from: 0, to: 95, steps: { from: 10, stepMs: 40 } });
+  const kept = new SampleBuffer();
+  openPage(encodePage([{ ref: 0, samples: every }])).read(
+    0,
+    { from: 0, to: 95, steps: { from: 10, stepMs: 40 } },
+    kept,
+  );
   assert.deepEqual(
-    [...kept].map(({ at }) => at),
+    [...kept.take()].map(({ at }) => at),
     [10, 50, 90, 95], // the last sample is always kept
   );
 });

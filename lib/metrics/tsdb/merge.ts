@@ -1,3 +1,4 @@
+import { SampleColumns } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
 /** Whether a run continues past a time: it has a value before it and another sample after it. */
@@ -38,4 +39,22 @@ export const mergeRuns = (runs: readonly (readonly Sample[])[]): readonly Sample
       (runs.some((run, i) => run[(next[i] ?? 0) - 1]?.at !== at && goesOn(run, next[i] ?? 0)) ? null : end);
     if (kept !== null) merged.push(kept);
   }
+};
+
+/**
+ * Sorts runs that were read one after another. Only those that overlap are merged, which needs an object for each sample.
+ * @param ends the index after each run
+ */
+export const inOrder = (samples: SampleColumns, ends: readonly number[]): Iterable<Sample> => {
+  const { instants } = samples.points;
+  const runs = ends
+    .map((end, i) => ({ first: ends[i - 1] ?? 0, end }))
+    .filter(({ first, end }) => first < end)
+    .sort((a, b) => (instants[a.first] ?? 0) - (instants[b.first] ?? 0));
+  const sorted = new SampleColumns();
+  for (const { first, end } of runs) sorted.append(samples, first, end);
+  if (sorted.isRising) return sorted;
+  const all = [...samples];
+  // Samples with their own timestamps may be older than those of an earlier block.
+  return mergeRuns(runs.map(({ first, end }) => all.slice(first, end).sort((a, b) => a.at - b.at)));
 };

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { SampleBuffer } from '#lib/model/series/points.ts';
-
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { OwnLog } from './own-log.ts';
+import { SampleBuffer } from './sample-buffer.ts';
 import { Segment } from './segment.ts';
 
 /** More than two chunks. */

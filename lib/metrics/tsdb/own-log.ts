@@ -1,8 +1,8 @@
 import type { Histogram } from '#lib/model/series/histogram.ts';
-import type { SampleBuffer } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { EntriesByRef } from './by-ref.ts';
+import type { SampleBuffer } from './sample-buffer.ts';
 
 const CHUNK_BITS = 14;
 const CHUNK_SIZE = 2 ** CHUNK_BITS;
@@ -115,7 +115,8 @@ export class OwnLog {
       const { at, value, stale } = this.#chunkOf(entry);
       for (; entry >> CHUNK_BITS === number; entry = i === -1 ? -1 : (entries[i] ?? 0)) {
         const place = entry & IN_CHUNK;
-        samples.push(at[place] ?? 0, histograms?.get(entry) ?? value[place] ?? 0, stale[place] === 1);
+        if (histograms === null && stale[place] === 0) samples.addNumber(at[place] ?? 0, value[place] ?? 0);
+        else samples.add(at[place] ?? 0, histograms?.get(entry) ?? value[place] ?? 0, stale[place] === 1);
         i -= 1;
       }
     }

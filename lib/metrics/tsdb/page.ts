@@ -1,7 +1,8 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import type { Histogram } from '#lib/model/series/histogram.ts';
-import { columnsOf, PointColumns, SampleColumns } from '#lib/model/series/points.ts';
+import { ALL_SAMPLES, columnsOf, SampleColumns } from '#lib/model/series/points.ts';
+import type { SampleSpan } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
 import { Reader, Writer } from './byte-stream.ts';
@@ -9,6 +10,7 @@ import { changesIn, readChanges, skipChanges, writeChanges } from './change-colu
 import type { ChangedNumbers, Streams } from './change-column.ts';
 import { readHistograms, writeHistograms } from './histogram-column.ts';
 import { decodeRowPage } from './row-page.ts';
+import { SampleBuffer } from './sample-buffer.ts';
 
 /** The samples of up to 128 series, compressed. */
 export interface Page {
@@ -101,33 +103,30 @@ const writeOthers = ({ forms, gaps }: Streams<Writer>, samples: SampleColumns): 
   return numbers;
 };
 
-const readSamples = (from: Streams<Reader>, instants: readonly number[]): SampleColumns => {
+const readSamples = (
+  from: Streams<Reader>,
+  instants: readonly number[],
+  span: SampleSpan,
+  into: SampleBuffer,
+): void => {
   const { forms, gaps } = from;
   const count = forms.varint();
-  if (count === 0)
-    return new SampleColumns(new PointColumns(instants.slice(), readChanges(from, instants.length)));
-  const others: number[] = [];
-  const stale = new Set<number>();
-  while (others.length < count) {
-    const at = (others.at(-1) ?? 0) + forms.varint();
-    others.push(at);
-    if (forms.byte() === STALE) stale.add(at);
-  }
-  const places = others.filter((at) => !stale.has(at));
-  const histograms = readHistograms(gaps, places.length).map(
-    (histogram, i) => [places[i] ?? 0, histogram] as const,
-  );
+  if (count === 0) return into.addNumbers(instants, readChanges(from, instants.length), span);
+  const places: number[] = [];
+  const kinds: number[] = [];
+  for (let place = 0; places.length < count; kinds.push(forms.byte())) places.push((place += forms.varint()));
+  const histograms = kinds.includes(HISTOGRAM)
+    ? readHistograms(gaps, kinds.filter((kind) => kind === HISTOGRAM).length)
+    : [];
   const numbers = readChanges(from, instants.length - count);
-  const values: number[] = [];
-  for (let i = 0, passed = 0; i < instants.length; i += 1) {
-    const isOther = passed < count && others[passed] === i;
-    values.push(isOther ? Number.NaN : (numbers[i - passed] ?? 0));
-    if (isOther) passed += 1;
+  for (let i = 0, passed = 0, next = 0; i < instants.length; i += 1) {
+    const at = instants[i] ?? 0;
+    const isWanted = at >= span.from && at <= span.to;
+    if (passed < count && places[passed] === i) {
+      const histogram = kinds[passed++] === HISTOGRAM ? histograms[next++] : undefined;
+      if (isWanted) into.add(at, histogram ?? Number.NaN, histogram === undefined);
+    } else if (isWanted) into.addNumber(at, numbers[i - passed] ?? 0);
   }
-  return new SampleColumns(
-    new PointColumns(instants.slice(), values, places.length === 0 ? null : new Map(histograms)),
-    stale,
-  );
 };
 
 const skipSamples = (from: Streams<Reader>, length: number): void => {
@@ -185,8 +184,8 @@ export interface OpenPage {
   readonly refs: readonly number[];
   /** About how much memory it holds. */
   readonly bytes: number;
-  /** Decodes the series at an index of `refs`. The caller may change the result. */
-  read(index: number): SampleColumns;
+  /** Decodes the series at an index of `refs`, and adds its samples in a span. If it throws, nothing was added. */
+  read(index: number, span: SampleSpan, into: SampleBuffer): void;
 }
 
 const openRowPage = (data: Uint8Array, crc: number): OpenPage => {
@@ -194,7 +193,7 @@ const openRowPage = (data: Uint8Array, crc: number): OpenPage => {
   return {
     refs: series.map(([ref]) => ref),
     bytes: series.reduce((sum, [, samples]) => sum + 16 * samples.length, data.length),
-    read: (index) => columnsOf(series[index]?.[1] ?? []),
+    read: (index, span, into) => into.addColumns(series[index]?.[1] ?? new SampleColumns(), span),
   };
 };
 
@@ -228,13 +227,21 @@ export const openPage = (page: Pick<Page, 'crc' | 'data'>): OpenPage => {
   return {
     refs,
     bytes: clocks.reduce((sum, { length }) => sum + 8 * length, bytes.length + 2 * starts.byteLength),
-    read: (index) => {
+    read: (index, span, into) => {
       forms.position = starts[4 * index + 1] ?? 0;
       gaps.position = starts[4 * index + 2] ?? 0;
       planes.position = starts[4 * index + 3] ?? 0;
-      return readSamples(from, clocks[starts[4 * index] ?? 0] ?? []);
+      readSamples(from, clocks[starts[4 * index] ?? 0] ?? [], span, into);
     },
   };
+};
+
+const buffer = new SampleBuffer();
+
+/** All samples of the series at an index of a page's `refs`. */
+export const samplesIn = (page: OpenPage, index: number): SampleColumns => {
+  page.read(index, ALL_SAMPLES, buffer);
+  return buffer.take();
 };
 
 /**
@@ -242,6 +249,6 @@ export const openPage = (page: Pick<Page, 'crc' | 'data'>): OpenPage => {
  * @throws Error if the checksum doesn't match
  */
 export function* decodePage(page: Pick<Page, 'crc' | 'data'>): Generator<readonly [number, SampleColumns]> {
-  const { refs, read } = openPage(page);
-  for (const [index, ref] of refs.entries()) yield [ref, read(index)];
+  const open = openPage(page);
+  for (const [index, ref] of open.refs.entries()) yield [ref, samplesIn(open, index)];
 }

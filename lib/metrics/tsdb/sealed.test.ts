@@ -8,6 +8,7 @@ import type { Sample } from '#lib/model/series/sample.ts';
 import { createHead } from './head.ts';
 import { compileMatchers } from './matcher.ts';
 import { decodePage, encodePage } from './page.ts';
+import { headSamples } from './testdata/head-samples.ts';
 
 /** What a scrape says about each of three series; null: it failed. */
 const scrape = fc.option(
@@ -49,7 +50,7 @@ test('blocks have the same samples as the memory that they replace', () => {
       const closed = head.closed();
       const infos = [...head.match(compileMatchers([]))].filter((info) => info !== null);
       for (const info of infos) {
-        const inMemory = head.samples(info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
+        const inMemory = headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
         const onDisk = closed.flatMap((segment) => {
           const page = encodePage([{ ref: info.ref, samples: segment.samples(info.ref) }]);
           return [...decodePage(page)].flatMap(([, samples]) => [...samples]);

@@ -12,6 +12,7 @@ import { decodeChanges, encodeChanges } from './journal.ts';
 import { compileMatchers } from './matcher.ts';
 import { decodePage, encodePage } from './page.ts';
 import type { Taken } from './segments.ts';
+import { headSamples } from './testdata/head-samples.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -258,25 +259,25 @@ test('returns numbers and histograms as they were scraped and written, across se
         const read = (name: string, isOwn: boolean): Entry[] =>
           found
             .filter(({ labels, clock }) => labels.__name__ === name && (clock === null) === isOwn)
-            .flatMap((info) => [...head.samples(info, -Infinity, Infinity)].map(entryOf));
+            .flatMap((info) => [...headSamples(head, info, -Infinity, Infinity)].map(entryOf));
         for (const name of SCRAPED)
           assert.deepEqual(tidy(read(name, false)), tidy(ticked.get(name) ?? []), name);
         for (const [name, { entries }] of own)
           assert.deepEqual(sorted(read(name, true)), sorted(entries), name);
 
         for (const info of found) {
-          const whole = [...head.samples(info, -Infinity, Infinity)];
+          const whole = [...headSamples(head, info, -Infinity, Infinity)];
           const [from, to] = [10 * HOUR + 3 * MINUTE, 10 * HOUR + 9 * MINUTE];
           assert.deepEqual(
-            [...head.samples(info, from, to)].map(entryOf),
+            [...headSamples(head, info, from, to)].map(entryOf),
             whole.map(entryOf).filter(([at]) => at >= from && at <= to),
           );
           const ordered = whole.toSorted((a, b) => a.at - b.at);
           const lastIn = (samples: Iterable<Sample>): string[] =>
             linesOf([...samples].toSorted((a, b) => a.at - b.at).slice(-1));
           assert.deepEqual(
-            lastIn(head.samples(info, from, to, true)),
-            lastIn(head.samples(info, from, to)),
+            lastIn(headSamples(head, info, from, to, true)),
+            lastIn(headSamples(head, info, from, to)),
             'the last sample alone',
           );
           const [stored] = decodePage(encodePage([{ ref: info.ref, samples: ordered }]));

@@ -1,14 +1,17 @@
 import type { SampleValue } from '#lib/model/series/histogram.ts';
-import { SampleBuffer, SampleColumns } from '#lib/model/series/points.ts';
+import { SampleColumns } from '#lib/model/series/points.ts';
+import type { SampleSpan } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ValuesByRef } from './by-ref.ts';
 import { ChangeLog } from './change-log.ts';
 import type { LogChunk } from './change-log.ts';
-import type { RefSet } from './ref-set.ts';
 import type { SteadySamples } from './page.ts';
-import { expandClocked, expandLast, expandOwn, NO_CHANGES, Segment, steadySamples } from './segment.ts';
+import type { RefSet } from './ref-set.ts';
+import { SampleBuffer } from './sample-buffer.ts';
+import { expandClocked, expandLast, expandOwn, steadySamples } from './segment-samples.ts';
+import { NO_CHANGES, Segment } from './segment.ts';
 import type { Changes } from './segment.ts';
 import type { SeriesInfo } from './series-index.ts';
 
@@ -59,16 +62,17 @@ const valueIn = ({ value, histograms }: Changes['anchors'], i: number): SampleVa
   return Number.isNaN(number) ? (histograms.get(i) ?? number) : number;
 };
 
-/** Adds the samples that a series has in a segment to the buffer. */
+/** Adds the samples that a series has in a segment to a buffer. */
 const expand = (
   segment: Segment,
   { ref, clock, report }: SeriesInfo,
   from: Ms,
   to: Ms,
   isLastOnly: boolean,
+  into: SampleBuffer,
 ): void => {
-  if (clock === null) expandOwn(segment, ref, from, to, buffer, isLastOnly);
-  else (isLastOnly ? expandLast : expandClocked)(segment, { ref, clock, report }, from, to, buffer);
+  if (clock === null) expandOwn(segment, ref, from, to, into, isLastOnly);
+  else (isLastOnly ? expandLast : expandClocked)(segment, { ref, clock, report }, from, to, into);
 };
 
 /** The samples in memory: one segment that is written, and closed ones that aren't on disk yet. */
@@ -174,21 +178,15 @@ export class Segments {
           for (const ref of refs.keys()) held.add(ref);
   }
 
-  #expand(info: SeriesInfo, from: Ms, to: Ms, isLastOnly: boolean): void {
-    for (const segment of this.#closed) expand(segment, info, from, to, isLastOnly);
-    expand(this.open, info, from, to, isLastOnly);
+  read(info: SeriesInfo, { from, to, steps }: SampleSpan, into: SampleBuffer): void {
+    const isLastOnly = steps !== null && to < steps.from + steps.stepMs;
+    for (const segment of this.#closed) expand(segment, info, from, to, isLastOnly, into);
+    expand(this.open, info, from, to, isLastOnly, into);
   }
 
-  samples(info: SeriesInfo, from: Ms, to: Ms, isLastOnly: boolean): SampleColumns {
-    this.#expand(info, from, to, isLastOnly);
-    return buffer.take();
-  }
-
-  endsUnwanted(info: SeriesInfo, from: Ms, to: Ms, wants: (value: number) => boolean): boolean {
-    this.#expand(info, from, to, true);
-    const isUnwanted = buffer.length > 0 && !buffer.some(wants);
-    buffer.clear();
-    return isUnwanted;
+  hasSample(info: SeriesInfo, from: Ms, to: Ms): boolean {
+    this.read(info, { from, to, steps: null }, buffer);
+    return buffer.take().length > 0;
   }
 
   take(): Taken | null {
@@ -255,7 +253,7 @@ export class Segments {
           const steady =
             clock === null ? null : steadySamples(segment, { ref, clock, report }, instantsOf(clock));
           if (steady !== null) return steady;
-          expand(segment, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY, false);
+          expand(segment, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY, false, buffer);
           return buffer.take();
         },
         drop: () => {

@@ -155,7 +155,7 @@ export class StartWriter {
       .every((info) =>
         info.clock === null
           ? start > Math.max(segments.newestOwnAt(info.ref), this.#newest.get(info) ?? 0)
-          : segments.samples(info, start, at - 1, false).length === 0,
+          : !segments.hasSample(info, start, at - 1),
       );
   }
 }

@@ -42,8 +42,8 @@ test('appending gives the same result as pushing samples one by one, in order or
         ? others.map((sample) => ({ ...sample, stale: false })).toSorted((a, b) => a.at - b.at)
         : others;
       const columns = columnsOf(some);
-      columns.append(columnsOf(given), { from: 5, to: 25, steps: null });
-      const expected = [...some, ...given.filter(({ at }) => at >= 5 && at <= 25)];
+      columns.append(columnsOf(given));
+      const expected = [...some, ...given];
       assert.deepEqual([...columns], expected);
       assert.equal(
         columns.isRising,
@@ -65,7 +65,7 @@ test('columns return samples unchanged', () => {
   assert.deepEqual([...columns.stale], [1]);
   assert.ok(columns.isRising);
   const part = columnsOf([{ at: 2, value: 0, stale: false }]);
-  part.append(columns, { from: 2, to: 9, steps: null });
-  assert.deepEqual([...part], [{ at: 2, value: 0, stale: false }, ...samples.slice(1)]);
+  part.append(columns);
+  assert.deepEqual([...part], [{ at: 2, value: 0, stale: false }, ...samples]);
   assert.ok(!part.isRising);
 });

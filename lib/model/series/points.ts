@@ -116,9 +116,17 @@ export interface SampleSpan {
   readonly steps: LookbackSteps | null;
 }
 
-/** The first step that isn't earlier than `at`. */
-const stepStart = ({ from, stepMs }: LookbackSteps, at: Ms): Ms =>
-  at <= from ? from : from + Math.ceil((at - from) / stepMs) * stepMs;
+export const ALL_SAMPLES: SampleSpan = {
+  from: Number.NEGATIVE_INFINITY,
+  to: Number.POSITIVE_INFINITY,
+  steps: null,
+};
+
+/** Whether each of the first `count` timestamps is later than the one before. */
+export const areRising = (instants: readonly Ms[], count = instants.length): boolean => {
+  for (let i = 1; i < count; i += 1) if ((instants[i] ?? 0) <= (instants[i - 1] ?? 0)) return false;
+  return true;
+};
 
 const NONE: ReadonlySet<number> = new Set();
 
@@ -126,14 +134,13 @@ const NONE: ReadonlySet<number> = new Set();
 export class SampleColumns {
   readonly points: PointColumns;
   #stale: Set<number> | null = null;
-  #rising = true;
+  #rising: boolean;
 
   /** @param stale the indexes of the stale markers */
   constructor(points = new PointColumns(), stale: Set<number> | null = null) {
     this.points = points;
     this.#stale = stale;
-    const { instants } = points;
-    for (let i = 1; i < instants.length; i += 1) this.#rising &&= (instants[i] ?? 0) > (instants[i - 1] ?? 0);
+    this.#rising = areRising(points.instants);
   }
 
   get length(): number {
@@ -157,45 +164,13 @@ export class SampleColumns {
     this.points.push(at, value);
   }
 
-  /**
-   * Appends the requested samples of `others`. Skips a value if a later one hides it from every step. This is safe
-   * even if runs are merged afterwards: each step then sees the same as in complete runs.
-   */
-  append(others: SampleColumns, span: SampleSpan): void {
-    const { from, to } = span;
-    const { instants, values } = others.points;
-    const { histograms } = others.points;
-    if (others.stale.size === 0 && histograms.size === 0 && others.isRising) {
-      this.#appendRising(instants, values, span);
-      return;
-    }
-    for (let i = 0; i < instants.length; i += 1) {
-      const at = instants[i] ?? 0;
-      if (at >= from && at <= to)
-        this.push(at, histograms.get(i) ?? values[i] ?? Number.NaN, others.stale.has(i));
-    }
-  }
-
-  /** Appends ascending samples without stale markers, so only the first one needs an order check. */
-  #appendRising(instants: readonly Ms[], values: readonly number[], { from, to, steps }: SampleSpan): void {
-    const own = this.points;
-    let i = 0;
-    while (i < instants.length && (instants[i] ?? 0) < from) i += 1;
-    const first = instants[i];
-    if (first !== undefined && first <= to)
-      this.#rising &&= first > (own.instants[own.length - 1] ?? Number.NEGATIVE_INFINITY);
-    let stepAt = Number.NEGATIVE_INFINITY;
-    for (; i < instants.length; i += 1) {
-      const at = instants[i] ?? 0;
-      if (at > to) return;
-      if (steps !== null) {
-        if (stepAt < at) stepAt = stepStart(steps, at);
-        const next = instants[i + 1] ?? Number.POSITIVE_INFINITY;
-        if (next <= stepAt && next <= to) continue;
-      }
-      own.instants.push(at);
-      own.values.push(values[i] ?? Number.NaN);
-    }
+  /** Appends the samples from the index `first` on, before `end`. */
+  append({ points, stale }: SampleColumns, first = 0, end = points.length): void {
+    const { instants, values, histograms } = points;
+    const isPlain = stale.size + histograms.size === 0;
+    for (let i = first; i < end; i += 1)
+      if (isPlain) this.push(instants[i] ?? 0, values[i] ?? 0, false);
+      else this.push(instants[i] ?? 0, histograms.get(i) ?? values[i] ?? 0, stale.has(i));
   }
 
   *[Symbol.iterator](): Iterator<Sample> {
@@ -204,49 +179,6 @@ export class SampleColumns {
       yield { ...point, stale: this.stale.has(i) };
       i += 1;
     }
-  }
-}
-
-/** Collects the samples of one series after another in the same memory, so that their columns have the exact size. */
-export class SampleBuffer {
-  readonly #instants: number[] = [];
-  readonly #values: number[] = [];
-  #length = 0;
-  #stale: Set<number> | null = null;
-  #histograms: Map<number, Histogram> | null = null;
-
-  get length(): number {
-    return this.#length;
-  }
-
-  push(at: Ms, value: SampleValue, stale: boolean): void {
-    const index = this.#length;
-    this.#length += 1;
-    if (stale) (this.#stale ??= new Set()).add(index);
-    if (typeof value === 'object') (this.#histograms ??= new Map()).set(index, value);
-    this.#instants[index] = at;
-    this.#values[index] = typeof value === 'object' ? Number.NaN : value;
-  }
-
-  /** Whether a test accepts the value of any sample. */
-  some(accepts: (value: number) => boolean): boolean {
-    for (let i = 0; i < this.#length; i += 1) if (accepts(this.#values[i] ?? Number.NaN)) return true;
-    return false;
-  }
-
-  clear(): void {
-    this.#length = 0;
-    this.#stale = null;
-    this.#histograms = null;
-  }
-
-  /** Ends a series. */
-  take(): SampleColumns {
-    const instants = this.#instants.slice(0, this.#length);
-    const values = this.#values.slice(0, this.#length);
-    const samples = new SampleColumns(new PointColumns(instants, values, this.#histograms), this.#stale);
-    this.clear();
-    return samples;
   }
 }
 

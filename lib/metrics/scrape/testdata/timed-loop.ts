@@ -5,6 +5,7 @@ import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { scrapeTarget } from '#lib/metrics/service/testdata/scrape-target.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
+import { headSamples } from '#lib/metrics/tsdb/testdata/head-samples.ts';
 import { runSync } from '#lib/model/task.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
@@ -55,7 +56,7 @@ export const startTimedLoop = (t: TestContext, page = 'm{job="own"} 1\nn 2\n') =
     let first = Number.POSITIVE_INFINITY;
     const found = [...head.match(compileMatchers([]))].flatMap((info) => {
       if (info === null || info.labels.__name__?.startsWith('scrape_') === true) return [];
-      const samples = [...head.samples(info, 0, Number.POSITIVE_INFINITY)];
+      const samples = [...headSamples(head, info, 0, Number.POSITIVE_INFINITY)];
       first = Math.min(first, samples[0]?.at ?? first);
       const { __name__: name, ...labels } = info.labels;
       return [{ key: `${name} ${Object.entries(labels).flat().join(' ')}`, samples }];

@@ -1,5 +1,6 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
+import { addLabel } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import { Reader, Writer } from './byte-stream.ts';
@@ -50,11 +51,7 @@ const readSeries = (reader: Reader, texts: readonly string[]): StoredSeries[] =>
   const text = (): string => texts[reader.varint()] ?? '';
   const labels = (): Labels => {
     const found: Record<string, string> = {};
-    for (let left = reader.varint(); left > 0; left -= 1) {
-      const [name, value] = [text(), text()];
-      if (name !== '__proto__') found[name] = value;
-      else Object.defineProperty(found, name, { value, enumerable: true });
-    }
+    for (let left = reader.varint(); left > 0; left -= 1) addLabel(found, text(), text());
     return found;
   };
   let [ref, lastClock] = [0, 0];

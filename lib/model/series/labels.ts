@@ -5,8 +5,16 @@ export type Labels = Readonly<Record<string, string>>;
  * The value of a label, or '' if it is missing. Names come from queries and targets, and `constructor` is valid:
  * `labels[name]` would return the property that every object inherits.
  */
-export const labelOf = (labels: Labels, name: string): string =>
-  Object.hasOwn(labels, name) ? (labels[name] ?? '') : '';
+export const labelOf = (labels: Labels, name: string): string => {
+  const value = labels[name];
+  return typeof value === 'string' ? value : '';
+};
+
+/** Adds a label to a set that is being created. An assignment would ignore the name `__proto__`. */
+export const addLabel = (labels: Record<string, string>, name: string, value: string): void => {
+  if (name === '__proto__') Object.defineProperty(labels, name, { value, enumerable: true });
+  else labels[name] = value;
+};
 
 /** Whether a label may have this name: any text since Prometheus 3. Invalid UTF-8 was read as U+FFFD. */
 export const isLabelName = (name: string): boolean =>
@@ -26,7 +34,7 @@ const escaped = (text: string): string =>
     : text;
 
 /** An insertion sort, which is several times as fast as `sort` for the few names of most series. */
-const sortedNames = (labels: Labels): string[] => {
+export const sortedNames = (labels: Labels): string[] => {
   const names = Object.keys(labels);
   if (names.length > MAX_INSERTED) return names.sort();
   for (let i = 1; i < names.length; i += 1) {
@@ -50,10 +58,11 @@ const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 
 /** The order of series in a response: by label name, then by value. */
 export const compareLabels = (a: Labels, b: Labels): number => {
-  const left = Object.keys(a).sort();
-  const right = Object.keys(b).sort();
+  const left = sortedNames(a);
+  const right = sortedNames(b);
   for (let i = 0; i < Math.min(left.length, right.length); i += 1) {
-    const [x = '', y = ''] = [left[i], right[i]];
+    const x = left[i] ?? '';
+    const y = right[i] ?? '';
     const order = compareText(x, y) || compareText(labelOf(a, x), labelOf(b, y));
     if (order !== 0) return order;
   }

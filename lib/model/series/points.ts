@@ -152,7 +152,7 @@ export class SampleColumns {
     return this.#rising;
   }
 
-  /** The indexes of the stale markers. */
+  /** The indexes of the stale markers, in ascending order. */
   get stale(): ReadonlySet<number> {
     return this.#stale ?? NONE;
   }

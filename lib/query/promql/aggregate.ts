@@ -1,4 +1,4 @@
-import { formatGeneral, formatPlain } from '#lib/model/series/format-value.ts';
+import { formatPlain } from '#lib/model/series/format-value.ts';
 import { isLabelName } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { PromqlEvalError } from '#lib/model/series/query-error.ts';
@@ -9,17 +9,17 @@ import { histogramIgnored, invalidQuantile, invalidRatio, type Annotations } fro
 import type { Aggregate } from './ast.ts';
 import { typeOf } from './check.ts';
 import { eachStep, heldRows, stringOf, type Emit, type Evaluation } from './evaluation.ts';
+import { emitFirst, keepsFirst } from './first-rows.ts';
 import { quoteText } from './go-quote.ts';
 import { groupKey, sharedLabels } from './grouping.ts';
-import { groupedBy, groupOfRow, Groups, totalsOf } from './groups.ts';
+import { groupedBy, Groups, totalsOf } from './groups.ts';
 import { histogramText } from './histogram-buckets.ts';
-import { byValue } from './label-functions.ts';
 import { offsetOf } from './label-hash.ts';
 import { computedLabels, isNameDropped, keyOf, setLabel } from './label-set.ts';
 import { isQuantile, quantileOf } from './quantile.ts';
-import { type Row, vectorAt } from './row.ts';
+import { vectorAt } from './row.ts';
 import type { VectorSample } from './value.ts';
-import { sortTask, type Work } from './work.ts';
+import { type Work } from './work.ts';
 
 /** An aggregation that needs all samples of a group at once, with its operand and parameter at one time. */
 interface AggregateInput {
@@ -45,84 +45,7 @@ function* groupsOf({ vector, groupOf, work }: AggregateInput): Task<Map<Labels, 
   return groups;
 }
 
-/** So many samples more than needed are collected before they are sorted. */
-const MAX_UNSORTED = 50;
-
 const isNumber = ({ histogram }: VectorSample): boolean => histogram === undefined;
-
-/** How many samples `topk`, `bottomk` and `limitk` may keep per group. */
-const countOf = (count: number): number => {
-  if (Number.isNaN(count)) throw new PromqlEvalError('Parameter value is NaN');
-  if (Math.abs(count) >= 2 ** 63)
-    throw new PromqlEvalError(
-      `Scalar value ${formatGeneral(count)} ${count < 0 ? 'under' : 'over'}flows int64`,
-    );
-  return Math.max(0, Math.trunc(count));
-};
-
-type Order<T> = (a: T, b: T) => number;
-
-/** The first items by an order, of which only about twice as many are ever sorted. */
-function* firstOf<T>(items: readonly T[], count: number, order: Order<T>, work: Work): Task<T[]> {
-  let best: T[] = [];
-  let last: T | undefined;
-  for (const item of items) {
-    if (work.touch()) yield;
-    if (last !== undefined && order(item, last) >= 0) continue;
-    best.push(item);
-    if (best.length < 2 * count + MAX_UNSORTED) continue;
-    best = (yield* sortTask(best, order, work)).slice(0, count);
-    last = best.at(-1);
-  }
-  return (yield* sortTask(best, order, work)).slice(0, count);
-}
-
-/** Keeps the first series of each group at each step, by an order of their values if there is one. */
-function* firstRows(
-  { work, notes }: Evaluation,
-  node: Aggregate,
-  rows: readonly Row[],
-  counts: Float64Array,
-  order: Order<number> | null,
-): Task<Iterable<Row>> {
-  const keyOfGroup = groupOfRow(node);
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    if (work.touch()) yield;
-    const key = keyOfGroup(row);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [row]);
-    else group.push(row);
-  }
-  const kept = new Map<Row, Uint8Array>();
-  for (const [step, parameter] of counts.entries()) {
-    const count = countOf(parameter);
-    for (const group of count === 0 ? [] : groups.values()) {
-      if (work.touch(group.length)) yield;
-      const present = group.filter(({ has }) => has[step] === 1);
-      const numbers = order === null ? present : present.filter(({ histograms }) => !histograms.has(step));
-      if (numbers.length < present.length) notes.inform(histogramIgnored(node.op), node.place);
-      const valueOf = ({ values }: Row): number => values[step] ?? Number.NaN;
-      const first =
-        order === null
-          ? numbers.slice(0, count)
-          : yield* firstOf(numbers, count, (a, b) => order(valueOf(a), valueOf(b)), work);
-      for (const row of first) {
-        const has = kept.get(row) ?? new Uint8Array(counts.length);
-        has[step] = 1;
-        kept.set(row, has);
-      }
-    }
-  }
-  return kept.entries().map(([row, has]) => ({ ...row, labels: row.labels, has }));
-}
-
-/** The aggregations that keep some series as they are, and the order in which they choose them. */
-const FIRST: Readonly<Record<string, Order<number> | null>> = {
-  topk: byValue(-1),
-  bottomk: byValue(1),
-  limitk: null,
-};
 
 function* quantile(input: AggregateInput): Task<VectorSample[]> {
   const { node, at, notes, work } = input;
@@ -238,16 +161,9 @@ export function* aggregation(
   const isScalar = param !== null && typeOf(param) === 'scalar';
   const parameters = isScalar ? yield* evaluation.scalar(param, times) : null;
   const text = param === null ? '' : stringOf(param);
+  if (keepsFirst(node) && parameters !== null)
+    return yield* emitFirst(evaluation, node, times, parameters, emit);
   const held = yield* heldRows(evaluation, node.expr, times);
-  const order = FIRST[node.op];
-  if (order !== undefined && parameters !== null) {
-    for (const row of yield* firstRows(evaluation, node, held.all, parameters, order)) {
-      if (work.touch(times.length)) yield;
-      emit(row);
-    }
-    held.release();
-    return;
-  }
   const groupOf = createGroups(node);
   function* calculate(step: number, at: Ms): Task<readonly VectorSample[]> {
     const vector = yield* vectorAt(held.all, step, at, work);

@@ -13,6 +13,33 @@ export interface GroupedBy {
 export const sharedLabels = ({ names, isWithout }: GroupedBy, labels: Labels): Labels =>
   isWithout ? omitLabels(withoutName(labels), names) : pickLabels(labels, names);
 
+/** The key of some first labels, and those with one more, by its value. */
+interface Prefix {
+  readonly key: string;
+  longer: Map<string, Prefix> | null;
+}
+const MAX_PREFIXES = 10_000;
+
+/** Looking up the values, whose hashes V8 knows, is several times as fast as joining them and hashing that. */
+const rememberedKeys = (names: readonly string[]): ((labels: Labels) => string) => {
+  const root: Prefix = { key: '', longer: null };
+  let count = 0;
+  const extended = (prefix: Prefix, value: string): Prefix => {
+    // The length separates values that contain anything.
+    const next = { key: `${prefix.key}${value.length}:${value}`, longer: null };
+    if ((count += 1) <= MAX_PREFIXES) (prefix.longer ??= new Map()).set(value, next);
+    return next;
+  };
+  return (labels) => {
+    let prefix = root;
+    for (const name of names) {
+      const value = labelOf(labels, name);
+      prefix = prefix.longer?.get(value) ?? extended(prefix, value);
+    }
+    return prefix.key;
+  };
+};
+
 /**
  * Returns a key that is equal exactly when two series belong together. Most series join a known group, so this doesn't
  * create the group's labels.
@@ -21,12 +48,5 @@ export const groupKey = ({ names, isWithout }: GroupedBy): ((labels: Labels) => 
   if (isWithout) return (labels) => keyOf(sharedLabels({ names, isWithout }, labels));
   const [only = '', ...others] = names;
   if (others.length === 0) return (labels) => labelOf(labels, only);
-  return (labels) => {
-    let key = '';
-    for (const name of names) {
-      const value = labelOf(labels, name);
-      key += `${value.length}:${value}`; // the length separates values that contain anything
-    }
-    return key;
-  };
+  return rememberedKeys(names);
 };

@@ -1,5 +1,6 @@
 import { formatInstant, formatPlain, formatValue } from '#lib/model/series/format-value.ts';
 import type { Histogram } from '#lib/model/series/histogram.ts';
+import { addLabel, labelOf, sortedNames } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { PointColumns } from '#lib/model/series/points.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -13,9 +14,10 @@ import type { QueryValue } from './value.ts';
 export const labelsJson = (labels: Labels): string => {
   const names = Object.keys(labels);
   const isSorted = names.every((name, i) => i === 0 || (names[i - 1] ?? '') < name);
-  return JSON.stringify(
-    isSorted ? labels : Object.fromEntries(names.sort().map((name) => [name, labels[name]])),
-  );
+  if (isSorted) return JSON.stringify(labels);
+  const sorted = {};
+  for (const name of sortedNames(labels)) addLabel(sorted, name, labelOf(labels, name));
+  return JSON.stringify(sorted);
 };
 
 const point = (at: Ms, value: number): string => `[${formatInstant(at)},"${formatValue(value)}"]`;

@@ -1,5 +1,5 @@
 import { hasFeature } from '#lib/model/series/features.ts';
-import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
+import { addLabel, labelOf, labelsKey } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import { quoteText } from './go-quote.ts';
@@ -72,12 +72,18 @@ export const resultLabels = (labels: Labels): Labels =>
   losesName.has(labels) ? withoutName(labels) : labels;
 
 /** Only the given labels. An empty value means that there is no such label. */
-export const pickLabels = (labels: Labels, names: readonly string[]): Labels =>
-  Object.fromEntries(names.map((name) => [name, labelOf(labels, name)]).filter(([, value]) => value !== ''));
+export const pickLabels = (labels: Labels, names: readonly string[]): Labels => {
+  const picked = {};
+  for (const name of names) if (labelOf(labels, name) !== '') addLabel(picked, name, labelOf(labels, name));
+  return picked;
+};
 
 /** All labels except the given ones. */
-export const omitLabels = (labels: Labels, names: readonly string[]): Labels =>
-  Object.fromEntries(Object.entries(labels).filter(([name]) => !names.includes(name)));
+export const omitLabels = (labels: Labels, names: readonly string[]): Labels => {
+  const left = {};
+  for (const name in labels) if (!names.includes(name)) addLabel(left, name, labelOf(labels, name));
+  return left;
+};
 
 /** Sets a label. An empty value removes it. */
 export const setLabel = (labels: Labels, name: string, value: string): Labels =>

@@ -12,8 +12,8 @@ import { Holding, samplesOf, samplesOfHistogram, type Work } from './work.ts';
 
 /** One value for each step. */
 export interface StepValues {
-  /** NaN where the value is a histogram. */
-  readonly values: Float64Array;
+  /** NaN where the value is a histogram, and anything where there is none. */
+  readonly values: ArrayLike<number>;
   readonly histograms: ReadonlyMap<number, Histogram>;
 }
 
@@ -34,7 +34,7 @@ export const NO_HISTOGRAMS: ReadonlyMap<number, Histogram> = new Map();
 class ComputedRow implements Row {
   readonly original: Labels;
   readonly has: Uint8Array;
-  readonly values: Float64Array;
+  readonly values: ArrayLike<number>;
   readonly histograms: ReadonlyMap<number, Histogram>;
   #labels: Labels | null = null;
 
@@ -56,7 +56,8 @@ export class RowWriter {
   /** Shared by all series that have a value at every step. */
   readonly #everywhere: Uint8Array;
   readonly #has: Uint8Array;
-  #values: Float64Array;
+  /** Copying an array takes a fraction of the time that a new typed one does. */
+  readonly #values: number[];
   #histograms: Map<number, Histogram> | null = null;
   #count = 0;
 
@@ -65,7 +66,7 @@ export class RowWriter {
     this.#length = length;
     this.#everywhere = new Uint8Array(length).fill(1);
     this.#has = new Uint8Array(length);
-    this.#values = new Float64Array(length);
+    this.#values = Array.from(this.#has, () => Number.NaN);
   }
 
   /** Sets the value at a step, once at most. */
@@ -89,8 +90,7 @@ export class RowWriter {
   end(labels: Labels): Row | null {
     if (this.#count === 0) return null;
     const has = this.#count === this.#length ? this.#everywhere : this.#has.slice();
-    const row = { labels, has, values: this.#values, histograms: this.#histograms ?? NO_HISTOGRAMS };
-    this.#values = new Float64Array(this.#length);
+    const row = { labels, has, values: this.#values.slice(), histograms: this.#histograms ?? NO_HISTOGRAMS };
     // `fill` calls into the runtime, which takes longer than all the rest for an instant query.
     if (this.#length === 1) this.#has[0] = 0;
     else this.#has.fill(0);
@@ -118,7 +118,8 @@ export class HeldRows {
   add(row: Row): void {
     // Labels that only lack a name of the original ones are created when they are needed.
     let size = row.values.length + (row.original === undefined ? samplesOf(row.labels) : 0);
-    for (const histogram of row.histograms.values()) size += samplesOfHistogram(histogram);
+    if (row.histograms.size > 0)
+      for (const histogram of row.histograms.values()) size += samplesOfHistogram(histogram);
     this.#holding.add(size);
     this.all.push(row);
   }
@@ -144,6 +145,7 @@ export function* vectorAt(rows: readonly Row[], step: number, at: Ms, work: Work
 const SAME_LABELS = 'vector cannot contain metrics with the same labelset';
 
 interface GrowingRow extends Row {
+  readonly values: Float64Array;
   readonly histograms: Map<number, Histogram>;
 }
 

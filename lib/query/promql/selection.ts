@@ -52,6 +52,14 @@ const MAX_SUBQUERY_STEPS = 50_000_000;
 const heldOf = (samples: Iterable<Sample>, withMarkers: boolean): SampleColumns => {
   if (samples instanceof SampleColumns && (withMarkers || samples.stale.size === 0)) return samples;
   const columns = new SampleColumns();
+  if (samples instanceof SampleColumns) {
+    let first = 0;
+    for (const end of [...samples.stale, samples.length]) {
+      columns.append(samples, first, end);
+      first = end + 1;
+    }
+    return columns;
+  }
   for (const { at, value, stale, histogram } of samples)
     if (withMarkers || !stale) columns.push(at, histogram ?? value, stale);
   return columns;

@@ -28,6 +28,7 @@ export const bundleOptions = (basePath: string): BuildOptions => ({
   format: 'esm',
   platform: 'node',
   target: 'node24',
+  supported: { using: true }, // esbuild would emulate it
   conditions: ['react-server'],
   define: { 'process.env.QUORATE_BUILT_BASE_PATH': JSON.stringify(basePath) },
   external: ['next', ...Object.keys(manifest.dependencies)],

@@ -95,7 +95,7 @@ test('stores samples, ended series and detector states, and deletes what is too 
   await remote.putPools({ http: 'state' });
   const read = (): unknown => {
     const found = runSync(sealedSamples(samples, [0], { from: 0, to: 20, steps: null }, assert.fail));
-    const ended = [...samples.ended(0, compileMatchers([]))].filter((info) => info !== null);
+    const ended = [...samples.ended(0, compileMatchers([]))].flat();
     return [[...(found.get(0)?.points.values ?? [])], ended.map(({ labels }) => labels)];
   };
   assert.deepEqual(read(), [[3], [{ __name__: 'm' }]]);

@@ -144,8 +144,8 @@ const ourSamples = (
   const ingest = createTargetIngest(target, head.scrapeAppender());
   const answer = { ok: true, status: 200, contentType, body: Buffer.from(page) } as const;
   runSync(ingest.accept(answer, 1000, 0));
-  return [...head.match(compileMatchers([]))].flatMap((info) => {
-    if (info === null || !isCompared(info.labels)) return [];
+  return [...head.match(compileMatchers([]))].flat().flatMap((info) => {
+    if (!isCompared(info.labels)) return [];
     return Array.from(headSamples(head, info, 0, 1000), ({ value }) => shown(info.labels, value));
   });
 };

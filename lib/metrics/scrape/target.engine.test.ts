@@ -25,12 +25,13 @@ const createTarget = (more: Partial<ScrapeTarget> = {}) => {
     ingest,
     /** The series with their newest sample, without those about the scrape. */
     series: (name = 'm'): (readonly [Labels, number])[] =>
-      [...head.match(compileMatchers([{ name: '__name__', op: '=', value: name }]))].flatMap((info) => {
-        if (info === null) return [];
-        const { __name__: _name, ...labels } = info.labels;
-        const last = [...headSamples(head, info, 0, 1e12)].at(-1);
-        return last === undefined ? [] : [[labels, last.stale ? Number.NaN : last.value] as const];
-      }),
+      [...head.match(compileMatchers([{ name: '__name__', op: '=', value: name }]))]
+        .flat()
+        .flatMap((info) => {
+          const { __name__: _name, ...labels } = info.labels;
+          const last = [...headSamples(head, info, 0, 1e12)].at(-1);
+          return last === undefined ? [] : [[labels, last.stale ? Number.NaN : last.value] as const];
+        }),
   };
 };
 

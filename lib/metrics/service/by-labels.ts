@@ -39,13 +39,16 @@ function* joined(all: readonly SeriesInfo[]): Generator<null, LabelSets> {
   return { firsts, repeated };
 }
 
-/** Null, given or yielded, is where the caller may pause. */
-export function* byLabels(infos: Iterable<SeriesInfo | null>): Generator<null, LabelSets> {
+/** Yields where the caller may pause. */
+export function* byLabels(parts: Iterable<readonly SeriesInfo[]>): Generator<null, LabelSets> {
   const all: SeriesInfo[] = [];
   let mayRepeat = false;
-  for (const info of infos) {
-    if (info === null || all.push(info) % SERIES_BETWEEN_YIELDS === 0) yield null;
-    mayRepeat ||= info?.mayRepeat === true;
+  for (const part of parts) {
+    for (const info of part) {
+      all.push(info);
+      mayRepeat ||= info.mayRepeat;
+    }
+    yield null;
   }
   return mayRepeat ? yield* joined(all) : { firsts: all, repeated: new Map() };
 }

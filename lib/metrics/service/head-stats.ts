@@ -24,7 +24,6 @@ export interface HeadStats {
   readonly seriesByPair: readonly Counted[];
 }
 
-const SERIES_BETWEEN_YIELDS = 500;
 const ALL = compileMatchers([]);
 
 const most = (counts: Iterable<readonly [string, number]>, limit: number): Counted[] =>
@@ -49,9 +48,9 @@ export function* headStats(
       values.set(name, counts.set(value, (counts.get(value) ?? 0) + 1));
     }
   };
-  for (const info of head.match(ALL)) {
-    if (info === null || series % SERIES_BETWEEN_YIELDS === 0) yield;
-    if (info !== null) add(info);
+  for (const part of head.match(ALL)) {
+    part.forEach(add);
+    yield;
   }
   const bytesOf = (name: string, counts: ReadonlyMap<string, number>): number =>
     counts.entries().reduce((sum, [value, count]) => sum + (name.length + value.length) * count, 0);

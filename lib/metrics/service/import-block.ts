@@ -85,9 +85,10 @@ export function* blockOf(
   const bounds = boundsOf(all);
   const known = new Map<string, number>();
   for (const [name, same] of byName(all))
-    for (const info of selection.ended(name, isOneOf(same), bounds.maxMs))
-      if (info === null) yield;
-      else if (info.clock === null) known.set(labelsKey(info.labels), info.ref);
+    for (const part of selection.ended(name, isOneOf(same), bounds.maxMs)) {
+      for (const { clock, labels, ref } of part) if (clock === null) known.set(labelsKey(labels), ref);
+      yield;
+    }
   const series: StoredSeries[] = [];
   const add = (labels: Labels): number => {
     const ref = newRef();

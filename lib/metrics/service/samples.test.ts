@@ -567,7 +567,7 @@ test('keeps a series that gets samples, however many blocks are written', async 
     await samples.sealWhenDue(disk, now);
   }
   const reader = openSampleReader(folder);
-  assert.deepEqual([...reader.ended(0, compileMatchers([]))], []);
+  assert.deepEqual([...reader.ended(0, compileMatchers([]))].flat(), []);
   assert.equal(samples.seriesCount, 1);
   reader.close();
   samples.close();

@@ -48,7 +48,7 @@ const setUp = (t: { after(work: () => void): void }) => {
     for (const name of readdirSync(folder)) rmSync(path.join(folder, name));
     writer = openSampleWriter(folder);
   };
-  return { disk, open, clear };
+  return { disk, open, clear, merge: () => writer.merge() };
 };
 
 const is = (name: string, value: string): Matcher => ({ name, op: '=', value });
@@ -321,4 +321,27 @@ test('lists every series with a sample in a time range, wherever its samples are
     ),
     { numRuns: 60 },
   );
+});
+
+test('a query has each sample once, at whichever pause samples are sealed and blocks are merged', async (t) => {
+  const { open, disk, clear, merge } = setUp(t);
+  const minutes = [0, 30, 60, 90, 24 * 60];
+  for (let pauses = 0; pauses < 10; pauses += 1) {
+    clear();
+    const samples = open();
+    for (const minute of minutes) {
+      await samples.sealWhenDue(disk, minute * MINUTE);
+      put(samples, minute, [{ __name__: 'm', node: 'a' }, minute], [{ __name__: 'm', node: 'b' }, minute]);
+    }
+    const found = samples.selection.select([is('__name__', 'm')], ...ALL, null, false, assert.fail);
+    const early = Array.from({ length: pauses }, () => found.next().value);
+    await samples.sealWhenDue(disk, 25 * 60 * MINUTE);
+    early.push(found.next().value);
+    await merge();
+    assert.equal(samples.selection.blocks().length, 2);
+    const values = [...early, ...found].flatMap((series) =>
+      series ? [Array.from(series.samples, ({ value }) => value)] : [],
+    );
+    assert.deepEqual(values, [minutes, minutes], `after ${pauses} pauses`);
+  }
 });

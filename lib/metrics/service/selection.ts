@@ -16,6 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Warn } from '../storage/block-cursor.ts';
 import { addLabelTexts } from '../storage/ended-labels.ts';
 import type { TolerantReader } from '../storage/tolerant-reader.ts';
+import type { SeriesParts } from '../tsdb/series-index.ts';
 import { byLabels } from './by-labels.ts';
 import { headStats } from './head-stats.ts';
 import { SeriesScan } from './series-scan.ts';
@@ -33,7 +34,6 @@ const isAllTime = (from: Ms, to: Ms): boolean =>
   from <= Number.MIN_SAFE_INTEGER && to >= Number.MAX_SAFE_INTEGER;
 
 const SERIES_BETWEEN_RESTS = 32;
-const SERIES_BETWEEN_YIELDS = 500;
 
 /** A series with deleted samples. */
 interface Buried {
@@ -49,14 +49,11 @@ const LATEST: Ms = Date.UTC(9999);
 function* survivors(
   buried: readonly Buried[],
   range: Span,
-  read: (infos: SeriesInfo[], span: SampleSpan) => Found,
+  read: (infos: SeriesInfo[][], span: SampleSpan) => Found,
 ): Found {
   for (const alike of Map.groupBy(buried, ({ deleted }) => JSON.stringify(deleted)).values())
     for (const gap of gapsIn(range, alike[0]?.deleted ?? []))
-      yield* read(
-        alike.map(({ info }) => info),
-        { ...gap, steps: { from: gap.to, stepMs: LATEST } },
-      );
+      yield* read([alike.map(({ info }) => info)], { ...gap, steps: { from: gap.to, stepMs: LATEST } });
 }
 
 const nameTest = (name: string, acceptsLabels: (labels: Labels) => boolean): SeriesTest => ({
@@ -69,7 +66,7 @@ const nameTest = (name: string, acceptsLabels: (labels: Labels) => boolean): Ser
 /** Reads the head and the sealed blocks together. */
 export const createSelection = (head: Head, readerOf: () => TolerantReader | null) => {
   function* of(
-    infos: Iterable<SeriesInfo | null>,
+    infos: Iterable<readonly SeriesInfo[]>,
     wanted: SampleSpan,
     damaged: Warn = () => undefined,
   ): Found {
@@ -98,7 +95,7 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
   }
 
   /** The series in memory, and those that exist only on disk and ended after `from`. */
-  function* infosOf(test: SeriesTest, from: Ms): Generator<SeriesInfo | null, void> {
+  function* infosOf(test: SeriesTest, from: Ms): SeriesParts {
     yield* head.match(test);
     const reader = readerOf();
     if (reader !== null) yield* reader.ended(from, test);
@@ -106,7 +103,7 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
 
   /** @param started finds the series whose start timestamps are read, too; null: none */
   const read = (
-    infos: Iterable<SeriesInfo | null>,
+    infos: Iterable<readonly SeriesInfo[]>,
     started: SeriesTest | null,
     span: SampleSpan,
     damaged?: Warn,
@@ -127,7 +124,7 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
     named: (name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms, damaged?: Warn): Found =>
       of(infosOf(nameTest(name, matching), from), { from, to, steps: null }, damaged),
     /** The series of a metric that exist only on disk, and ended at or after `from`. */
-    ended: (name: string, matching: (labels: Labels) => boolean, from: Ms): Iterable<SeriesInfo | null> =>
+    ended: (name: string, matching: (labels: Labels) => boolean, from: Ms): Iterable<readonly SeriesInfo[]> =>
       readerOf()?.ended(from, nameTest(name, matching)) ?? [],
     /** What was deleted, but may still be stored. */
     tombs: () => readerOf()?.tombs() ?? [],
@@ -149,7 +146,7 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
     /** The samples in `[from, to]` of the series with these references. */
     referenced: (refs: Pick<ReadonlySet<number>, 'has'>, from: Ms, to: Ms, wantsStarts = false): Found => {
       const test = compileMatchers([]);
-      const infos = infosOf(test, from).filter((info) => info === null || refs.has(info.ref));
+      const infos = infosOf(test, from).map((part) => part.filter(({ ref }) => refs.has(ref)));
       return read(infos, wantsStarts ? test : null, { from, to, steps: null });
     },
     /**
@@ -170,14 +167,16 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
         );
       const deletedOf = compileTombs(readerOf()?.tombs() ?? []);
       const buried: Buried[] = [];
-      let visited = 0;
+      const visit = (info: SeriesInfo): void => {
+        if (held?.has(info.ref) === false) return;
+        const deleted = buried.length < MAX_BURIED ? deletedOf(info.labels) : null;
+        if (deleted === null) add(info);
+        else buried.push({ info, deleted });
+      };
       for (const matchers of selectors.length === 0 ? [[]] : selectors)
-        for (const info of infosOf(compileMatchers(matchers), from)) {
-          if (info === null || (visited += 1) % SERIES_BETWEEN_YIELDS === 0) yield;
-          if (info === null || held?.has(info.ref) === false) continue;
-          const deleted = buried.length < MAX_BURIED ? deletedOf(info.labels) : null;
-          if (deleted === null) add(info);
-          else buried.push({ info, deleted });
+        for (const part of infosOf(compileMatchers(matchers), from)) {
+          part.forEach(visit);
+          yield;
         }
       for (const series of survivors(buried, { from, to: Math.min(to, LATEST) }, of)) {
         series?.infos.forEach(add);
@@ -198,10 +197,9 @@ export const createSelection = (head: Head, readerOf: () => TolerantReader | nul
         for (const labels of yield* this.labelSets(selectors, from, to)) addLabelTexts(texts, labels, label);
         return texts;
       }
-      let visited = 0;
-      for (const info of head.match(compileMatchers([]))) {
-        if (info !== null) addLabelTexts(texts, info.labels, label);
-        if ((visited += 1) % SERIES_BETWEEN_YIELDS === 0) yield;
+      for (const part of head.match(compileMatchers([]))) {
+        for (const { labels } of part) addLabelTexts(texts, labels, label);
+        yield;
       }
       return texts.union(yield* reader.endedLabels(label));
     },

@@ -7,7 +7,7 @@ import type { StartLookup } from '#lib/model/series/sample.ts';
 
 import type { Found, SelectedSeries } from './selection.ts';
 
-type Infos = Iterable<SeriesInfo | null>;
+type Infos = Iterable<readonly SeriesInfo[]>;
 
 /** Finds the start series of the series that pass a test. */
 export const startsTest = (test: SeriesTest): SeriesTest => ({
@@ -30,19 +30,18 @@ const lookupIn = ({ samples }: SelectedSeries): StartLookup => {
  */
 export function* withStarts(owners: Infos, starts: Infos, read: (infos: Infos) => Found): Found {
   const byOwner = new Map<string, SeriesInfo[]>();
-  for (const info of starts) {
-    if (info === null) {
-      yield null;
-      continue;
+  for (const part of starts) {
+    for (const info of part) {
+      const key = labelsKey(ownerLabels(info.labels));
+      byOwner.set(key, [...(byOwner.get(key) ?? []), info]);
     }
-    const key = labelsKey(ownerLabels(info.labels));
-    byOwner.set(key, [...(byOwner.get(key) ?? []), info]);
+    yield null;
   }
   function* paired(): Infos {
-    for (const info of owners) {
-      if (info !== null && byOwner.size > 0) yield* byOwner.get(labelsKey(info.labels)) ?? [];
-      yield info;
-    }
+    for (const part of owners)
+      yield byOwner.size === 0
+        ? part
+        : part.flatMap((info) => [...(byOwner.get(labelsKey(info.labels)) ?? []), info]);
   }
   let last: SelectedSeries | null = null;
   for (const found of read(paired())) {

@@ -4,6 +4,7 @@ import { LRUCache } from 'lru-cache';
 
 import type { SampleSpan } from '#lib/model/series/points.ts';
 
+import { countUpTo } from '../tsdb/binary-search.ts';
 import { openPage, samplesIn } from '../tsdb/page.ts';
 import type { OpenPage } from '../tsdb/page.ts';
 import type { SampleBuffer } from '../tsdb/sample-buffer.ts';
@@ -19,29 +20,24 @@ export type Warn = (warning: string) => void;
 
 /** Of 12 bytes each. */
 const KNOWN_PAGES = 1_000_000;
-const NO_PAGES: PageStarts = { pages: new Int32Array(), refs: new Float64Array() };
+
+interface KnownPages extends PageStarts {
+  /** Of the first page in the cache. The others follow. */
+  readonly key: number;
+}
+const NO_PAGES: KnownPages = { pages: new Int32Array(), refs: [], key: 0 };
 
 /** What the cursors of a folder share, because queries read the same blocks again and again. */
 export const createBlockCaches = () => ({
-  starts: new LRUCache<string, PageStarts>({
+  starts: new LRUCache<string, KnownPages>({
     max: 1024,
     maxSize: KNOWN_PAGES,
     sizeCalculation: ({ pages }) => pages.length + 1,
   }),
-  page: createReadCache<OpenPage>(({ bytes }) => bytes),
+  pages: createReadCache<OpenPage>(({ bytes }) => bytes),
+  nextKey: 0,
 });
 type BlockCaches = ReturnType<typeof createBlockCaches>;
-
-/** The index of the last of the ascending `refs` that isn't above `ref`; −1: none. */
-const lastUntil = (refs: ArrayLike<number>, ref: number): number => {
-  let low = 0;
-  for (let high = refs.length; low < high;) {
-    const middle = (low + high) >> 1;
-    if ((refs[middle] ?? 0) <= ref) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-};
 
 /** Reads one series after another from a block, and holds one page. Its file is opened if a page isn't cached. */
 export class BlockCursor {
@@ -49,40 +45,38 @@ export class BlockCursor {
   readonly #list: BlockList;
   readonly #caches: BlockCaches;
   readonly #warn: Warn;
-  /** Differs from block to block, and after samples were deleted. */
-  readonly #version: string;
   #db: DatabaseSync | null = null;
   #select: StatementSync | null = null;
-  #starts: PageStarts | null = null;
+  #starts: KnownPages | null = null;
   #page: OpenPage | null = null;
   #number = 0;
   /** The page is for the series from `#firstRef` on, before `#endRef`. */
   #firstRef = 0;
   #endRef = 0;
+  #wasSlow = false;
 
   constructor(block: Block, list: BlockList, caches: BlockCaches, warn: Warn) {
     this.block = block;
     this.#list = list;
     this.#caches = caches;
     this.#warn = warn;
-    this.#version = `${block.file} ${block.id} ${block.samples}`;
   }
 
   /**
    * Adds the samples of a series in a span.
-   * @returns whether it needed another page, after which the caller should pause
+   * @returns whether it needed the disk, after which the caller should pause
    * @throws BlockGone
    */
   read(ref: number, span: SampleSpan, into: SampleBuffer): boolean {
-    const isElsewhere = ref < this.#firstRef || ref >= this.#endRef;
+    this.#wasSlow = false;
     try {
-      if (isElsewhere) this.#seek(ref);
+      if (ref < this.#firstRef || ref >= this.#endRef) this.#seek(ref);
       if (this.#page !== null) this.#decode(this.#page, ref, span, into);
     } catch (cause) {
       if (cause instanceof BlockGone) throw cause;
       this.#skip(cause);
     }
-    return isElsewhere && this.#page !== null;
+    return this.#wasSlow;
   }
 
   close(): void {
@@ -90,7 +84,8 @@ export class BlockCursor {
   }
 
   #decode(page: OpenPage, ref: number, span: SampleSpan, into: SampleBuffer): void {
-    const index = lastUntil(page.refs, ref);
+    const guess = Math.min(ref - this.#firstRef, page.refs.length - 1); // most pages have no gaps
+    const index = page.refs[guess] === ref ? guess : countUpTo(page.refs, ref) - 1;
     if (index < 0 || page.refs[index] !== ref) return;
     const { tier } = this.block;
     if (tier === 0 || span.steps === null) page.read(index, span, into);
@@ -98,32 +93,41 @@ export class BlockCursor {
   }
 
   #seek(ref: number): void {
-    const { pages, refs } = (this.#starts ??= this.#begin());
-    const place = lastUntil(refs, ref);
+    const { pages, refs, key } = (this.#starts ??= this.#begin());
+    const place = countUpTo(refs, ref) - 1;
     this.#firstRef = refs[place] ?? 0;
     this.#endRef = refs[place + 1] ?? Number.POSITIVE_INFINITY;
     this.#number = pages[place] ?? 0;
-    this.#page = place < 0 ? null : this.#caches.page(`${this.#version} ${this.#number}`, () => this.#load());
+    this.#page = place < 0 ? null : (this.#caches.pages.get(key + place) ?? this.#load(key + place));
   }
 
-  #begin(): PageStarts {
+  #begin(): KnownPages {
     const minutes = (TIER_WINDOWS_MS[this.block.tier] ?? 0) / 60_000;
     if (minutes > 0)
       this.#warn(
         `older samples are thinned to ${minutes} minutes: use ranges of at least twice that, and don’t rely on averages`,
       );
-    const starts = this.#caches.starts.get(this.#version) ?? pageStartsOf(this.#file(), this.block.id);
-    this.#caches.starts.set(this.#version, starts);
+    const { id, file, samples } = this.block;
+    const version = `${file} ${id} ${samples}`; // changes when samples are deleted
+    const known = this.#caches.starts.get(version);
+    if (known !== undefined) return known;
+    const starts = { ...pageStartsOf(this.#file(), id), key: this.#caches.nextKey };
+    this.#caches.nextKey += starts.pages.length;
+    this.#caches.starts.set(version, starts);
     return starts;
   }
 
   #file(): DatabaseSync {
+    this.#wasSlow = true;
     return (this.#db ??= this.#list.open(this.block));
   }
 
-  #load(): OpenPage {
-    this.#select ??= this.#file().prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?');
-    return openPage(pageOfRow(this.#select.get(this.block.id, this.#number)));
+  #load(key: number): OpenPage {
+    const db = this.#file();
+    this.#select ??= db.prepare('SELECT crc, data FROM page WHERE block = ? AND page = ?');
+    const page = openPage(pageOfRow(this.#select.get(this.block.id, this.#number)));
+    this.#caches.pages.set(key, page);
+    return page;
   }
 
   /** Leaves out the page, or the whole block if its pages can't be found. */

@@ -1,8 +1,10 @@
 import type { DatabaseSync } from 'node:sqlite';
 
+import type { Ms } from '#lib/model/time.ts';
+
 import type { SeriesTest } from '../tsdb/matcher.ts';
 import { seriesInfo } from '../tsdb/series-index.ts';
-import type { SeriesInfo } from '../tsdb/series-index.ts';
+import type { SeriesInfo, SeriesParts, StoredSeries } from '../tsdb/series-index.ts';
 import { openSeries } from '../tsdb/series-list.ts';
 import { createReadCache } from './read-cache.ts';
 import { bytesOf } from './rows.ts';
@@ -13,22 +15,25 @@ const LIST_BYTES = 128 * 1024;
 
 /** A list of series that have ended. They are decoded by the first query that may need one. */
 class EndedList {
-  readonly #list: ReturnType<typeof openSeries>;
+  readonly endedAt: Ms;
+  readonly #texts: ReadonlySet<string>;
+  readonly #read: () => StoredSeries[];
   #byName: ReadonlyMap<string, readonly SeriesInfo[]> | null = null;
 
-  constructor(list: ReturnType<typeof openSeries>) {
-    this.#list = list;
+  constructor(endedAt: Ms, { texts, read }: ReturnType<typeof openSeries>) {
+    this.endedAt = endedAt;
+    this.#texts = new Set(texts);
+    this.#read = read;
+  }
+
+  mayMatch({ required }: SeriesTest): boolean {
+    return required.every(({ value, accepts }) =>
+      value === null ? this.#texts.values().some(accepts) : this.#texts.has(value),
+    );
   }
 
   match(test: SeriesTest): SeriesInfo[] {
-    const { texts, read } = this.#list;
-    if (
-      !test.required.every(({ value, accepts }) =>
-        value === null ? texts.some(accepts) : texts.includes(value),
-      )
-    )
-      return [];
-    this.#byName ??= Map.groupBy(read().map(seriesInfo), ({ labels }) => labels.__name__ ?? '');
+    this.#byName ??= Map.groupBy(this.#read().map(seriesInfo), ({ labels }) => labels.__name__ ?? '');
     const found: SeriesInfo[] = [];
     for (const [name, infos] of this.#byName)
       if (test.acceptsName(name))
@@ -40,27 +45,36 @@ class EndedList {
 const listsWhere = (condition: string): string =>
   `SELECT id, last_ms FROM ended WHERE ${condition} (last_ms, id) > (?, ?) ORDER BY last_ms, id LIMIT ${LISTS_AT_ONCE}`;
 
-/** Finds the series that ended at or after a whole millisecond. Yields null where the task can be paused. */
+/** Finds the series that ended at or after a whole millisecond, in parts between which the task can be paused. */
 export const prepareEnded = (head: DatabaseSync) => {
   const all = head.prepare(listsWhere(''));
   const withName = head.prepare(listsWhere('first_name <= ? AND last_name >= ? AND'));
   const dataOf = head.prepare('SELECT data FROM ended WHERE id = ?');
-  const cached = createReadCache<EndedList>(() => LIST_BYTES);
-  const read = (id: number): EndedList => {
+  for (const select of [all, withName]) select.setReturnArrays(true); // faster than objects
+  const cache = createReadCache<EndedList>(() => LIST_BYTES);
+  const load = (id: number, at: Ms): EndedList => {
     const row = dataOf.get(id); // it may have expired during a pause
-    return new EndedList(row === undefined ? { texts: [], read: () => [] } : openSeries(bytesOf(row.data)));
+    const list = new EndedList(
+      at,
+      row === undefined ? { texts: [], read: () => [] } : openSeries(bytesOf(row.data)),
+    );
+    cache.set(id, list);
+    return list;
   };
-  return function* ended(from: number, test: SeriesTest): Generator<SeriesInfo | null, void> {
-    for (let last = { at: from, id: -1 }; ;) {
-      const rows =
-        test.name === null ? all.all(last.at, last.id) : withName.all(test.name, test.name, last.at, last.id);
+  return function* ended(from: number, test: SeriesTest): SeriesParts {
+    const hasPattern = test.required.some(({ value }) => value === null);
+    for (let at = from, id = -1; ;) {
+      const rows = test.name === null ? all.all(at, id) : withName.all(test.name, test.name, at, id);
       for (const row of rows) {
-        const [at, id] = [Number(row.last_ms), Number(row.id)];
-        last = { at, id };
-        yield* cached(`${id} ${at}`, () => read(id)).match(test);
-        yield null;
+        id = Number(row[0]);
+        at = Number(row[1]);
+        const known = cache.get(id);
+        const list = known?.endedAt === at ? known : load(id, at); // ids are used again
+        if (list.mayMatch(test)) yield list.match(test);
+        else if (list !== known || hasPattern) yield [];
       }
-      if (rows.length === 0) return;
+      if (rows.length < LISTS_AT_ONCE) return;
+      yield [];
     }
   };
 };

@@ -7,16 +7,5 @@ const MAX_BYTES = Math.min(64 * 2 ** 20, Math.floor(MEMORY.workingBytes / 16));
 const KEPT_MS = 150_000;
 
 /** Keeps what queries have decoded for those that follow, and takes no memory while there are none. */
-export const createReadCache = <T extends object>(bytesOf: (entry: T) => number) => {
-  const cache = new LRUCache<string, T>({
-    maxSize: MAX_BYTES,
-    sizeCalculation: bytesOf,
-    ttl: KEPT_MS,
-    ttlAutopurge: true,
-  });
-  return (key: string, read: () => T): T => {
-    let entry = cache.get(key);
-    if (entry === undefined) cache.set(key, (entry = read()));
-    return entry;
-  };
-};
+export const createReadCache = <T extends object>(bytesOf: (entry: T) => number): LRUCache<number, T> =>
+  new LRUCache({ maxSize: MAX_BYTES, sizeCalculation: bytesOf, ttl: KEPT_MS, ttlAutopurge: true });

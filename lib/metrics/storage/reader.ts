@@ -12,7 +12,7 @@ import type { StoredExemplar } from '../tsdb/exemplars.ts';
 import type { SeriesTest } from '../tsdb/matcher.ts';
 import type { RefSet } from '../tsdb/ref-set.ts';
 import { decodeRefs } from '../tsdb/refs.ts';
-import type { SeriesInfo, StoredSeries } from '../tsdb/series-index.ts';
+import type { SeriesParts, StoredSeries } from '../tsdb/series-index.ts';
 import type { Tomb } from '../tsdb/tomb.ts';
 import { BlockCursor, createBlockCaches } from './block-cursor.ts';
 import type { Warn } from './block-cursor.ts';
@@ -44,8 +44,8 @@ export interface BlockStatus extends Omit<Block, 'file' | 'tier'> {
 /** Read access to the sample store, for any thread. */
 export interface SampleReader {
   recover(): Recovered;
-  /** Series that ended at or after `from` and are no longer in memory. Yields null where the task can be paused. */
-  ended(from: Ms, test: SeriesTest): Generator<SeriesInfo | null, void>;
+  /** Series that ended at or after `from` and are no longer in memory. */
+  ended(from: Ms, test: SeriesTest): SeriesParts;
   /** The values of a label in all series that have ended; null: the names of their labels. */
   endedLabels(label: string | null): Task<ReadonlySet<string>>;
   /** A cursor for each block that overlaps a range, oldest first. The caller closes them. */

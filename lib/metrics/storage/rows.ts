@@ -56,14 +56,14 @@ export const listedFiles = (head: DatabaseSync): Set<string> =>
 export interface PageStarts {
   readonly pages: Int32Array;
   /** The first series reference of each page. */
-  readonly refs: Float64Array;
+  readonly refs: readonly number[];
 }
 
 export const pageStartsOf = (db: DatabaseSync, block: number): PageStarts => {
   const rows = db.prepare('SELECT page, first_ref FROM page WHERE block = ? ORDER BY first_ref').all(block);
   return {
     pages: Int32Array.from(rows, ({ page }) => Number(page)),
-    refs: Float64Array.from(rows, ({ first_ref: ref }) => Number(ref)),
+    refs: rows.map(({ first_ref: ref }) => Number(ref)),
   };
 };
 

@@ -163,7 +163,8 @@ test('finds ended series by name and time, however many ended at once', (t) => {
   const ended = (from: number, name?: string): number[] => {
     const matchers = name === undefined ? [] : [{ name: '__name__', op: '=', value: name } as const];
     return [...reader.ended(from, compileMatchers(matchers))]
-      .flatMap((info) => (info === null ? [] : [info.ref]))
+      .flat()
+      .map((info) => info.ref)
       .sort((a, b) => a - b);
   };
   assert.deepEqual(ended(0), refs.slice(0, 900));
@@ -270,9 +271,7 @@ test('deletes old files with the series that only they contained, but never a fi
   writer().end([0], DAY);
   writer().end([1], 5 * DAY);
   const ended = (): (string | undefined)[] =>
-    [...reader.ended(0, compileMatchers([]))].flatMap((info) =>
-      info === null ? [] : [info.labels.__name__],
-    );
+    [...reader.ended(0, compileMatchers([]))].flat().map((info) => info.labels.__name__);
   assert.deepEqual(ended(), ['old', 'both']);
   const writing = writer().seal(block(4, DAY + 9000, 2, 3));
   writer().retain([3 * DAY]);

@@ -63,26 +63,38 @@ const writeIntegers = ({ forms, planes }: Streams<Writer>, integers: readonly nu
   forms.byte(bytes);
   writePlanes(planes, words, bytes);
 };
+
+const stepAt = (bytes: Uint8Array, at: number, width: number, length: number): number => {
+  let step = 0;
+  for (let plane = width - 1; plane >= 0; plane -= 1) step = step * 256 + (bytes[at + plane * length] ?? 0);
+  return step;
+};
+
+/** Reads the first `needed` of `count` integers to the places from `first` on. */
 const readIntegers = (
   { forms, planes }: Streams<Reader>,
+  count: number,
+  needed: number,
   into: Float64Array,
   first: number,
-  end: number,
 ): void => {
-  let integer = forms.signed();
-  into[first] = integer;
-  const count = end - first - 1;
-  if (count === 0) return;
+  into[first] = forms.signed();
+  if (count === 1) return;
   const least = forms.signed();
-  const size = forms.byte() * count;
+  const width = forms.byte();
   const { bytes, position } = planes;
-  planes.skip(size);
-  for (let i = 0; i < count; i += 1) {
-    let above = 0;
-    for (let at = size - count + i; at >= 0; at -= count) above = above * 256 + (bytes[position + at] ?? 0);
-    integer += above + least;
-    into[first + 1 + i] = integer;
-  }
+  const length = count - 1;
+  planes.skip(width * length);
+  let integer = into[first] ?? 0; // a double from the start, which keeps the loops free of checks
+  // Most steps have one or two bytes.
+  if (width === 1)
+    for (let i = 1; i < needed; i += 1) into[first + i] = integer += least + (bytes[position + i - 1] ?? 0);
+  else if (width === 2)
+    for (let i = 1, at = position; i < needed; i += 1, at += 1)
+      into[first + i] = integer += least + ((bytes[at] ?? 0) | ((bytes[at + length] ?? 0) << 8));
+  else
+    for (let i = 1; i < needed; i += 1)
+      into[first + i] = integer += least + stepAt(bytes, position + i - 1, width, length);
 };
 
 /** Doubles are stored by the bits in which each differs from the one before. */
@@ -151,10 +163,11 @@ export const writeChanges = (
 let decoded = new Float64Array(1024);
 
 /**
+ * @param needed only so many of the first are decoded
  * @returns an array that starts with the numbers. The next call overwrites it
  * @throws RangeError if the column doesn't have this number of values
  */
-export const readChanges = (from: Streams<Reader>, count: number): Float64Array => {
+export const readChanges = (from: Streams<Reader>, count: number, needed = count): Float64Array => {
   if (decoded.length < count) decoded = new Float64Array(2 * count);
   const values = decoded;
   if (count === 0) return values;
@@ -164,14 +177,15 @@ export const readChanges = (from: Streams<Reader>, count: number): Float64Array 
   if (changes < 1 || changes > count || scale > DOUBLES) throw new RangeError('a column can’t be read');
   // The changes lie at the end, so that repeating one never overwrites the next.
   const first = count - changes;
+  const read = Math.min(changes, needed);
   if (scale === DOUBLES) values.set(readDoubles(from, changes), first);
-  else readIntegers(from, values, first, count);
+  else readIntegers(from, changes, read, values, first);
   if (scale > 0 && scale < DOUBLES) {
     const factor = POWERS[scale] ?? 0;
-    for (let i = first; i < count; i += 1) values[i] = (values[i] ?? 0) / factor;
+    for (let i = first; i < first + read; i += 1) values[i] = (values[i] ?? 0) / factor;
   }
   if (changes === count) return values;
-  for (let i = first, length = 0; i < count; i += 1) {
+  for (let i = first, length = 0; length < needed; i += 1) {
     const value = values[i] ?? 0;
     const end = i === count - 1 ? count : length + 1 + from.gaps.varint();
     if (end > i + 1) throw new RangeError('a column is longer than it says');

@@ -26,7 +26,7 @@ test('a log in the memory of an earlier one has only its own entries, across all
   );
   assert.ok(ref.every((series, i) => series === (100 + i) % 7));
   const values: number[] = [];
-  log.chain(3, [], values);
+  log.chain(3, -1, Infinity, { entries: [], ordinals: [], values });
   assert.deepEqual(
     values.toReversed(),
     Array.from({ length: ENTRIES }, (_, i) => i).filter((i) => i % 7 === 3),

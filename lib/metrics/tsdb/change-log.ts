@@ -4,12 +4,25 @@ const CHUNK_BITS = 14;
 const CHUNK_SIZE = 2 ** CHUNK_BITS;
 const IN_CHUNK = CHUNK_SIZE - 1;
 
-/** A part of a log, in parallel columns. */
+/** The 32-bit words of an entry: two for its value, then these. */
+const [ORDINAL, PREVIOUS, WORDS] = [2, 3, 4];
+
+/** A part of a log. What a query reads of an entry lies together, because the entries of a series are far apart. */
 export class LogChunk {
   readonly ref = new Int32Array(CHUNK_SIZE);
-  readonly ordinal = new Int32Array(CHUNK_SIZE);
-  readonly value = new Float64Array(CHUNK_SIZE);
-  readonly previous = new Int32Array(CHUNK_SIZE);
+  readonly words = new Int32Array(WORDS * CHUNK_SIZE);
+  /** The same memory. Every second one is a value. */
+  readonly doubles = new Float64Array(this.words.buffer);
+}
+
+/** The ordinal of an entry, whether its series became stale there or not. */
+export const ordinalOf = (written: number): number => (written < 0 ? -1 - written : written);
+
+/** The entries of a series in parallel columns, newest first. */
+export interface Chain {
+  readonly entries: number[];
+  readonly ordinals: number[];
+  readonly values: number[];
 }
 
 /**
@@ -36,38 +49,31 @@ export class ChangeLog {
     const chunk = this.#chunks[entry >>> CHUNK_BITS] ?? this.#grow();
     const at = entry & IN_CHUNK;
     chunk.ref[at] = ref;
-    chunk.ordinal[at] = ordinal;
-    chunk.value[at] = value;
-    chunk.previous[at] = this.tail.replace(ref, entry);
+    chunk.words[WORDS * at + ORDINAL] = ordinal;
+    chunk.doubles[2 * at] = value;
+    chunk.words[WORDS * at + PREVIOUS] = this.tail.replace(ref, entry);
     this.length = entry + 1;
   }
 
-  /** The entry of the same series before this one; −1: none. */
-  before(entry: number): number {
-    return this.#chunks[entry >>> CHUNK_BITS]?.previous[entry & IN_CHUNK] ?? -1;
-  }
-
-  ordinal(entry: number): number {
-    return this.#chunks[entry >>> CHUNK_BITS]?.ordinal[entry & IN_CHUNK] ?? 0;
-  }
-
-  value(entry: number): number {
-    return this.#chunks[entry >>> CHUNK_BITS]?.value[entry & IN_CHUNK] ?? 0;
-  }
-
   /**
-   * Reads all entries of a series, newest first.
+   * Reads the entries that give a series its values at the scrapes from `first` on, before `end`.
    * @returns how many there are; the arrays may be longer
    */
-  chain(ref: number, ordinals: number[], values: number[]): number {
+  chain(ref: number, first: number, end: number, { entries, ordinals, values }: Chain): number {
+    const chunks = this.#chunks;
     let count = 0;
-    for (let entry = this.tail.get(ref); entry >= 0; count += 1) {
-      const chunk = this.#chunks[entry >>> CHUNK_BITS];
+    for (let entry = this.tail.get(ref); entry >= 0;) {
+      const chunk = chunks[entry >>> CHUNK_BITS];
       if (chunk === undefined) break;
       const at = entry & IN_CHUNK;
-      ordinals[count] = chunk.ordinal[at] ?? 0;
-      values[count] = chunk.value[at] ?? 0;
-      entry = chunk.previous[at] ?? -1;
+      const written = chunk.words[WORDS * at + ORDINAL] ?? 0;
+      if (ordinalOf(written) < end) {
+        entries[count] = entry;
+        ordinals[count] = written;
+        values[count++] = chunk.doubles[2 * at] ?? 0;
+        if (ordinalOf(written) <= first) break;
+      }
+      entry = chunk.words[WORDS * at + PREVIOUS] ?? -1;
     }
     return count;
   }
@@ -85,9 +91,11 @@ export class ChangeLog {
       if (chunk === undefined) break;
       const start = (from + done) & IN_CHUNK;
       const end = Math.min(CHUNK_SIZE, start + count - done);
-      for (const column of ['ref', 'ordinal', 'value'] as const)
-        copy[column].set(chunk[column].subarray(start, end), done);
-      done += end - start;
+      copy.ref.set(chunk.ref.subarray(start, end), done);
+      for (let at = start; at < end; at += 1, done += 1) {
+        copy.ordinal[done] = chunk.words[WORDS * at + ORDINAL] ?? 0;
+        copy.value[done] = chunk.doubles[2 * at] ?? 0;
+      }
     }
     return copy;
   }

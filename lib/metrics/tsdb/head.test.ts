@@ -18,9 +18,8 @@ import { headSamples } from './testdata/head-samples.ts';
 const all = (head: ReturnType<typeof createHead>, name: string): Sample[] =>
   head
     .match(compileMatchers([{ name: '__name__', op: '=', value: name }]))
-    .flatMap((info) =>
-      info === null ? [] : [...headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY)],
-    )
+    .flatMap((part) => part)
+    .flatMap((info) => [...headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY)])
     .toArray();
 const shown = (samples: readonly Sample[]): string =>
   samples.map((sample) => `${sample.at}:${sample.stale ? 'stale' : sample.value}`).join(' ');
@@ -196,7 +195,8 @@ test('removes a series from memory with its last samples, unless its target or a
     for (const segment of head.closed()) segment.drop();
     for (const ended of head.retire(at, sealed)) head.forget(ended);
     return [...head.match(compileMatchers([]))]
-      .map((info) => `${info?.labels.__name__}${info?.clock === null ? '' : '*'}`)
+      .flat()
+      .map((info) => `${info.labels.__name__}${info.clock === null ? '' : '*'}`)
       .join(' ');
   };
   assert.equal(left(100), 'up* kept* stamped* stamped rule');
@@ -277,8 +277,7 @@ test('a time range returns exactly the samples within it, whatever was written',
           target.report([up], [value]);
         }
       }
-      for (const info of head.match(compileMatchers([]))) {
-        if (info === null) continue;
+      for (const info of [...head.match(compileMatchers([]))].flat()) {
         const whole = headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
         assert.deepEqual(
           [...headSamples(head, info, from, from + length)],
@@ -313,9 +312,9 @@ test('references with equal labels share a key, even after a restart', () => {
   head.appender().append(batch);
   const back = restarted(taken(head));
   for (const each of [head, back]) {
-    const found = [...each.match(compileMatchers([]))];
+    const found = [...each.match(compileMatchers([]))].flat();
     assert.equal(found.length, 4);
-    assert.equal(new Set(found.filter((info) => info?.ref !== other).map((info) => info?.hash)).size, 1);
+    assert.equal(new Set(found.filter((info) => info.ref !== other).map((info) => info.hash)).size, 1);
     each.appender().append(batch);
     assert.equal(each.seriesCount, 4);
   }

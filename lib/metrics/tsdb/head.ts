@@ -11,12 +11,12 @@ import type { Changes } from './segment.ts';
 import { Segments } from './segments.ts';
 import type { Added, ClosedSegment, Taken } from './segments.ts';
 import { SeriesIndex } from './series-index.ts';
-import type { SeriesInfo, StoredSeries } from './series-index.ts';
+import type { SeriesInfo, SeriesParts, StoredSeries } from './series-index.ts';
 
 /** Recent samples in memory, stored as changes: unchanged values take no space. */
 export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'roll' | 'ended'> {
-  /** The series that match a selector, with null in between so that the caller can yield to the event loop. */
-  match(test: SeriesTest): IteratorObject<SeriesInfo | null, void>;
+  /** The series that match a selector. */
+  match(test: SeriesTest): SeriesParts;
   /**
    * Follows the samples with their own timestamps that aren't in the journal up to a record. Each call of the result
    * returns those that were added since the call before.

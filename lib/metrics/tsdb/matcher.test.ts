@@ -45,9 +45,7 @@ test('a selector finds exactly the series whose labels satisfy all of its matche
       for (const each of present)
         head.appender().append({ at: 1, values: [{ labels: each, value: 1 }], stale: [] });
       const text = (each: Labels): string => JSON.stringify(Object.entries(each).sort());
-      const actual = [...head.match(compileMatchers(matchers))].flatMap((info) =>
-        info === null ? [] : [text(info.labels)],
-      );
+      const actual = [...head.match(compileMatchers(matchers))].flat().map((info) => text(info.labels));
       const expected = new Set(
         present.filter((each) => matchers.every((one) => isMatch(each, one))).map(text),
       );

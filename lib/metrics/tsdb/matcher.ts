@@ -19,7 +19,7 @@ export interface SeriesTest {
   readonly name: string | null;
   /** Whether a name satisfies all matchers of `__name__`. No selector finds start series. */
   acceptsName(name: string): boolean;
-  /** The tests of labels that no series without the label passes. */
+  /** The tests of labels that no series without the label passes, those of exact values first. */
   readonly required: readonly LabelTest[];
   /**
    * Whether the labels satisfy all other matchers.
@@ -52,12 +52,18 @@ const compile = (matcher: Matcher): LabelTest => {
 export const compileMatchers = (matchers: readonly Matcher[]): SeriesTest => {
   const tests = matchers.map(compile);
   const ofName = tests.filter((test) => test.label === '__name__');
-  const ofLabels = tests.filter((test) => test.label !== '__name__');
+  // Exact values come first, because they are tested and found fastest.
+  const ofLabels = tests
+    .filter((test) => test.label !== '__name__')
+    .sort((a, b) => Number(b.value !== null) - Number(a.value !== null));
   return {
     name: matchers.find((matcher) => matcher.name === '__name__' && matcher.op === '=')?.value ?? null,
     acceptsName: (name) => !isStartName(name) && ofName.every((test) => test.accepts(name)),
     required: ofLabels.filter(({ accepts }) => !accepts('')),
-    acceptsLabels: (labels, passed) =>
-      ofLabels.every((test) => test === passed || test.accepts(labelOf(labels, test.label))),
+    acceptsLabels: (labels, passed) => {
+      for (const test of ofLabels)
+        if (test !== passed && !test.accepts(labelOf(labels, test.label))) return false;
+      return true;
+    },
   };
 };

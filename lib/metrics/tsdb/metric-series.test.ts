@@ -37,17 +37,16 @@ test('a large metric is searched by its labels, also while series are added and 
         all.every((one) => matcherTest(one)(labelOf(labels, one.name)));
 
       const search = index.match(compileMatchers(all));
-      search.next(); // begins to create an index, and pauses
+      const first = search.next().value ?? []; // begins to create an index, and pauses
       const gone = new Set(old.slice(cut, cut + 100));
       index.delete([...gone].map(({ ref }) => ref));
       const added = add('g');
-      const found = new Set([...search].filter((info) => info !== null));
+      const found = new Set([first, ...search].flat());
       const expected = old.filter((info) => !gone.has(info) && holds(info.labels));
-      for (const info of expected.slice(1))
-        assert.ok(found.has(info), JSON.stringify([matchers, info.labels]));
+      for (const info of expected) assert.ok(found.has(info), JSON.stringify([matchers, info.labels]));
 
       const kept = [...expected, ...added.filter(({ labels }) => holds(labels))];
-      const again = [...index.match(compileMatchers(all))].filter((info) => info !== null);
+      const again = [...index.match(compileMatchers(all))].flat();
       assert.deepEqual(
         new Set(again.map(({ ref }) => ref)),
         new Set(kept.map(({ ref }) => ref)),

@@ -41,7 +41,7 @@ class LabelValues {
 
 /**
  * The series of one metric. A large metric has indexes by label, each created by the first query that needs it. All
- * generators yield null where the caller may pause; series may be added and removed in the meantime.
+ * generators yield an empty part where the caller may pause; series may be added and removed in the meantime.
  */
 export class MetricSeries {
   readonly #all = new Set<SeriesInfo>();
@@ -62,11 +62,10 @@ export class MetricSeries {
   }
 
   /** All series that can pass the tests, and few others. @param required tests that need their label */
-  *candidates(required: readonly LabelTest[]): Generator<null, Candidates> {
+  *candidates(required: readonly LabelTest[]): Generator<[], Candidates> {
     let best: Candidates = { sets: [this.#all] };
     let size = this.#all.size;
-    // Exact values come first: they are found at once.
-    for (const test of required.toSorted((a, b) => Number(b.value !== null) - Number(a.value !== null))) {
+    for (const test of required) {
       if (size < MIN_INDEXED) break;
       const { series } = yield* this.#valuesOf(test.label);
       if (test.value === null && series.size > size) continue;
@@ -78,14 +77,14 @@ export class MetricSeries {
     return best;
   }
 
-  *#valuesOf(label: string): Generator<null, LabelValues> {
+  *#valuesOf(label: string): Generator<[], LabelValues> {
     const values = this.#byLabel.get(label) ?? new LabelValues(label);
     this.#byLabel.set(label, values);
     if (values.isComplete) return values;
     let added = 0;
     for (const info of this.#all) {
       values.add(info); // before the pause, in which it may be deleted
-      if ((added += 1) % TESTS_BETWEEN_RESTS === 0) yield null;
+      if ((added += 1) % TESTS_BETWEEN_RESTS === 0) yield [];
     }
     values.isComplete = true;
     return values;
@@ -96,11 +95,11 @@ export class MetricSeries {
 function* passing(
   series: ReadonlyMap<string, ReadonlySet<SeriesInfo>>,
   { accepts }: LabelTest,
-): Generator<null, ReadonlySet<SeriesInfo>[]> {
+): Generator<[], ReadonlySet<SeriesInfo>[]> {
   const found: ReadonlySet<SeriesInfo>[] = [];
   let tested = 0;
   for (const [value, same] of series) {
-    if ((tested += 1) % TESTS_BETWEEN_RESTS === 0) yield null;
+    if ((tested += 1) % TESTS_BETWEEN_RESTS === 0) yield [];
     if (accepts(value)) found.push(same);
   }
   return found;

@@ -1,10 +1,11 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import type { Histogram } from '#lib/model/series/histogram.ts';
-import { ALL_SAMPLES, columnsOf, SampleColumns } from '#lib/model/series/points.ts';
+import { ALL_SAMPLES, areRising, columnsOf, SampleColumns } from '#lib/model/series/points.ts';
 import type { SampleSpan } from '#lib/model/series/points.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
+import { countUpTo } from './binary-search.ts';
 import { Reader, Writer } from './byte-stream.ts';
 import { changesIn, readChanges, skipChanges, writeChanges } from './change-column.ts';
 import type { ChangedNumbers, Streams } from './change-column.ts';
@@ -39,6 +40,9 @@ const [STALE, HISTOGRAM] = [0, 1];
 const COMPRESSION = {
   params: { [constants.ZSTD_c_compressionLevel]: 1, [constants.ZSTD_c_checksumFlag]: 1 },
 };
+
+/** The objects of an open page, apart from its data. */
+const PAGE_OBJECT_BYTES = 1024;
 
 /** Room for the lengths of a page's parts. */
 const MAX_LENGTHS_BYTES = 32;
@@ -103,7 +107,14 @@ const writeOthers = ({ forms, gaps }: Streams<Writer>, samples: SampleColumns): 
   return numbers;
 };
 
-const readSamples = (
+/** The timestamps that series of a page share. */
+interface Clock {
+  readonly instants: readonly number[];
+  readonly isRising: boolean;
+}
+const clockOf = (instants: readonly number[]): Clock => ({ instants, isRising: areRising(instants) });
+
+const readAny = (
   from: Streams<Reader>,
   instants: readonly number[],
   span: SampleSpan,
@@ -111,13 +122,10 @@ const readSamples = (
 ): void => {
   const { forms, gaps } = from;
   const count = forms.varint();
-  if (count === 0) return into.addNumbers(instants, readChanges(from, instants.length), span);
   const places: number[] = [];
   const kinds: number[] = [];
   for (let place = 0; places.length < count; kinds.push(forms.byte())) places.push((place += forms.varint()));
-  const histograms = kinds.includes(HISTOGRAM)
-    ? readHistograms(gaps, kinds.filter((kind) => kind === HISTOGRAM).length)
-    : [];
+  const histograms = readHistograms(gaps, kinds.filter((kind) => kind === HISTOGRAM).length);
   const numbers = readChanges(from, instants.length - count);
   for (let i = 0, passed = 0, next = 0; i < instants.length; i += 1) {
     const at = instants[i] ?? 0;
@@ -127,6 +135,28 @@ const readSamples = (
       if (isWanted) into.add(at, histogram ?? Number.NaN, histogram === undefined);
     } else if (isWanted) into.addNumber(at, numbers[i - passed] ?? 0);
   }
+};
+
+/** Most series have only numbers, and perhaps end with a stale marker. */
+const readSamples = (
+  from: Streams<Reader>,
+  { instants, isRising }: Clock,
+  span: SampleSpan,
+  into: SampleBuffer,
+): void => {
+  const { forms } = from;
+  const { position } = forms;
+  const others = forms.varint();
+  const count = instants.length - others;
+  const isPlain = others === 0 || (others === 1 && forms.varint() === count && forms.byte() === STALE);
+  if (!isPlain || !isRising) {
+    forms.position = position;
+    return readAny(from, instants, span, into);
+  }
+  const end = countUpTo(instants, span.to);
+  const needed = Math.min(end, count);
+  into.addNumbers(instants, readChanges(from, count, needed), needed, span);
+  if (end > count && (instants[count] ?? 0) >= span.from) into.add(instants[count] ?? 0, Number.NaN, true);
 };
 
 const skipSamples = (from: Streams<Reader>, length: number): void => {
@@ -209,14 +239,14 @@ export const openPage = (page: Pick<Page, 'crc' | 'data'>): OpenPage => {
     planes: new Reader(all.take(sizes[2])),
   };
   const { forms, gaps, planes } = from;
-  const clocks: (readonly number[])[] = [];
+  const clocks: Clock[] = [];
   const refs: number[] = [];
   /** For each series: its clock, and its positions in the three streams. */
-  const starts = new Uint32Array(4 * forms.varint());
+  const starts = new Int32Array(4 * forms.varint());
   for (let at = 0, ref = 0; at < starts.length; at += 4) {
     refs.push((ref += forms.varint()));
-    const clock = (forms.varint() || clocks.push(readInstants(from))) - 1;
-    const instants = clocks[clock];
+    const clock = (forms.varint() || clocks.push(clockOf(readInstants(from)))) - 1;
+    const instants = clocks[clock]?.instants;
     if (instants === undefined) throw new RangeError('a series of a page has no timestamps');
     starts[at] = clock;
     starts[at + 1] = forms.position;
@@ -226,12 +256,15 @@ export const openPage = (page: Pick<Page, 'crc' | 'data'>): OpenPage => {
   }
   return {
     refs,
-    bytes: clocks.reduce((sum, { length }) => sum + 8 * length, bytes.length + 2 * starts.byteLength),
+    bytes: clocks.reduce(
+      (sum, { instants }) => sum + 8 * instants.length,
+      PAGE_OBJECT_BYTES + bytes.length + 2 * starts.byteLength,
+    ),
     read: (index, span, into) => {
       forms.position = starts[4 * index + 1] ?? 0;
       gaps.position = starts[4 * index + 2] ?? 0;
       planes.position = starts[4 * index + 3] ?? 0;
-      readSamples(from, clocks[starts[4 * index] ?? 0] ?? [], span, into);
+      readSamples(from, clocks[starts[4 * index] ?? 0] ?? clockOf([]), span, into);
     },
   };
 };

@@ -1,7 +1,9 @@
 import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
-import { areRising, PointColumns, SampleColumns } from '#lib/model/series/points.ts';
+import { PointColumns, SampleColumns } from '#lib/model/series/points.ts';
 import type { LookbackSteps, SampleSpan } from '#lib/model/series/points.ts';
 import type { Ms } from '#lib/model/time.ts';
+
+import { countBelow } from './binary-search.ts';
 
 /** The first step that isn't earlier than `at`. */
 const stepStart = ({ from, stepMs }: LookbackSteps, at: Ms): Ms =>
@@ -13,6 +15,7 @@ export class SampleBuffer {
   readonly #instants: number[] = [Number.NaN];
   readonly #values: number[] = [Number.NaN];
   #length = 0;
+  #isRising = true;
   #stale: Set<number> | null = null;
   #histograms: Map<number, Histogram> | null = null;
 
@@ -22,6 +25,7 @@ export class SampleBuffer {
 
   addNumber(at: Ms, value: number): void {
     const index = this.#length;
+    this.#follow(at);
     this.#instants[index] = at;
     this.#values[index] = value;
     this.#length = index + 1;
@@ -36,19 +40,30 @@ export class SampleBuffer {
   /**
    * Adds the numbers in a span, except those that the next one hides from every step. Each step still sees the same,
    * even if runs are merged afterwards.
+   * @param instants strictly ascending
+   * @param end how many of them aren't later than the span, and have a number
    */
-  addNumbers(instants: readonly Ms[], values: Float64Array, { from, to, steps }: SampleSpan): void {
-    let stepAt = Number.NEGATIVE_INFINITY;
-    const seenBy = steps !== null && areRising(instants) ? steps : null;
-    for (let i = 0; i < instants.length; i += 1) {
-      const at = instants[i] ?? 0;
-      if (at < from || at > to) continue;
-      if (seenBy !== null && i + 1 < instants.length) {
-        if (stepAt < at) stepAt = Math.min(to, stepStart(seenBy, at));
-        if ((instants[i + 1] ?? 0) <= stepAt) continue;
+  addNumbers(
+    instants: readonly Ms[],
+    values: Float64Array,
+    end: number,
+    { from, to, steps }: SampleSpan,
+  ): void {
+    const ownInstants = this.#instants;
+    const ownValues = this.#values;
+    let length = this.#length;
+    const first = countBelow(instants, from);
+    if (first < end) this.#follow(instants[first] ?? 0);
+    for (let i = first; i < end; i += 1) {
+      if (steps !== null) {
+        const stepAt = stepStart(steps, instants[i] ?? 0);
+        if (stepAt >= to) i = end - 1;
+        while (i + 1 < end && (instants[i + 1] ?? 0) <= stepAt) i += 1;
       }
-      this.addNumber(at, values[i] ?? 0);
+      ownInstants[length] = instants[i] ?? 0;
+      ownValues[length++] = values[i] ?? 0;
     }
+    this.#length = length;
   }
 
   addColumns(samples: SampleColumns, { from, to }: SampleSpan): void {
@@ -60,7 +75,7 @@ export class SampleBuffer {
   hasOrdered(from: Ms, to: Ms): boolean {
     let i = this.#length - 1;
     while (i >= 0 && (this.#instants[i] ?? 0) > to) i -= 1;
-    return i >= 0 && (this.#instants[i] ?? 0) > from && areRising(this.#instants, this.#length);
+    return i >= 0 && (this.#instants[i] ?? 0) > from && this.#isRising;
   }
 
   /** Whether a test accepts the value of any sample. */
@@ -71,6 +86,7 @@ export class SampleBuffer {
 
   clear(): void {
     this.#length = 0;
+    this.#isRising = true;
     this.#stale = null;
     this.#histograms = null;
   }
@@ -79,8 +95,16 @@ export class SampleBuffer {
   take(): SampleColumns {
     const instants = this.#instants.slice(0, this.#length);
     const values = this.#values.slice(0, this.#length);
-    const samples = new SampleColumns(new PointColumns(instants, values, this.#histograms), this.#stale);
+    const samples = new SampleColumns(
+      new PointColumns(instants, values, this.#histograms),
+      this.#stale,
+      this.#isRising,
+    );
     this.clear();
     return samples;
+  }
+
+  #follow(at: Ms): void {
+    if (this.#length > 0 && at <= (this.#instants[this.#length - 1] ?? 0)) this.#isRising = false;
   }
 }

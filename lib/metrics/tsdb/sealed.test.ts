@@ -48,7 +48,7 @@ test('blocks have the same samples as the memory that they replace', () => {
         head.roll();
       }
       const closed = head.closed();
-      const infos = [...head.match(compileMatchers([]))].filter((info) => info !== null);
+      const infos = [...head.match(compileMatchers([]))].flat();
       for (const info of infos) {
         const inMemory = headSamples(head, info, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
         const onDisk = closed.flatMap((segment) => {

@@ -1,34 +1,18 @@
 import type { Ms } from '#lib/model/time.ts';
 
+import { countBelow, countUpTo } from './binary-search.ts';
+import { ordinalOf } from './change-log.ts';
+import type { Chain } from './change-log.ts';
 import type { SteadySamples } from './page.ts';
 import type { SampleBuffer } from './sample-buffer.ts';
 import type { ClockTimes, Segment } from './segment.ts';
 
 /** The entries of one series after another, in the same memory. */
 const newestFirst: number[] = [];
-const chainOrdinals: number[] = [];
-const chainValues: number[] = [];
+const chain: Chain = { entries: [], ordinals: [], values: [] };
 /** The changes of one series after another, so that the columns that are kept have the exact size. */
 const changedValues: number[] = [];
 const changeGaps: number[] = [];
-
-/**
- * The ordinal from which to read a clock's scrapes: the last one before a time, which has the values current at
- * that time.
- */
-const lastBefore = ({ at, isRising }: ClockTimes, instant: Ms): number => {
-  if (!isRising) return 0;
-  let low = 0;
-  let high = at.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (at.at(middle) < instant) low = middle + 1;
-    else high = middle;
-  }
-  return Math.max(0, low - 1);
-};
-
-const ordinalOfEntry = (written: number): number => (written < 0 ? -1 - written : written);
 
 /** A series with samples at the scrapes of a clock. */
 interface ClockedSeries {
@@ -38,9 +22,69 @@ interface ClockedSeries {
   readonly report: boolean;
 }
 
+/** Adds the scrapes from `first` on, before `end`, if the series had a number at each. @returns whether it had */
+const addSteady = (
+  segment: Segment,
+  ref: number,
+  instants: readonly Ms[],
+  first: number,
+  end: number,
+  samples: SampleBuffer,
+): boolean => {
+  const { ordinals, values } = chain;
+  let count = segment.log.chain(ref, first, end, chain);
+  for (let i = 0; i < count; i += 1) if ((ordinals[i] ?? 0) < 0 || Number.isNaN(values[i])) return false;
+  if (count === 0 || (ordinals[count - 1] ?? 0) > first) {
+    const anchor = segment.anchors.get(ref);
+    if (typeof anchor !== 'number') return false;
+    values[count++] = anchor;
+  }
+  for (let ordinal = first; ordinal < end; ordinal += 1) {
+    while (count > 1 && (ordinals[count - 2] ?? 0) <= ordinal) count -= 1;
+    samples.addNumber(instants[ordinal] ?? 0, values[count - 1] ?? 0);
+  }
+  return true;
+};
+
+/** Adds the samples in `[from, to]`, whatever they are. */
+const addAny = (
+  segment: Segment,
+  { ref, report }: ClockedSeries,
+  times: ClockTimes,
+  from: Ms,
+  to: Ms,
+  samples: SampleBuffer,
+): void => {
+  const { entries, ordinals, values } = chain;
+  // The scrape before shows whether the series becomes stale at the first one.
+  const first = times.isRising ? Math.max(0, countBelow(times.at, from) - 1) : 0;
+  const end = times.isRising ? countUpTo(times.at, to) : times.at.length;
+  const failed = report ? null : times.failed;
+  let next = segment.log.chain(ref, first, end, chain) - 1;
+  let value = segment.anchors.get(ref);
+  let wasAlive = value !== undefined;
+  for (let ordinal = first; ordinal < end; ordinal += 1) {
+    for (; next >= 0 && ordinalOf(ordinals[next] ?? 0) <= ordinal; next -= 1)
+      value =
+        (ordinals[next] ?? 0) < 0 ? undefined : (segment.histograms.get(entries[next] ?? 0) ?? values[next]);
+    const shown = failed?.has(ordinal) === true ? undefined : value;
+    const isAlive = shown !== undefined;
+    const at = times.at[ordinal] ?? 0;
+    if ((isAlive || wasAlive) && at >= from && at <= to) samples.add(at, shown ?? Number.NaN, !isAlive);
+    wasAlive = isAlive;
+  }
+};
+
+const hasFailed = ({ failed }: ClockTimes, first: number, end: number): boolean => {
+  if (failed === null) return false;
+  for (let ordinal = first; ordinal < end; ordinal += 1) if (failed.has(ordinal)) return true;
+  return false;
+};
+
 /**
  * Adds the samples of a series on a clock: the latest value at every scrape, or a stale marker where the series was
  * missing or the scrape failed.
+ * @param isLastOnly those before the last one may be left out
  */
 export const expandClocked = (
   segment: Segment,
@@ -48,58 +92,18 @@ export const expandClocked = (
   from: Ms,
   to: Ms,
   samples: SampleBuffer,
+  isLastOnly: boolean,
 ): void => {
   const times = segment.clocks.get(series.clock);
-  if (times === undefined || (times.isRising && times.at.at(0) > to)) return;
-  const { log, histograms } = segment;
-  const begin = lastBefore(times, from);
-  let next = -1;
-  for (let entry = log.tail.get(series.ref); entry >= 0; entry = log.before(entry)) {
-    const written = log.ordinal(entry);
-    newestFirst[(next += 1)] = entry;
-    chainOrdinals[next] = written;
-    if (ordinalOfEntry(written) <= begin) break; // older entries are superseded
+  if (times === undefined) return;
+  if (times.isRising) {
+    const end = countUpTo(times.at, to);
+    if (end === 0 || (times.at[end - 1] ?? 0) < from) return;
+    const first = isLastOnly ? end - 1 : countBelow(times.at, from);
+    const isUp = series.report || !hasFailed(times, first, end);
+    if (isUp && addSteady(segment, series.ref, times.at, first, end, samples)) return;
   }
-  const anchor = segment.anchors.get(series.ref);
-  // In one variable with histograms, each number would become an object.
-  let value = typeof anchor === 'number' ? anchor : Number.NaN;
-  let histogram = typeof anchor === 'object' ? anchor : undefined;
-  let alive = anchor !== undefined;
-  let wasAlive = alive;
-  const mayFail = times.hasFailed && !series.report;
-  for (let ordinal = begin; ordinal < times.at.length; ordinal += 1) {
-    const at = times.at.at(ordinal);
-    if (at > to && times.isRising) return;
-    for (; next >= 0 && ordinalOfEntry(chainOrdinals[next] ?? 0) <= ordinal; next -= 1) {
-      const entry = newestFirst[next] ?? 0;
-      alive = (chainOrdinals[next] ?? 0) >= 0;
-      value = log.value(entry);
-      histogram = Number.isNaN(value) ? histograms.get(entry) : undefined;
-    }
-    const shown = alive && !(mayFail && times.down.at(ordinal) === 1);
-    const isWanted = (shown || wasAlive) && at >= from && at <= to;
-    wasAlive = shown;
-    if (!isWanted) continue;
-    if (!shown) samples.add(at, Number.NaN, true);
-    else if (histogram === undefined) samples.addNumber(at, value);
-    else samples.add(at, histogram, false);
-  }
-};
-
-/** Adds the last sample of a series on a clock, and perhaps some before it. */
-export const expandLast = (
-  segment: Segment,
-  series: ClockedSeries,
-  from: Ms,
-  to: Ms,
-  samples: SampleBuffer,
-): void => {
-  const times = segment.clocks.get(series.clock);
-  const count = samples.length;
-  const last = times === undefined ? to : times.at.at(lastBefore(times, to));
-  expandClocked(segment, series, Math.max(from, last), to, samples);
-  // The series ended before the last scrape.
-  if (samples.length === count) expandClocked(segment, series, from, to, samples);
+  addAny(segment, series, times, from, to, samples);
 };
 
 /**
@@ -137,24 +141,25 @@ export const steadySamples = (
 ): SteadySamples | null => {
   const { log, histograms } = segment;
   const times = segment.clocks.get(series.clock);
-  if (times === undefined || times.hasFailed || !times.isRising) return null;
-  let count = log.chain(series.ref, chainOrdinals, chainValues);
+  if (times === undefined || times.failed !== null || !times.isRising) return null;
+  const { ordinals, values } = chain;
+  let count = log.chain(series.ref, -1, times.at.length, chain);
   const anchor = segment.anchors.get(series.ref);
   if (typeof anchor === 'object') return null;
   // A histogram is NaN in the log.
-  if (histograms.size > 0 && chainValues.slice(0, count).some(Number.isNaN)) return null;
-  const isFirst = count > 0 && chainOrdinals[count - 1] === 0;
+  if (histograms.size > 0 && values.slice(0, count).some(Number.isNaN)) return null;
+  const isFirst = count > 0 && ordinals[count - 1] === 0;
   if (isFirst) count -= 1;
-  const first = isFirst ? chainValues[count] : anchor;
+  const first = isFirst ? values[count] : anchor;
   if (first === undefined) return null;
   changedValues[0] = first;
   let changes = 1;
   let last = 0;
   for (let i = count - 1; i >= 0; i -= 1) {
-    const ordinal = chainOrdinals[i] ?? 0;
+    const ordinal = ordinals[i] ?? 0;
     if (ordinal <= last) return null; // also where it became stale
     changeGaps[changes - 1] = ordinal - last - 1;
-    changedValues[changes] = chainValues[i] ?? 0;
+    changedValues[changes] = values[i] ?? 0;
     changes += 1;
     last = ordinal;
   }

@@ -3,8 +3,6 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { refsOfAny, ValuesByRef } from './by-ref.ts';
 import { ChangeLog } from './change-log.ts';
-import { bytes, floats } from './column.ts';
-import type { Column } from './column.ts';
 import { OwnLog } from './own-log.ts';
 
 /**
@@ -70,9 +68,9 @@ export const NO_CHANGES: Changes = {
 };
 
 export interface ClockTimes {
-  readonly at: Column<Float64Array>;
-  readonly down: Column<Uint8Array>;
-  hasFailed: boolean;
+  readonly at: Ms[];
+  /** The ordinals of the scrapes that failed; null: none did. */
+  failed: Set<number> | null;
   /** Whether each timestamp is later than the previous one. False if the wall clock was set back. */
   isRising: boolean;
 }
@@ -132,13 +130,12 @@ export class Segment {
     const { clock, at, down } = tick;
     let times = this.clocks.get(clock);
     if (times === undefined) {
-      times = { at: floats(), down: bytes(), hasFailed: false, isRising: true };
+      times = { at: [], failed: null, isRising: true };
       this.clocks.set(clock, times);
     }
-    times.isRising &&= times.at.length === 0 || at > times.at.at(times.at.length - 1);
+    times.isRising &&= at > (times.at.at(-1) ?? Number.NEGATIVE_INFINITY);
+    if (down) (times.failed ??= new Set()).add(times.at.length);
     times.at.push(at);
-    times.down.push(down ? 1 : 0);
-    times.hasFailed ||= down;
     this.#ticks.push({ tick, logLength: this.log.length });
     this.#saw(at);
   }
@@ -173,8 +170,8 @@ export class Segment {
   }
 
   /** The timestamps of a clock. */
-  instants(clock: number): number[] {
-    return [...(this.clocks.get(clock)?.at.slice(0) ?? [])];
+  instants(clock: number): readonly Ms[] {
+    return this.clocks.get(clock)?.at ?? [];
   }
 
   /** Whether a series has a sample in this segment, or had a value when it started. */

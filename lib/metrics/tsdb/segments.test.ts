@@ -156,7 +156,7 @@ test('returns numbers and histograms as they were scraped and written, across se
         let appender = head.appender();
         let added = head.addedSince(0);
         const nameOf = (ref: number): string | undefined =>
-          [...head.match(compileMatchers([]))].find((info) => info?.ref === ref)?.labels.__name__;
+          [...head.match(compileMatchers([]))].flat().find((info) => info.ref === ref)?.labels.__name__;
         const record = (): void => {
           for (let taken = head.take(); taken !== null; taken = head.take()) records.push(taken);
         };
@@ -255,7 +255,7 @@ test('returns numbers and histograms as they were scraped and written, across se
           );
         }
 
-        const found = [...head.match(compileMatchers([]))].flatMap((info) => info ?? []);
+        const found = [...head.match(compileMatchers([]))].flat();
         const read = (name: string, isOwn: boolean): Entry[] =>
           found
             .filter(({ labels, clock }) => labels.__name__ === name && (clock === null) === isOwn)

@@ -10,7 +10,7 @@ import type { LogChunk } from './change-log.ts';
 import type { SteadySamples } from './page.ts';
 import type { RefSet } from './ref-set.ts';
 import { SampleBuffer } from './sample-buffer.ts';
-import { expandClocked, expandLast, expandOwn, steadySamples } from './segment-samples.ts';
+import { expandClocked, expandOwn, steadySamples } from './segment-samples.ts';
 import { NO_CHANGES, Segment } from './segment.ts';
 import type { Changes } from './segment.ts';
 import type { SeriesInfo } from './series-index.ts';
@@ -72,7 +72,7 @@ const expand = (
   into: SampleBuffer,
 ): void => {
   if (clock === null) expandOwn(segment, ref, from, to, into, isLastOnly);
-  else (isLastOnly ? expandLast : expandClocked)(segment, { ref, clock, report }, from, to, into);
+  else expandClocked(segment, { ref, clock, report }, from, to, into, isLastOnly);
 };
 
 /** The samples in memory: one segment that is written, and closed ones that aren't on disk yet. */

@@ -22,6 +22,9 @@ export interface SeriesInfo extends StoredSeries {
   mayRepeat: boolean;
 }
 
+/** Series in parts, which may be empty. The caller may pause after each. */
+export type SeriesParts = IteratorObject<readonly SeriesInfo[], void>;
+
 /** A series whose hash is only computed when it is needed: a start reads very many. */
 class Series implements SeriesInfo {
   readonly ref: number;
@@ -160,20 +163,23 @@ export class SeriesIndex {
     }
   }
 
-  /** The series that match a selector, with null in between so that the caller can yield to the event loop. */
-  *match(test: SeriesTest): Generator<SeriesInfo | null, void> {
+  /** The series that match a selector. */
+  *match(test: SeriesTest): SeriesParts {
     let tested = 0;
+    let found: SeriesInfo[] = [];
     for (const name of test.name === null ? [...this.#byName.keys()] : [test.name]) {
-      if (!test.acceptsName(name)) continue;
       const sameName = this.#byName.get(name);
-      if (sameName === undefined) continue;
+      if (sameName === undefined || !test.acceptsName(name)) continue;
       const { sets, passed } = yield* sameName.candidates(test.required);
       for (const same of sets)
         for (const info of same) {
-          if ((tested += 1) % TESTS_BETWEEN_RESTS === 0) yield null;
-          if (test.acceptsLabels(info.labels, passed)) yield info;
+          if (test.acceptsLabels(info.labels, passed)) found.push(info);
+          if ((tested += 1) % TESTS_BETWEEN_RESTS !== 0) continue;
+          yield found;
+          found = [];
         }
     }
+    if (found.length > 0) yield found;
   }
 
   /** The series with a label set, except for scraped ones from before this start. */

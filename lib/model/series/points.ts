@@ -122,9 +122,9 @@ export const ALL_SAMPLES: SampleSpan = {
   steps: null,
 };
 
-/** Whether each of the first `count` timestamps is later than the one before. */
-export const areRising = (instants: readonly Ms[], count = instants.length): boolean => {
-  for (let i = 1; i < count; i += 1) if ((instants[i] ?? 0) <= (instants[i - 1] ?? 0)) return false;
+/** Whether each timestamp is later than the one before. */
+export const areRising = (instants: readonly Ms[]): boolean => {
+  for (let i = 1; i < instants.length; i += 1) if ((instants[i] ?? 0) <= (instants[i - 1] ?? 0)) return false;
   return true;
 };
 
@@ -137,10 +137,14 @@ export class SampleColumns {
   #rising: boolean;
 
   /** @param stale the indexes of the stale markers */
-  constructor(points = new PointColumns(), stale: Set<number> | null = null) {
+  constructor(
+    points = new PointColumns(),
+    stale: Set<number> | null = null,
+    isRising = areRising(points.instants),
+  ) {
     this.points = points;
     this.#stale = stale;
-    this.#rising = areRising(points.instants);
+    this.#rising = isRising;
   }
 
   get length(): number {

@@ -31,6 +31,7 @@ export class AllWindows {
     const { froms, tos, firsts, ends } = this;
     const { length } = instants;
     let [first, end, samples] = [0, 0, 0];
+    if (length > 0 && (instants[length - 1] ?? 0) <= (tos[0] ?? 0)) end = length; // as in every instant query
     for (let step = 0; step < tos.length; step += 1) {
       while (end < length && (instants[end] ?? 0) <= (tos[step] ?? 0)) end += 1;
       while (first < end && (instants[first] ?? 0) <= (froms[step] ?? 0)) first += 1;

@@ -199,11 +199,13 @@ interface Match {
   readonly ones: Row[];
   /** Where a series of the "one" side has a value. */
   readonly hasOne: Uint8Array;
-  /** Where the operator was defined for a series of each side. */
+  /** Where the operator was defined for a series of each side. Only needed to fill the "many" side. */
   readonly hasMatched: Uint8Array;
   /** Where there is a result, by its labels. Results that a comparison filters out count, too. */
   readonly results: Map<string, Uint8Array>;
 }
+
+const NO_STEPS = new Uint8Array();
 
 const duplicateText = ({ labels }: Match, series: readonly Row[], side: 'left' | 'right'): string => {
   const found = series.map((each) => printLabels(each.labels)).sort();
@@ -272,6 +274,7 @@ export function* operateVectors(
   const isNeeded = new Uint8Array(length);
   if (manyFill === null && oneFill === null) for (const row of many) mark(isNeeded, row.has);
   else isNeeded.fill(1);
+  const isAlwaysNeeded = !isNeeded.includes(0);
   const error = new FirstError();
 
   const matches = new Map<string, Match>();
@@ -279,7 +282,8 @@ export function* operateVectors(
     const key = keyOfMatch(labels);
     let match = matches.get(key);
     if (match === undefined) {
-      const [hasOne, hasMatched] = [new Uint8Array(length), new Uint8Array(length)];
+      const hasOne = new Uint8Array(length);
+      const hasMatched = manyFill === null ? NO_STEPS : new Uint8Array(length);
       match = { labels: sharedLabels(by, labels), ones: [], hasOne, hasMatched, results: new Map() };
       matches.set(key, match);
     }
@@ -288,7 +292,7 @@ export function* operateVectors(
   for (const row of one) {
     if (work.touch(length)) yield;
     const match = matchOf(row.labels);
-    const twice = mark(match.hasOne, steps(row.has, isNeeded, true));
+    const twice = mark(match.hasOne, isAlwaysNeeded ? row.has : steps(row.has, isNeeded, true));
     error.add(twice, () => {
       const others = match.ones.filter(({ has }) => has[twice] === 1);
       return duplicateText(match, [row, ...others.slice(0, 1)], swapped ? 'left' : 'right');
@@ -302,7 +306,7 @@ export function* operateVectors(
     const labels = pairLabels(operation, ofMany.labels, ofOne.labels);
     const [x, y] = swapped ? [ofOne, ofMany] : [ofMany, ofOne];
     const row = operation.apply(x, y, has, x, labels, (step) => (has[step] = 0));
-    mark(match.hasMatched, has);
+    if (manyFill !== null) mark(match.hasMatched, has);
     const key = matching.many === null ? '' : keyOf(labels);
     const known = match.results.get(key);
     if (known === undefined) match.results.set(key, has);

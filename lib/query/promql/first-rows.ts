@@ -127,6 +127,7 @@ export function* emitFirst(
   const mayWin = isRanked ? createContest(node, count, order) : null;
   const held = new HeldRows(work);
   yield* evaluation.rows(node.expr, times, (row) => {
+    work.spend(2); // to group and to compare
     if (mayWin?.(row) !== false) held.add(row);
   });
   for (const row of yield* firstRows(evaluation, node, held.all, counts, order)) {

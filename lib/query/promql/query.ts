@@ -81,7 +81,7 @@ function* instantVector(expr: Expr, at: Ms, evaluator: Evaluator): Task<QueryVal
   const unique = new Uniqueness(resultLabels);
   yield* evaluator.rows(expr, [at], (row) => {
     const labels = resultLabels(row.labels);
-    rows.add({ ...row, labels });
+    rows.add(labels === row.labels ? row : { ...row, labels });
     unique.add(row.labels, row.has, isNameDropped(row.labels) ? nameOf(row.labels) : '');
   });
   yield* unique.check(evaluator.work);

@@ -54,8 +54,8 @@ export const startTimedLoop = (t: TestContext, page = 'm{job="own"} 1\nn 2\n') =
   /** The samples of each series: their values or `end`, and how many seconds after the first scrape. */
   const history = (): Record<string, string> => {
     let first = Number.POSITIVE_INFINITY;
-    const found = [...head.match(compileMatchers([]))].flatMap((info) => {
-      if (info === null || info.labels.__name__?.startsWith('scrape_') === true) return [];
+    const found = [...head.match(compileMatchers([]))].flat().flatMap((info) => {
+      if (info.labels.__name__?.startsWith('scrape_') === true) return [];
       const samples = [...headSamples(head, info, 0, Number.POSITIVE_INFINITY)];
       first = Math.min(first, samples[0]?.at ?? first);
       const { __name__: name, ...labels } = info.labels;

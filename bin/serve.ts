@@ -16,7 +16,7 @@ import type { Options } from './options.ts';
 const GLIBC_MEMORY = {
   MALLOC_ARENA_MAX: '2',
   MALLOC_MMAP_THRESHOLD_: String(2 * 1024 * 1024),
-  MALLOC_TRIM_THRESHOLD_: String(64 * 1024 * 1024),
+  MALLOC_TRIM_THRESHOLD_: String(8 * 1024 * 1024),
 };
 /** Node keeps the compiled code of packages such as Next.js here, so that they load faster. Without write access, it does without. */
 const COMPILED = path.join(DIST, 'cache');

@@ -16,7 +16,7 @@ export const NODE_FLAGS: readonly string[] = [
   // Waking other threads takes longer than most collections of new objects.
   '--no-parallel-scavenge',
   // By default, a large heap grows to four times its live size before it is collected.
-  '--heap-growing-percent=100',
+  '--heap-growing-percent=40',
   // After one large query, V8 would allocate the objects of all later ones as if they lived long.
   '--no-allocation-site-pretenuring',
   // Otherwise, every 64 MB of buffers start a collection of the whole heap.

@@ -1,14 +1,11 @@
 import { onlyNames } from '#lib/metrics/exposition/families.ts';
-import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
-import { runSync } from '#lib/model/task.ts';
+import { LineReader } from '#lib/metrics/exposition/line-reader.ts';
+import { Rejected } from '#lib/metrics/exposition/text-key.ts';
 
 import type { Endpoint } from './adapter.ts';
 import { parseReplies } from './resp.ts';
 import { familiesOf, parseJson } from './rules.ts';
 import type { Body, JsonValue, MetricSample, Rules } from './rules.ts';
-
-const NO_LIMITS = { samples: 0, labels: 0, labelNameBytes: 0, labelValueBytes: 0 } as const;
 
 const families = new WeakMap<Rules, ReadonlySet<string>>();
 const namesOf = (rules: Rules): ReadonlySet<string> => {
@@ -32,12 +29,17 @@ const parseProperties = (text: string): JsonValue => {
 
 /** The samples of some metrics; null if the text is malformed. */
 const samplesIn = (bytes: Uint8Array, names: ReadonlySet<string>): readonly MetricSample[] | null => {
-  const labels: Labels[] = [];
-  const cache = createExpositionCache({ add: (found) => labels.push(found) - 1 }, NO_LIMITS);
-  const read = runSync(cache.scrape(onlyNames(bytes, names)));
-  if (!read.ok) return null;
-  const { refs, values } = read.changed;
-  return Array.from(refs, (ref, i) => ({ labels: labels[ref] ?? {}, value: Number(values[i] ?? 0) }));
+  const samples = new Map<string, MetricSample>();
+  try {
+    for (const line = new LineReader(onlyNames(bytes, names), 'text'); line.hasMore;)
+      // A sample with its own timestamp may be old. Of repeated ones, the first counts.
+      if (line.read() && line.stampMs === null && !samples.has(line.key))
+        samples.set(line.key, { labels: line.labels(), value: line.value });
+  } catch (cause) {
+    if (cause instanceof Rejected) return null;
+    throw cause;
+  }
+  return [...samples.values()];
 };
 
 /** Parses a response body for the rules; null if it is malformed. */

@@ -1,5 +1,7 @@
 import 'server-only';
 
+import { LRUCache } from 'lru-cache';
+
 import type { Text } from '#lib/model/text.ts';
 
 import en from './en.json' with { type: 'json' };
@@ -13,5 +15,16 @@ const TRANSLATORS: Readonly<Record<Lang, Translate>> = {
   zh: createTranslator('zh', zh),
 };
 
+/** Open pages get the same sentences every second. The size counts characters. */
+const rendered = new LRUCache<string, string>({
+  maxSize: 500_000,
+  sizeCalculation: (text, key) => text.length + key.length,
+});
+
 /** Renders a message on the server, which has all languages. The browser loads only the reader's. */
-export const renderText = (text: Text, lang: Lang): string => TRANSLATORS[lang](text);
+export const renderText = (text: Text, lang: Lang): string => {
+  const key = JSON.stringify([lang, text.code, text.params]);
+  let result = rendered.get(key);
+  if (result === undefined) rendered.set(key, (result = TRANSLATORS[lang](text)));
+  return result;
+};

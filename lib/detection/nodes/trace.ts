@@ -57,26 +57,27 @@ export class Trace {
     const { count, instants } = this.#steps;
     const size = instants.length;
     const from = Math.max(this.#first, count - size);
-    return Array.from({ length: count - from }, (_, i) => {
-      const step = from + i;
-      const value = step < this.#end ? (this.#values?.[step % size] ?? 0) : 0;
-      return {
-        at: instants[step % size] ?? 0,
-        value: step < this.#missingUntil || Number.isNaN(value) ? null : value,
-      };
-    });
+    return Array.from({ length: count - from }, (_, i) => ({
+      at: instants[(from + i) % size] ?? 0,
+      value: this.#at(from + i),
+    }));
   }
 
   /** The whole trace in so many parts, each with its largest value; null: it has none. */
   peaks(parts: number): (number | null)[] {
-    const known = this.points();
-    const missing = this.#steps.instants.length - known.length;
-    const width = this.#steps.instants.length / parts;
-    return Array.from({ length: parts }, (_, i) => {
-      const from = Math.max(0, i * width - missing);
-      const part = known.slice(from, Math.max(from, (i + 1) * width - missing));
-      const found = part.flatMap((point) => point.value ?? []);
-      return found.length === 0 ? null : Math.max(...found);
-    });
+    const { count, instants } = this.#steps;
+    const start = count - instants.length;
+    const peaks: (number | null)[] = Array.from({ length: parts }, () => null);
+    for (let step = Math.max(this.#first, start); step < count; step += 1) {
+      const value = this.#at(step);
+      const part = Math.floor(((step - start) * parts) / instants.length);
+      if (value !== null) peaks[part] = Math.max(value, peaks[part] ?? value);
+    }
+    return peaks;
+  }
+
+  #at(step: number): number | null {
+    const value = step < this.#end ? (this.#values?.[step % this.#values.length] ?? 0) : 0;
+    return step < this.#missingUntil || Number.isNaN(value) ? null : value;
   }
 }

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 
 import { useLatest } from '#components/charts/use-latest.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -12,6 +12,8 @@ import type { Ms } from '#lib/model/time.ts';
 const REFRESH_MS = 10_000;
 /** Long steps are read again this often, for samples that arrive late. */
 const REREAD_MS = 60_000;
+/** A chart that reads so many samples, as one of thousands of nodes does, would keep the server busy at each short step. */
+const HEAVY = { samples: 1_000_000, refreshMs: 30_000 };
 /** Nobody can distinguish more lines. */
 const MAX_SERIES = 100;
 /** A table of more rows is slow, and nobody reads it. */
@@ -50,6 +52,7 @@ export const useRanges = (
   const now = useNow();
   const { isPast } = useInstant();
   const kept = useRef({ key: '', answers: new Map<string, QueryAnswer>() });
+  const [isHeavy, setHeavy] = useState(false);
   const { from = 0, to = 0, stepMs = 1 } = steps ?? {};
   const end = isPast || stepMs > REFRESH_MS ? Math.min(Math.max(to, now), to + stepMs) : to;
   const ask = async (expr: string): Promise<QueryAnswer> => {
@@ -67,8 +70,12 @@ export const useRanges = (
     steps === null || now === 0 || expressions.length === 0
       ? null
       : ['ranges', source, expressions, to - from, stepMs],
-    Math.floor(now / Math.min(stepMs, REFRESH_MS)),
-    async () => ({ answers: await eachOf(expressions, ask), grid: { from, to: end, stepMs } }),
+    Math.floor(now / (isHeavy && stepMs < HEAVY.refreshMs ? HEAVY.refreshMs : Math.min(stepMs, REFRESH_MS))),
+    async () => {
+      const answers = await eachOf(expressions, ask);
+      setHeavy(answers.some((each) => 'answer' in each && each.answer.samplesRead >= HEAVY.samples));
+      return { answers, grid: { from, to: end, stepMs } };
+    },
   );
   return { ...state, data: data?.answers, grid: data?.grid ?? null };
 };

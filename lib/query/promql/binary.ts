@@ -159,8 +159,12 @@ const mark = (marked: Uint8Array, has: Uint8Array): number => {
 };
 
 /** The steps of `has` at which `others` has a value, or where it has none. */
-const steps = (has: Uint8Array, others: Uint8Array, isPresent: boolean): Uint8Array =>
-  has.map((one, step) => (one === 1 && (others[step] === 1) === isPresent ? 1 : 0));
+const steps = (has: Uint8Array, others: Uint8Array, isPresent: boolean): Uint8Array => {
+  const left = new Uint8Array(has.length);
+  for (let step = 0; step < has.length; step += 1)
+    if (has[step] === 1 && (others[step] === 1) === isPresent) left[step] = 1;
+  return left;
+};
 
 /** Applies `and`, `or` or `unless`. */
 export function* operateSets(

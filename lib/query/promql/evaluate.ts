@@ -167,14 +167,19 @@ export class Evaluator implements Evaluation {
       }
     };
     const newest = ({ points, stale }: FetchedSeries): void => {
+      const { instants: sampled, histograms } = points;
+      const isPlain = stale.size + histograms.size === 0;
+      // A series that is read again may be long, so the first step searches it.
+      let index = points.countUntil(ends[0] ?? 0) - 1;
       for (let step = 0; step < ends.length; step += 1) {
         const to = ends[step] ?? 0;
-        const index = points.countUntil(to) - 1;
-        const at = points.instants[index] ?? Number.NEGATIVE_INFINITY;
+        while (index + 1 < sampled.length && (sampled[index + 1] ?? 0) <= to) index += 1;
+        if (index < 0) continue;
+        const at = sampled[index] ?? 0;
         const oldest = to - lookbackMs;
-        if (at < oldest || (at === oldest && !closedWindows) || stale.has(index)) continue;
+        if (at < oldest || (at === oldest && !closedWindows) || (!isPlain && stale.has(index))) continue;
         if (withTimes) instants[step] = at;
-        const histogram = points.histograms.get(index);
+        const histogram = isPlain ? undefined : histograms.get(index);
         if (histogram === undefined) writer.set(step, points.values[index] ?? Number.NaN);
         else writer.setHistogram(step, histogram);
         read[step] = (read[step] ?? 0) + (histogram === undefined ? 1 : samplesOfHistogram(histogram));

@@ -50,14 +50,16 @@ class ComputedRow implements Row {
   }
 }
 
+/** A plain array is much faster to create than a typed one, but the garbage collector has to copy it. */
+const MAX_PLAIN_STEPS = 64;
+
 /** Collects the values of one series after another. */
 export class RowWriter {
   readonly #length: number;
   /** Shared by all series that have a value at every step. */
   readonly #everywhere: Uint8Array;
   readonly #has: Uint8Array;
-  /** Copying an array takes a fraction of the time that a new typed one does. */
-  readonly #values: number[];
+  readonly #values: number[] | Float64Array;
   #histograms: Map<number, Histogram> | null = null;
   #count = 0;
 
@@ -66,7 +68,8 @@ export class RowWriter {
     this.#length = length;
     this.#everywhere = new Uint8Array(length).fill(1);
     this.#has = new Uint8Array(length);
-    this.#values = Array.from(this.#has, () => Number.NaN);
+    this.#values =
+      length > MAX_PLAIN_STEPS ? new Float64Array(length) : Array.from(this.#has, () => Number.NaN);
   }
 
   /** Sets the value at a step, once at most. */

@@ -8,7 +8,7 @@ import type { NodesDto } from '#lib/status/schema.ts';
 import { eventually, freePort, startProduct } from '../e2e/product.ts';
 import { serve } from './prometheus/peers.ts';
 
-/** The longest turn of each thread's event loop while Quorate starts with many nodes, in CPU time. */
+/** The longest turn of each thread's event loop while Quorate starts with many nodes and serves its first page, in CPU time. */
 const NODES = 10_000;
 const THREADS = ['main', 'watch', 'data', 'store', 'history'];
 /** Until every node has its series. */
@@ -26,9 +26,10 @@ const groups = halves.map(({ line }) => `{ targets: ${line} }`).join(', ');
 const config = `heartbeats: [{ name: fleet, interval: 1s, pull: { path: /health }, static_configs: [${groups}] }]\n`;
 const env = { NODE_OPTIONS: `--import=${import.meta.resolve('./large-start/in-each-thread.ts')}` };
 
-console.log(`| Longest turn, ms | ${THREADS.join(' | ')} | Events lost |`);
-console.log(`| --- |${' ---: |'.repeat(THREADS.length + 1)}`);
+console.log(`| Longest turn, ms | ${THREADS.join(' | ')} | Pauses in the events | Events lost |`);
+console.log(`| --- |${' ---: |'.repeat(THREADS.length + 2)}`);
 for (const name of ['First start', 'Restart']) {
+  const from = new Date().toISOString();
   const product = await startProduct({ dataDir, config, env });
   try {
     await eventually('all nodes are up', async () => {
@@ -36,13 +37,18 @@ for (const name of ['First start', 'Restart']) {
       return (await product.get<NodesDto>('/api/nodes?limit=1')).counts.up === NODES;
     });
     await pause(SETTLE_MS);
+    await (await fetch(product.url)).text();
+    await pause(MAX_TURN_MS);
+    const { events } = await product.get<{ events: unknown[] }>(
+      `/api/events?kind=monitor.stall&from=${from}`,
+    );
     const output = product.output();
     const longest = THREADS.map((thread) =>
       Math.max(0, ...output.matchAll(new RegExp(`^turn ${thread} (\\d+)`, 'gm')).map(([, ms]) => Number(ms))),
     );
     const hasLost = output.includes('events waiting for thread data');
-    console.log(`| ${name} | ${longest.join(' | ')} | ${hasLost ? 'some' : 'none'} |`);
-    if (hasLost || Math.max(...longest) >= MAX_TURN_MS) process.exitCode = 1;
+    console.log(`| ${name} | ${longest.join(' | ')} | ${events.length} | ${hasLost ? 'some' : 'none'} |`);
+    if (hasLost || events.length > 0 || Math.max(...longest) >= MAX_TURN_MS) process.exitCode = 1;
   } finally {
     await product.stop();
   }

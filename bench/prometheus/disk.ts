@@ -2,11 +2,12 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { DatabaseSync } from 'node:sqlite';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
+import { runSync } from '#lib/model/task.ts';
 
 import { eventually, freePort } from '../../e2e/product.ts';
 import { Random } from '../random.ts';
@@ -73,7 +74,7 @@ const stored = async (scrapes: () => Iterable<Scrape>): Promise<readonly [full: 
   };
   const samples = createSamples(() => now);
   try {
-    samples.open(folder);
+    runSync(samples.open(folder));
     const appender = samples.appender();
     let count = 0;
     const goOn = async (): Promise<void> => {

@@ -2,14 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import type { SeriesPoints } from '#lib/model/series/sample.ts';
-import { createQueries } from '#lib/query/service/queries.ts';
-import type { QueryRequest, QueryAnswer } from '#lib/query/service/queries.ts';
-import { createQueryRunner } from '#lib/query/service/query-runner.ts';
-import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Disk } from '#lib/metrics/service/journal-writer.ts';
-import { createScheduler } from '#lib/runtime/scheduler.ts';
+import { createSamples } from '#lib/metrics/service/samples.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
+import { runSync } from '#lib/model/task.ts';
+import { createQueries } from '#lib/query/service/queries.ts';
+import type { QueryAnswer, QueryRequest } from '#lib/query/service/queries.ts';
+import { createQueryRunner } from '#lib/query/service/query-runner.ts';
+import { createScheduler } from '#lib/runtime/scheduler.ts';
 
 import { fill, FROM, TO } from './data-set.ts';
 import type { Made } from './data-set.ts';
@@ -44,11 +45,11 @@ export const openStore = async (made: readonly Made[]): Promise<Store> => {
     end: async (refs, at) => writer.end(refs, at),
   };
   const filled = createSamples(() => FROM);
-  filled.open(folder);
+  runSync(filled.open(folder));
   await fill(made, filled, disk);
   filled.close();
   const samples = createSamples(() => FROM);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const everything = samples.selection.select(
     [{ name: '__name__', op: '=~', value: '.+' }],
     FROM,

@@ -6,6 +6,7 @@ import type { SampleStorageOptions } from '#lib/metrics/service/sample-storage.t
 import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createTermStore } from '#lib/replicas/service/term-store.ts';
 import type { Leftovers, Term } from '#lib/replicas/service/term.ts';
@@ -98,10 +99,12 @@ export const createDataStorage = (options: DataStorageOptions) => {
     },
     /**
      * Waits until the files are open, then reads them.
+     * @param load runs the reading of the samples, which takes seconds with many series
      * @returns null if the signal aborted first
      */
     recover: async (
       signal: AbortSignal,
+      load: <T>(samples: Task<T>) => Promise<T>,
     ): Promise<{
       readonly reader: StateReader;
       /** When this monitor was last running; null if it never was. */
@@ -111,7 +114,7 @@ export const createDataStorage = (options: DataStorageOptions) => {
       if (signal.aborted) return null;
       await termStore?.replay((change) => store.remote().commit(change, null));
       await events.recover(reader);
-      damagedRecords = samples.open(folder, headPlace, suspect);
+      damagedRecords = await load(samples.open(folder, headPlace, suspect));
       if (damagedRecords > 0) {
         reportDamage(
           path.join(folder, 'head.db'),

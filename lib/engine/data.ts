@@ -178,6 +178,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   /** What was read at the start; null until then. */
   let recovered: Awaited<ReturnType<DataStorage['recover']>> = null;
   let ready = false;
+  let loading: Promise<unknown> = Promise.resolve();
 
   const stopping = new AbortController();
   const storage = createDataStorage({
@@ -191,7 +192,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     signal: stopping.signal,
   });
   const { events, log } = storage;
-  const select: SelectSeries = (...which) => scheduler.run('query', samples.select(...which));
+  const select: SelectSeries = (...which) =>
+    loading.then(() => scheduler.run('query', samples.select(...which)));
   const canary = createCanary({ clock, monitor: options.monitor, commitSamples: storage.commitSamples });
   createCanaryMetrics(metrics.registry, canary.status);
   const alerting = createAlerting({
@@ -226,7 +228,12 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   const sync = (): void => scraping.sync(targetsOf(config, found));
 
   const recover = async (signal: AbortSignal): Promise<void> => {
-    recovered = await storage.recover(signal);
+    recovered = await storage.recover(signal, (task) => {
+      watch.announce();
+      const loaded = scheduler.run('rules', task);
+      loading = loaded;
+      return loaded;
+    });
     if (recovered === null) return;
     const { reader, lastAliveAt } = recovered;
     await repairAlertLog(log, events.projection(), await reader.alerts());

@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
+import { MessageChannel } from 'node:worker_threads';
 
-import { loadConfig } from '#lib/settings/load.ts';
-import type { Prober } from '#lib/systems/service/probers.ts';
+import type { WatchPeer } from '#lib/detection/service/peers.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
+import { link } from '#lib/runtime/rpc.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+import type { Prober } from '#lib/systems/service/probers.ts';
 
 import { createWatch } from './watch.ts';
 
@@ -294,5 +297,22 @@ test('a process that keeps stalling does not degrade a healthy cluster, but stil
     assert.equal([...levels].at(-1), 'lost');
   } finally {
     end();
+  }
+});
+
+test('waits for the stored state while samples load, but not for ever', async () => {
+  const config = 'heartbeats: [{ name: web, static_configs: [{ targets: ["10.0.0.1:1"] }] }]';
+  const { watch, run, end } = play(config, () => ({ outcome: 'ok', body: {} }));
+  const { port1, port2 } = new MessageChannel();
+  try {
+    watch.attach('data', port1);
+    await link<WatchPeer>(port2, {}).remote.expectPast();
+    run(30_000);
+    assert.equal(watch.state.nodes.size, 0);
+    run(31_000);
+    assert.equal(watch.state.nodes.size, 1);
+  } finally {
+    end();
+    port2.close();
   }
 });

@@ -50,8 +50,8 @@ export interface WatchOptions {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const RESTORE_WAIT_MS = 5000;
-/** A takeover without the stored state would forget which nodes are down. */
-const REPLICA_RESTORE_WAIT_MS = 60_000;
+/** For a takeover, and while many samples load: without the stored state, it would forget which nodes are down. */
+const LONG_RESTORE_WAIT_MS = 60_000;
 const KEEP_MS = 3_600_000;
 /** Nodes that add themselves by pushing must outlast a crash, but thousands may come one by one. */
 const KEEP_PUSHED_MS = 3000;
@@ -59,7 +59,7 @@ const STOP_MS = 1000;
 
 const restoreWaitMs = ({ isObserver = false, isReplica = false }: WatchOptions): number => {
   if (isObserver) return 0;
-  return isReplica ? REPLICA_RESTORE_WAIT_MS : RESTORE_WAIT_MS;
+  return isReplica ? LONG_RESTORE_WAIT_MS : RESTORE_WAIT_MS;
 };
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
@@ -128,6 +128,7 @@ export const createWatch = (
       clock,
       () => startup.hasPast(),
     ),
+    expectPast: () => startup.waitFor(LONG_RESTORE_WAIT_MS),
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {
@@ -271,10 +272,10 @@ export const createWatch = (
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
         seeds.sync(config);
-        const wait = setTimeout(() => startup.begin(null), restoreWaitMs(options));
+        startup.waitFor(restoreWaitMs(options));
         ticks.start();
         const end = (): void => {
-          clearTimeout(wait);
+          startup.stop();
           ticks.stop();
           void stop().then(resolve);
         };

@@ -20,6 +20,7 @@ test('events that could not be stored are delivered again, with all that came si
   after(() => mock.timers.reset());
   const outbox = createOutbox('b');
   const way = createDeliveryWay(outbox, {
+    expectPast: () => undefined,
     restore: () => undefined,
     measured: () => undefined,
     series: () => undefined,
@@ -58,6 +59,7 @@ test('events that could not be stored are delivered again, with all that came si
 test('a restarted receiver can use its first delivery', async () => {
   const outbox = createOutbox('b');
   const way = createDeliveryWay(outbox, {
+    expectPast: () => undefined,
     restore: () => undefined,
     measured: () => undefined,
     series: () => undefined,

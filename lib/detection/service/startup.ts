@@ -24,6 +24,7 @@ export const createStartup = ({ clock, restore, recall, areSeedsReady, plan }: S
   const { promise: firstPlan, resolve: onFirstPlan } = Promise.withResolvers<void>();
   /** Number of pushed heartbeats that arrived before the first plan. */
   let early = 0;
+  let wait: NodeJS.Timeout | undefined;
 
   const planWhenReady = (): void => {
     if (isPlanned || begunAt === null) return;
@@ -32,16 +33,23 @@ export const createStartup = ({ clock, restore, recall, areSeedsReady, plan }: S
     plan();
     onFirstPlan();
   };
+  /** The stored state is known; null: it takes too long. Only the first one counts. */
+  const begin = (past: Past | null): void => {
+    if (begunAt !== null && past !== null && !hasPast) recall(past);
+    hasPast ||= past !== null;
+    if (begunAt !== null) return;
+    begunAt = clock.mono();
+    restore(past);
+    planWhenReady();
+  };
   return {
-    /** The stored state is known; null: it takes too long. Only the first one counts. */
-    begin: (past: Past | null): void => {
-      if (begunAt !== null && past !== null && !hasPast) recall(past);
-      hasPast ||= past !== null;
-      if (begunAt !== null) return;
-      begunAt = clock.mono();
-      restore(past);
-      planWhenReady();
+    begin,
+    /** Begins without the stored state unless it comes within this time from now. */
+    waitFor: (ms: Ms): void => {
+      clearTimeout(wait);
+      wait = setTimeout(() => begin(null), ms);
     },
+    stop: (): void => clearTimeout(wait),
     /** Makes the first plan, unless it has to wait. */
     planWhenReady,
     hasPast: (): boolean => hasPast,

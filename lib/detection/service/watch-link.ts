@@ -54,8 +54,8 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
   const served: DataPeer = {
     ingest: async (delivery) => {
       // Events of a start without the stored status must not replace it before `watch` has got it.
-      if (delivery.events.length > 0 && options.recovered() === null)
-        throw refusal('not-ready', 'storage is still loading');
+      // Series would get the references of stored ones.
+      if (options.recovered() === null) throw refusal('not-ready', 'storage is still loading');
       await storage.append(delivery.events);
       if (delivery.events.length > 0) await onEvents();
       inbox.take(delivery);
@@ -90,6 +90,8 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
     /** What other features serve in `watch`. */
     remote: watch.remote as () => Remote<WatchPeer> & Remote<Others>, // the same port carries their calls
     restore,
+    /** Asks `watch` to wait for `restore`. */
+    announce: (): void => void Promise.try(() => watch.remote().expectPast()).catch(() => undefined),
     /** After a restart, the stored series may be too old to match, so rules wait a while for new ones. */
     firstSeries: (signal: AbortSignal): Promise<void> =>
       Promise.race([seriesCame.promise, pause(FIRST_SERIES_MS, signal)]),

@@ -1,8 +1,9 @@
-import type { EventDraft } from '#lib/model/event.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
-import type { SeriesBatch } from '#lib/model/series/sample.ts';
-import type { Ms } from '#lib/model/time.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
+import { runSync } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 
 export interface PastEvent extends EventDraft {
@@ -26,7 +27,7 @@ export const writeHistory = async (folder: string, { events, samples = [] }: His
   await state.close();
   const writer = openSampleWriter(folder);
   const store = createSamples(() => samples.at(-1)?.at ?? 0);
-  store.open(folder);
+  runSync(store.open(folder));
   const appender = store.appender();
   for (const batch of samples) appender.append(batch);
   await store.commit({

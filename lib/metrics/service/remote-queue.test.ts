@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { loadConfig } from '#lib/settings/load.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
+import { runSync } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { openSampleWriter } from '../storage/writer.ts';
 import type { Disk } from './journal-writer.ts';
@@ -83,7 +84,7 @@ const createStore = () => {
     disk,
     open: () => {
       const samples = createSamples(() => START);
-      samples.open(folder);
+      runSync(samples.open(folder));
       opened.push(samples);
       return samples;
     },

@@ -118,7 +118,7 @@ test('returns what was written, whatever fails, and loses at most what was not c
       let now = 0;
       const start = () => {
         const samples = createSamples(() => now);
-        assert.equal(samples.open(folder), 0);
+        assert.equal(runSync(samples.open(folder)), 0);
         return { samples, ingest: createTargetIngest(scrapeTarget, samples.scrapeAppender()) };
       };
       let { samples, ingest } = start();

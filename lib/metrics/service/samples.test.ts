@@ -41,7 +41,7 @@ const values = (samples: ReturnType<typeof createSamples>, from: number, to: num
 test('keeps committed samples across a restart, with and without a seal in between', async () => {
   const { folder, writer, disk } = setUp();
   const first = createSamples(() => 0);
-  first.open(folder);
+  runSync(first.open(folder));
   add(first, 1000, 1);
   await first.commit(disk);
   await first.sealWhenDue(disk, 40 * MINUTE);
@@ -53,12 +53,12 @@ test('keeps committed samples across a restart, with and without a seal in betwe
   assert.ok(readdirSync(folder).some((name) => name.startsWith('blk-')));
 
   const second = createSamples(() => 0);
-  assert.equal(second.open(folder), 0);
+  assert.equal(runSync(second.open(folder)), 0);
   assert.equal(values(second, 0, 41 * MINUTE), want);
   add(second, 42 * MINUTE, 4);
   await second.commit(disk);
   const third = createSamples(() => 0);
-  third.open(folder);
+  runSync(third.open(folder));
   assert.equal(values(third, 0, 50 * MINUTE), `${want} ${42 * MINUTE}:4`);
   for (const each of [first, second, third]) each.close();
   writer.close();
@@ -79,7 +79,7 @@ test('keeps native histograms and exemplars across a restart, in blocks and in t
     isGauge: bounds === null,
   });
   const first = createSamples(() => 0);
-  first.open(folder);
+  runSync(first.open(folder));
   const given = [1, 2, 3, 39, 40, 41].map((minute): Sample => {
     const histogram = minute === 3 ? undefined : histogramAt(minute + 1, minute > 39 ? [1, 5.5] : null);
     return { at: minute * MINUTE, value: histogram ? Number.NaN : 7, stale: false, histogram };
@@ -94,7 +94,7 @@ test('keeps native histograms and exemplars across a restart, in blocks and in t
   await first.commit(disk);
   assert.ok(readdirSync(folder).some((name) => name.startsWith('blk-')));
   const second = createSamples(() => 0);
-  second.open(folder);
+  runSync(second.open(folder));
   for (const samples of [first, second]) {
     const [series] = runSync(samples.select('phi', () => true, 0, 50 * MINUTE));
     assert.deepEqual(
@@ -114,7 +114,7 @@ test('keeps native histograms and exemplars across a restart, in blocks and in t
 test('keeps samples in order while the disk rejects writes, and writes them later', async () => {
   const { folder, writer, disk } = setUp();
   const samples = createSamples(() => 7);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const full: Disk = { ...disk, journal: () => Promise.reject(new Error('database or disk is full')) };
   add(samples, 1, 1);
   await assert.rejects(samples.commit(full), /full/);
@@ -124,7 +124,7 @@ test('keeps samples in order while the disk rejects writes, and writes them late
   await samples.commit(disk);
   assert.equal(samples.waitingSince, null);
   const reopened = createSamples(() => 0);
-  reopened.open(folder);
+  runSync(reopened.open(folder));
   assert.equal(values(reopened, 0, 10), '1:1 2:2');
   samples.close();
   reopened.close();
@@ -136,7 +136,7 @@ test('reports the age of the oldest unwritten sample, even during a slow commit'
   const { folder, writer, disk } = setUp();
   let now = 10;
   const samples = createSamples(() => now);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const slow = Promise.withResolvers<void>();
   assert.equal(samples.waitingSince, null);
   add(samples, 1, 1);
@@ -175,7 +175,7 @@ test('stores the same samples if commits and seals succeed but respond too late'
     end: (refs, at) => late(disk.end(refs, at)),
   };
   const samples = createSamples(() => 0);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const appender = samples.scrapeAppender();
   const ref = appender.series({ __name__: 'phi' });
   for (let minute = 1; minute <= 240; minute += 1) {
@@ -188,7 +188,7 @@ test('stores the same samples if commits and seals succeed but respond too late'
   const all = Array.from({ length: 240 }, (_, i) => `${i + 1}:${i + 1}`).join(' ');
   assert.equal(values(samples, 0, 1000), all);
   const reopened = createSamples(() => 0);
-  assert.equal(reopened.open(folder), 0);
+  assert.equal(runSync(reopened.open(folder)), 0);
   assert.equal(values(reopened, 0, 1000), all);
   for (const each of [samples, reopened]) each.close();
   writer.close();
@@ -199,7 +199,7 @@ test('writes a rejected block later, and a crash in between neither loses nor sh
   const { folder, writer, disk } = setUp();
   const full: Disk = { ...disk, seal: () => Promise.reject(new Error('database or disk is full')) };
   const samples = createSamples(() => 0);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const appender = samples.scrapeAppender();
   const ref = appender.series({ __name__: 'phi' });
   const want: string[] = [];
@@ -212,13 +212,13 @@ test('writes a rejected block later, and a crash in between neither loses nor sh
   await assert.rejects(samples.sealWhenDue(full, 40 * MINUTE), /full/);
   for (let minute = 41; minute < 45; minute += 1) await scrape(minute);
   const crashed = createSamples(() => 0);
-  crashed.open(folder);
+  runSync(crashed.open(folder));
   assert.equal(values(crashed, 0, 100), want.join(' '));
   crashed.close();
   await samples.sealWhenDue(disk, 80 * MINUTE); // both segments
   await scrape(81);
   const reopened = createSamples(() => 0);
-  reopened.open(folder);
+  runSync(reopened.open(folder));
   assert.equal(values(reopened, 0, 100), want.join(' '));
   for (const each of [samples, reopened]) each.close();
   writer.close();
@@ -229,7 +229,7 @@ test('a damaged journal record costs the rest of its segment, but nothing record
   const { folder, writer, disk } = setUp();
   const write = async (...ats: number[]): Promise<void> => {
     const samples = createSamples(() => 0);
-    samples.open(folder);
+    runSync(samples.open(folder));
     const appender = samples.scrapeAppender();
     const ref = appender.series({ __name__: 'phi' });
     for (const at of ats) {
@@ -244,7 +244,7 @@ test('a damaged journal record costs the rest of its segment, but nothing record
   head.close();
   await write(4, 5);
   const reopened = createSamples(() => 0);
-  assert.equal(reopened.open(folder), 1);
+  assert.equal(runSync(reopened.open(folder)), 1);
   assert.equal(values(reopened, 0, 10), '1:1 4:4 5:5');
   reopened.close();
   writer.close();
@@ -255,7 +255,7 @@ test('removes ended series from memory, still finds them, and deletes them with 
   const { folder, writer, disk } = setUp();
   let now = 0;
   const samples = createSamples(() => now);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const rows = (): number => {
     const head = new DatabaseSync(path.join(folder, 'head.db'), { readOnly: true });
     const count = Number(
@@ -291,7 +291,7 @@ test('removes ended series from memory, still finds them, and deletes them with 
 test('removes tens of thousands of ended series from memory within minutes', async () => {
   const { folder, writer, disk } = setUp();
   const samples = createSamples(() => 0);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const appender = samples.scrapeAppender();
   await samples.sealWhenDue(disk, 0);
   let before: number[] = [];
@@ -328,7 +328,7 @@ test('rejects a target with ever-changing series without affecting others, and l
     () => now,
     () => 4000,
   );
-  samples.open(folder);
+  runSync(samples.open(folder));
   const scraped = (name: string) => {
     const ingest = createTargetIngest({ ...target, labels: { instance: name } }, samples.scrapeAppender());
     return (from: number, count: number): string | null =>
@@ -365,7 +365,7 @@ test('counts samples with timestamps towards the limit of their target until the
     () => now,
     () => 4000,
   );
-  samples.open(folder);
+  runSync(samples.open(folder));
   const ingest = createTargetIngest(target, samples.scrapeAppender());
   const errors: (string | null)[] = [];
   for (let round = 0; round < 12; round += 1) {
@@ -389,7 +389,7 @@ test('a target that adds timestamps to its series later gets no second share of 
     () => 0,
     () => 4000,
   );
-  samples.open(folder);
+  runSync(samples.open(folder));
   const ingest = createTargetIngest(target, samples.scrapeAppender());
   const linesWith = (stamp: string): string[] =>
     Array.from({ length: 900 }, (_, i) => `m{id="${i}"} 1${stamp}`);
@@ -429,7 +429,7 @@ test('counts the series of rules and of a target separately, whichever starts fi
     () => 4000,
   );
   const rules = samples.appender();
-  samples.open(folder);
+  runSync(samples.open(folder));
   const ingest = createTargetIngest(target, samples.scrapeAppender());
   const ids = Array.from({ length: 900 }, (_, i) => String(i));
   rules.append({ at: 1, values: ids.map((id) => ({ labels: { __name__: 'r', id }, value: 1 })), stale: [] });
@@ -445,7 +445,7 @@ test('drops samples with timestamps of another day, which would keep all blocks 
   const DAY = 86_400_000;
   let now = 100 * DAY;
   const samples = createSamples(() => now);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const ingest = createTargetIngest(target, samples.scrapeAppender());
   for (let day = 100; day < 105; day += 1) {
     now = day * DAY;
@@ -473,7 +473,7 @@ test('drops samples with timestamps of another day, which would keep all blocks 
 test('removes unregistered block files and old blocks, and skips damaged pages with a warning', async () => {
   const { folder, writer, disk } = setUp();
   const samples = createSamples(() => 0);
-  samples.open(folder);
+  runSync(samples.open(folder));
   add(samples, 1000, 1);
   await samples.sealWhenDue(disk, 40 * MINUTE);
   add(samples, 86_400_000 + 1, 2);
@@ -515,7 +515,7 @@ const afterSetBack = async () => {
   const { folder, writer, disk } = setUp();
   const clock = { now: 1440 * MINUTE };
   const samples = createSamples(() => clock.now);
-  samples.open(folder);
+  runSync(samples.open(folder));
   add(samples, clock.now, 1);
   clock.now += 31 * MINUTE;
   await samples.sealWhenDue(disk, clock.now);
@@ -561,7 +561,7 @@ test('keeps a series that gets samples, however many blocks are written', async 
   const { folder, writer, disk } = setUp();
   let now = 0;
   const samples = createSamples(() => now);
-  samples.open(folder);
+  runSync(samples.open(folder));
   for (; now < 600 * MINUTE; now += 10 * MINUTE) {
     add(samples, now, 1);
     await samples.sealWhenDue(disk, now);
@@ -578,7 +578,7 @@ test('keeps a series that gets samples, however many blocks are written', async 
 test('commits that are requested during a write share the next one', async () => {
   const { folder, writer, disk } = setUp();
   const samples = createSamples(() => 0);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const slow = Promise.withResolvers<void>();
   let writes = 0;
   const counting: Disk = {
@@ -602,7 +602,7 @@ test('commits that are requested during a write share the next one', async () =>
   await Promise.all([...commits, ...others]);
   assert.equal(writes, 2);
   const after = createSamples(() => 0);
-  after.open(folder);
+  runSync(after.open(folder));
   assert.equal(values(after, 0, 10), '1:1 2:2 3:3 4:4 5:5');
   for (const each of [samples, after]) each.close();
   writer.close();

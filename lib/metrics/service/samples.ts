@@ -29,12 +29,12 @@ export type SelectSeries = (
 /** All samples of this monitor: the head in memory, its journal, and sealed blocks on disk. */
 export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'addedSince' | 'newRef'> {
   /**
-   * Reads the store's files, which must exist.
+   * Reads the store's files, which must exist. Nothing may be added or selected until it ends.
    * @param place where `head.db` is, if it has a stand-in
    * @param onFailure called when it can't be read later
    * @returns the number of damaged journal records
    */
-  open(folder: string, place?: string, onFailure?: () => void): number;
+  open(folder: string, place?: string, onFailure?: () => void): Task<number>;
   /** Goes on with `head.db` at another place, where it has the same content. Does nothing before `open`. */
   moveTo(place: string): void;
   select(name: string, matching: (labels: Labels) => boolean, from: Ms, to: Ms): Task<SeriesPoints[]>;
@@ -100,18 +100,23 @@ export const createSamples = (
       reader?.close();
       reader = next;
     },
-    open: (folder, place, onFailure = () => undefined) => {
+    *open(folder, place, onFailure = () => undefined) {
       readerAt = (at) => tolerant(openSampleReader(folder, at), onFailure);
       reader = readerAt(place);
       const recovered = reader.recover();
       journal.continueAfter(recovered.lastSeq);
-      head.load(recovered.series, recovered.next);
+      head.load([], recovered.next); // all series may have ended
+      for (const part of recovered.series) {
+        head.load(part, recovered.next);
+        yield;
+      }
       for (const exemplar of recovered.exemplars) exemplars.restore(exemplar);
       const spare = new ArrayBuffer(REPLAY_BYTES);
       let damaged = 0;
       /** The record that continues those before it; null: one is missing. */
       let next: number | null = null;
       for (const { seq, data } of recovered.records) {
+        yield;
         const changes = data === null ? null : decodeChanges(data, spare);
         if (changes === null) damaged += 1;
         if (changes === null) continue;

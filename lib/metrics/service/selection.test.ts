@@ -38,7 +38,7 @@ const setUp = (t: { after(work: () => void): void }) => {
   });
   const open = (): Samples => {
     const samples = createSamples(() => 0);
-    assert.equal(samples.open(folder), 0);
+    assert.equal(runSync(samples.open(folder)), 0);
     opened.push(samples);
     return samples;
   };

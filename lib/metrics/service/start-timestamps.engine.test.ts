@@ -50,7 +50,7 @@ const setUp = (t: TestContext, features: readonly string[], maxSeries = 1000) =>
       () => now,
       () => maxSeries,
     );
-    samples.open(folder);
+    runSync(samples.open(folder));
     const target = createTargetIngest(scrapeTarget, samples.scrapeAppender());
     return { samples, target, sender: samples.appender() };
   };

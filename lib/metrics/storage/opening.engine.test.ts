@@ -53,7 +53,7 @@ const afterStart = async (folder: string) => {
   writer.close();
   return {
     values,
-    names: series.map(({ labels }) => labels.__name__),
+    names: [...series].flat().map(({ labels }) => labels.__name__),
     nextRef: next.ref,
     lastSeq,
     files: blockFilesIn(folder),

@@ -26,7 +26,8 @@ import { activeSeries, nextNumbers } from './series.ts';
 
 /** What is needed at startup: the series that may continue, and the journal since the last sealed block. */
 export interface Recovered {
-  readonly series: readonly StoredSeries[];
+  /** In parts, which can be read once. */
+  readonly series: Iterable<readonly StoredSeries[]>;
   /** The first series reference and the first clock that were never used. */
   readonly next: { readonly ref: number; readonly clock: number };
   /** Oldest first; `data` is null if the record is damaged. */

@@ -25,7 +25,7 @@ test('the samples and series of a data folder with the first schema are still th
   for (const start of ['first', 'second']) {
     const writer = openSampleWriter(folder);
     const samples = createSamples(() => 0);
-    assert.equal(samples.open(folder), 0, start);
+    assert.equal(runSync(samples.open(folder)), 0, start);
     const read = (name: string): string =>
       runSync(samples.select(name, () => true, 0, 200 * MINUTE))
         .map(({ labels, samples: found }) => {

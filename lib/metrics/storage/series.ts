@@ -84,12 +84,13 @@ export const endSeries = (head: DatabaseSync, refs: readonly number[], at: Ms): 
   addEnded(head, ended, at);
 };
 
-/** The series that may continue, by reference. */
-export const activeSeries = (head: DatabaseSync): StoredSeries[] =>
+/** The series that may continue, by reference, in parts. Each is decoded when it is reached. */
+export const activeSeries = (head: DatabaseSync): Iterable<StoredSeries[]> =>
   head
     .prepare('SELECT data FROM active ORDER BY first_ref')
     .all()
-    .flatMap(({ data }) => decodeSeries(bytesOf(data)));
+    .values()
+    .map(({ data }) => decodeSeries(bytesOf(data)));
 
 /** All series in parts, whether they have ended or not. Series may end in the meantime. */
 export function* allSeries(head: DatabaseSync): Generator<StoredSeries[]> {

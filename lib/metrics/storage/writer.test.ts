@@ -109,10 +109,10 @@ test('a record that can’t be stored leaves neither its series nor its samples'
   const { writer, reader } = setUp(t);
   const broken = { ...record(1, series(0, 'a')), data: null as unknown as Uint8Array }; // as from a faulty thread
   assert.throws(() => writer().journal(broken));
-  assert.deepEqual(reader.recover().series, []);
+  assert.deepEqual([...reader.recover().series].flat(), []);
   writer().journal(record(1, series(0, 'b')));
   assert.deepEqual(
-    reader.recover().series.map(({ labels }) => labels.__name__),
+    [...reader.recover().series].flat().map(({ labels }) => labels.__name__),
     ['b'],
   );
 });
@@ -282,7 +282,7 @@ test('deletes old files with the series that only they contained, but never a fi
   assert.ok(!existsSync(path.join(folder, `blk-${DAY}.db-wal`)));
   assert.deepEqual(ended(), ['both']);
   assert.deepEqual(
-    reader.recover().series.map(({ labels }) => labels.__name__),
+    [...reader.recover().series].flat().map(({ labels }) => labels.__name__),
     ['new'],
     'a series that has not ended stays, even without samples',
   );

@@ -66,7 +66,7 @@ test('a snapshot is a copy of the data folder', async () => {
   assert.match(name, /^\d{8}T\d{6}Z-[0-9a-f]{16}$/);
   const copy = openSampleReader(path.join(quorate.folder, 'snapshots', name));
   const { series, records } = copy.recover();
-  assert.ok(series.some(({ labels }) => labels.__name__ === 'old'));
+  assert.ok([...series].flat().some(({ labels }) => labels.__name__ === 'old'));
   assert.ok(records.length > 0 || copy.firstAt() !== null);
   copy.close();
 });

@@ -7,12 +7,13 @@ import { test } from 'node:test';
 
 import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
-import { enableFeatures } from '#lib/model/series/features.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
-import { createScheduler } from '#lib/runtime/scheduler.ts';
-import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import type { SampleWriter } from '#lib/metrics/storage/writer.ts';
+import { enableFeatures } from '#lib/model/series/features.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { runSync } from '#lib/model/task.ts';
+import { createScheduler } from '#lib/runtime/scheduler.ts';
+import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
 import { createQueries } from './queries.ts';
 import type { QueryReads, QueryRequest, Shown } from './queries.ts';
@@ -37,7 +38,7 @@ const setUp = (
   const folder = mkdtempSync(path.join(tmpdir(), 'queries-'));
   const writer = openSampleWriter(folder);
   const samples = createSamples(() => T);
-  samples.open(folder);
+  runSync(samples.open(folder));
   t.after(() => {
     samples.close();
     writer.close();

@@ -1,33 +1,32 @@
-import { runSync } from '#lib/model/task.ts';
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after } from 'node:test';
 
+import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
+import { createResponseLinks, openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
+import { createPushKeys, openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
+import { createCanary } from '#lib/alerting/self/service/canary.ts';
+import { createAlerting } from '#lib/alerting/service/alerting.ts';
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
-import type { NewEvent } from '#lib/model/event.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
-import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
-import { createPushKeys, openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
-import { createResponseLinks, openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
-import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
-import type { StateChange } from '#lib/storage/state/state-store.ts';
-import { refusal } from '#lib/model/refusal.ts';
-
-import type { Config } from '#lib/settings/config.ts';
-import { loadConfig } from '#lib/settings/load.ts';
-import { createAlerting } from '#lib/alerting/service/alerting.ts';
-import { createCanary } from '#lib/alerting/self/service/canary.ts';
-import { createQueryRunner } from '#lib/query/service/query-runner.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
+import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
+import type { NewEvent } from '#lib/model/event.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import { runSync } from '#lib/model/task.ts';
+import { createQueryRunner } from '#lib/query/service/query-runner.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
-import { createStateLog } from '#lib/storage/state-log.ts';
+import type { Config } from '#lib/settings/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 import { openObjects } from '#lib/storage/objects.ts';
+import { createStateLog } from '#lib/storage/state-log.ts';
+import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 const folders: string[] = [];
 /** Monitors that a failed test left running. */
@@ -69,7 +68,7 @@ const objects = await openObjects(folder);
   const reader = openStateReader(folder);
   const samples = createSamples(() => clock.now);
   const scheduler = createScheduler(clock);
-  samples.open(folder);
+  runSync(samples.open(folder));
   const stopping = new AbortController();
   /** A test can have the store refuse changes. */
   const store = { refuses: (_change: StateChange): boolean => false, writesSamples: true };

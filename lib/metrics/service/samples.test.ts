@@ -608,3 +608,27 @@ test('commits that are requested during a write share the next one', async () =>
   writer.close();
   rmSync(folder, { recursive: true });
 });
+
+test('targets that fit the limit of series still do after a restart, and no more do', async () => {
+  const { folder, writer, disk } = setUp();
+  const lines = Array.from({ length: 900 }, (_, i) => `m{id="${i}"} 1`);
+  for (const at of [1000, 2000]) {
+    const samples = createSamples(
+      () => at,
+      () => 4000,
+    );
+    runSync(samples.open(folder));
+    const targets = Array.from({ length: 8 }, (_, i) =>
+      createTargetIngest({ ...target, labels: { instance: `${i}` } }, samples.scrapeAppender()),
+    );
+    const accepted = (some: typeof targets): boolean[] =>
+      some.map((each) => scrape(each, lines, at) === null);
+    assert.deepEqual(accepted(targets.slice(0, 4)), [true, true, true, true], `at ${at}`);
+    await samples.commit(disk);
+    await samples.sealWhenDue(disk, at);
+    assert.deepEqual(accepted(targets.slice(4, 6)), [true, false], `at ${at}`);
+    samples.close();
+  }
+  writer.close();
+  rmSync(folder, { recursive: true });
+});

@@ -269,7 +269,7 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
   };
   const followStarts = starts.follow({
     clock,
-    most: () => seriesPerTarget(maxSeries(), index.size, running.size),
+    most: () => seriesPerTarget(maxSeries(), index.countFor(maxSeries()), running.size),
     find,
     seriesOf,
     set: (ref, start) => write(ref, ordinalOf(), start),
@@ -280,7 +280,7 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
       if (find(labels, clock) === null) added += 1;
       if (isStamped && find(labels, null) === null) added += 1;
       if (added === 0) return;
-      const most = seriesPerTarget(maxSeries(), index.size, running.size);
+      const most = seriesPerTarget(maxSeries(), index.countFor(maxSeries()), running.size);
       if (index.onClock(clock).size + added <= most) return;
       store.onFull();
       throw new TooManySeries(most);
@@ -373,7 +373,10 @@ export const createAppenders = (
     /** Identifies the writer, so that its series are counted. Negative: no target has such a clock. */
     const writer = (services -= 1);
     const most = (): number =>
-      Math.max(reserved, seriesPerService(maxSeries(), index.size, running.size, index.onClock(writer).size));
+      Math.max(
+        reserved,
+        seriesPerService(maxSeries(), index.countFor(maxSeries()), running.size, index.onClock(writer).size),
+      );
     return createServiceAppender({ ...store, writer, most });
   };
 

@@ -60,6 +60,16 @@ export class SeriesIndex {
   readonly #writers = new ValuesByRef();
   /** The first series reference and the first clock that were never used. */
   #next = { ref: 0, clock: 0 };
+  /** The scraped series from before this start: how many are left, and the first reference after them. */
+  readonly #former = { count: 0, end: 0 };
+
+  /**
+   * How many series count for a limit. Former ones leave memory with the first block, and until then their targets need
+   * room for as many new ones.
+   */
+  countFor(limit: number): number {
+    return this.size - Math.min(this.#former.count, limit);
+  }
 
   get size(): number {
     return this.#byRef.size;
@@ -87,7 +97,9 @@ export class SeriesIndex {
       this.#add(info);
       // Targets get new clocks when they start, so they don't look for these series.
       if (series.clock === null) this.#addLabels(info);
+      else this.#former.count += 1;
     }
+    this.#former.end = next.ref;
     this.#next = { ...next };
   }
 
@@ -156,6 +168,7 @@ export class SeriesIndex {
       const info = this.#byRef.get(ref);
       if (info === undefined) continue;
       this.#byRef.delete(ref);
+      if (ref < this.#former.end && info.clock !== null) this.#former.count -= 1;
       const name = info.labels.__name__ ?? '';
       const sameName = this.#byName.get(name);
       sameName?.delete(info);

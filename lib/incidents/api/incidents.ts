@@ -33,6 +33,7 @@ import { titleOf } from './title.ts';
 
 const INCIDENT_STATES = ['open', 'ending', 'closed'] as const;
 const MAX_HISTORY = 500;
+const CLOSED_PARTS = [150, 850, 4000];
 
 type Shown = IncidentStatus & Pick<Partial<ClosedIncident>, 'closedAt' | 'into'>;
 /** Incidents that aren't closed at a past time; null: now. */
@@ -44,10 +45,28 @@ export const openIncidents = async (
     ? (await engine.incidents.list()).open
     : [...(await readRecorded(engine, at)).projection.incidents.values()];
 
-/** Incidents closed by `at`, newest first. */
-const closedBy = async (engine: IncidentServices, at: Ms): Promise<ClosedIncident[]> => {
-  const { events } = await eventsIn(engine, { from: null, to: at, kinds: ['incident.closed'] });
-  return events.flatMap((event) => closedIncidentOf(event) ?? []);
+/** Incidents closed by `at`, newest first. They are read in parts, because most callers need only the first. */
+async function* closedBy(engine: IncidentServices, at: Ms): AsyncGenerator<ClosedIncident[]> {
+  const filter = { from: null, to: at, kinds: ['incident.closed'], cluster: null, node: null };
+  let cursor: string | null = null;
+  for (const limit of CLOSED_PARTS) {
+    const { events, next } = await engine.history.readEvents(filter, limit, cursor);
+    yield events.flatMap((event) => closedIncidentOf(event) ?? []);
+    if (next === null) return;
+    cursor = next;
+  }
+}
+
+const findClosed = async (
+  engine: IncidentServices,
+  id: string,
+  at: Ms,
+): Promise<ClosedIncident | undefined> => {
+  for await (const part of closedBy(engine, at)) {
+    const found = part.find((each) => each.id === id);
+    if (found !== undefined) return found;
+  }
+  return undefined;
 };
 
 const stateOf = ({ closedAt, endedAt }: Shown): IncidentDto['state'] =>
@@ -99,17 +118,20 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
   const start = query.cursor ?? 0;
   const now = nodeSnapshot(engine, query.at);
   const [state, lasting] = await Promise.all([now.state(), openIncidents(engine, query.at)]);
-  const closed = states.has('closed') ? await closedBy(engine, state.at) : [];
   const open = lasting.toSorted(
     (a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null) || b.since - a.since,
   );
   const status = (query.q ?? '').toLowerCase().split(/\s+/).filter(Boolean);
-  const matching = [...open, ...closed.filter(({ into }) => into === null)]
-    .filter((incident) => states.has(stateOf(incident)))
-    .filter(({ clusters }) => query.cluster === null || clusters.includes(query.cluster))
-    .map((incident) => incidentDto(incident, state, query.lang))
-    .filter((incident) => matches(incident, status));
+  const matchingOf = (incidents: readonly Shown[]): IncidentDto[] =>
+    incidents
+      .filter((incident) => states.has(stateOf(incident)))
+      .filter(({ clusters }) => query.cluster === null || clusters.includes(query.cluster))
+      .map((incident) => incidentDto(incident, state, query.lang))
+      .filter((incident) => matches(incident, status));
   const end = start + query.limit;
+  const matching = matchingOf(open);
+  for await (const part of states.has('closed') ? closedBy(engine, state.at) : [])
+    if (matching.push(...matchingOf(part.filter(({ into }) => into === null))) > end) break;
   const current = open.filter(({ endedAt }) => endedAt === null);
   return {
     at: iso(state.at),
@@ -340,7 +362,7 @@ export const readIncident = async (
   const now = nodeSnapshot(engine, at);
   const [state, open] = await Promise.all([now.state(), openIncidents(engine, at)]);
   const incident: Shown | undefined =
-    open.find((each) => each.id === id) ?? (await closedBy(engine, state.at)).find((each) => each.id === id);
+    open.find((each) => each.id === id) ?? (await findClosed(engine, id, state.at));
   if (incident === undefined) throw new Problem('not-found', `no incident has the number ${id}`);
   // Its clusters may not be monitored any more, but they were when it was closed.
   const around =

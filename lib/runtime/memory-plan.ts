@@ -28,7 +28,7 @@ export const memoryPlan = (limits: {
   const busy = memoryBytes < 1024 * MIB ? 12 : 48;
   return {
     workingBytes: Math.min(heapBytes, spare),
-    youngMb: { data: busy, telemetry: busy, watch: 12, store: 6, history: 12 },
+    youngMb: { data: busy, telemetry: busy, watch: Math.min(busy, 24), store: 6, history: 12 },
     sandboxMb: Math.min(512, Math.floor(spare / MIB)),
   };
 };

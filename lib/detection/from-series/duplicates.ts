@@ -60,9 +60,9 @@ const contains = (whole: Remembered, part: Remembered): boolean => {
 export const distinct = (all: readonly Remembered[]): Remembered[] => {
   const replaces = (a: Remembered, b: Remembered): boolean =>
     b.readAt - a.readAt <= FAILING_MS + a.intervalMs && contains(a, b);
-  // There may be thousands, so only those with a common member are compared.
-  const namesOf = ({ members }: Remembered): string[] =>
-    members.flatMap(({ id, instance }) => [instance, id ?? instance]);
+  // There may be thousands, so only those with a common member at one site are compared.
+  const namesOf = ({ site, members }: Remembered): string[] =>
+    members.flatMap(({ id, instance }) => [`${site} ${instance}`, `${site} ${id ?? instance}`]);
   const byName = new Map<string, Set<Remembered>>();
   const kept = new Set<Remembered>();
   for (const next of all) {

@@ -10,8 +10,11 @@ export interface GroupedBy {
 }
 
 /** The labels that all series of a group share. */
-export const sharedLabels = ({ names, isWithout }: GroupedBy, labels: Labels): Labels =>
-  isWithout ? omitLabels(withoutName(labels), names) : pickLabels(labels, names);
+export const sharedLabels = ({ names, isWithout }: GroupedBy, labels: Labels): Labels => {
+  if (!isWithout) return pickLabels(labels, names);
+  // Most operators ignore no label. Their set, and so its key, is then known from earlier queries.
+  return names.length === 0 ? withoutName(labels) : omitLabels(withoutName(labels), names);
+};
 
 /** The key of some first labels, and those with one more, by its value. */
 interface Prefix {

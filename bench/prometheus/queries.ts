@@ -99,10 +99,12 @@ const compare = async (
     `\n| ${title} | CPU ms, Quorate | Prometheus | Ratio | First time | Series |\n| --- | ---: | ---: | ---: | ---: | ---: |`,
   );
   let [ownSum, otherSum, worst, areAlike] = [0, 0, 0, true];
+  let [ownFirst, otherFirst] = [0, 0];
   for (const query of QUERIES) {
     const [own, other] = [await costOf(ours, query, at), await costOf(theirs, query, at)];
     const ratio = own.again / other.again;
     [ownSum, otherSum, worst] = [ownSum + own.again, otherSum + other.again, Math.max(worst, ratio)];
+    [ownFirst, otherFirst] = [ownFirst + own.first, otherFirst + other.first];
     areAlike &&= own.series === other.series && own.series > 0;
     console.log(
       `| \`${query.text}\`${query.isRange === true ? ', range' : ''} | ${own.again.toFixed(1)} | ${other.again.toFixed(1)} | ${ratio.toFixed(2)} | ${own.first.toFixed(0)} / ${other.first.toFixed(0)} | ${own.series} / ${other.series} |`,
@@ -110,7 +112,7 @@ const compare = async (
   }
   const ratio = ownSum / otherSum;
   console.log(
-    `| Sum | ${ownSum.toFixed(0)} | ${otherSum.toFixed(0)} | ${ratio.toFixed(2)}, worst ${worst.toFixed(2)} | | |`,
+    `| Sum | ${ownSum.toFixed(0)} | ${otherSum.toFixed(0)} | ${ratio.toFixed(2)}, worst ${worst.toFixed(2)} | ${(ownFirst / otherFirst).toFixed(2)} | |`,
   );
   return areAlike && ratio <= GOAL.sum && worst <= GOAL.worst;
 };

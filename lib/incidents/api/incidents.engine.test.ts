@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { HeartbeatTarget } from '#lib/detection/live.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 
-import { readIncident } from './incidents.ts';
+import { readIncident, readIncidents } from './incidents.ts';
 import type { IncidentPageDto } from './schema.ts';
 
 after(() => setEngine(idle));
@@ -235,4 +239,45 @@ test('a long history is cut at its 500th event, and says so', async () => {
   assert.deepEqual([cut.history.length, cut.isHistoryCut, cut.history[0]?.at], [500, true, at(0)]);
   const whole = await pageOf(many.slice(1));
   assert.deepEqual([whole.history.length, whole.isHistoryCut], [500, false]);
+});
+
+test('a list reads only as many closed incidents as it needs, and still finds old ones', async (t) => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'incidents-'));
+  const writer = await openStateWriter(folder);
+  const reader = openStateReader(folder);
+  t.after(async () => {
+    await reader.close();
+    await writer.close();
+    rmSync(folder, { recursive: true });
+  });
+  const common = { severity: 'critical', since: START, endedAt: START, nodes: [], news: [], next: null };
+  await writer.commit({
+    events: Array.from({ length: 1200 }, (_, i) =>
+      event(i, 'incident.closed', { incident: { ...common, id: String(i), clusters: [`c${i}`] } }),
+    ),
+  });
+  let read = 0;
+  const readEvents: Engine['history']['readEvents'] = async (...query) => {
+    const found = await reader.readEvents(...query);
+    read += found.events.length;
+    return found;
+  };
+  setEngine({ ...idle, history: { ...idle.history, readEvents } });
+  const list = async (cursor: number | null, cluster: string | null = null) => {
+    const { incidents, next } = await readIncidents({
+      lang: 'en',
+      at: null,
+      state: ['closed'],
+      q: null,
+      limit: 2,
+      cursor,
+      cluster,
+    });
+    return [...incidents.map(({ id }) => id), next];
+  };
+  assert.deepEqual(await list(null), ['1199', '1198', '2']);
+  assert.ok(read < 200, `${read} events`);
+  assert.deepEqual(await list(148), ['1051', '1050', '150']);
+  assert.deepEqual(await list(149), ['1050', '1049', '151']);
+  assert.deepEqual(await list(null, 'c3'), ['3', null]);
 });

@@ -12,17 +12,18 @@ export interface LabelSets {
 }
 
 /** Uses a hash table with open addressing, because filling a `Map` takes as long as reading the samples. */
-function* joined(all: readonly SeriesInfo[]): Generator<null, LabelSets> {
-  const firsts: SeriesInfo[] = [];
+function* joined(all: SeriesInfo[]): Generator<null, LabelSets> {
+  /** The first series of each label set are moved to the front. */
+  let count = 0;
   const repeated = new Map<number, SeriesInfo[]>();
   const mask = 2 ** (33 - Math.clz32(all.length)) - 1;
-  /** One more than an index in `firsts`; 0: free. */
+  /** One more than the index of such a series; 0: free. */
   const slots = new Int32Array(mask + 1);
   const add = (info: SeriesInfo): void => {
     let slot = info.hash & mask;
     for (; slots[slot] !== 0; slot = (slot + 1) & mask) {
       const index = (slots[slot] ?? 0) - 1;
-      const first = firsts[index];
+      const first = all[index];
       if (first?.hash !== info.hash || !areSameLabels(first.labels, info.labels)) continue;
       const same = repeated.get(index) ?? [first];
       const before = same.findLastIndex(({ ref }) => ref <= info.ref);
@@ -30,13 +31,15 @@ function* joined(all: readonly SeriesInfo[]): Generator<null, LabelSets> {
       if (same[before]?.ref !== info.ref) repeated.set(index, same.toSpliced(before + 1, 0, info));
       return;
     }
-    slots[slot] = firsts.push(info);
+    all[count] = info;
+    slots[slot] = count += 1;
   };
   for (let i = 0; i < all.length; i += SERIES_BETWEEN_YIELDS) {
     all.slice(i, i + SERIES_BETWEEN_YIELDS).forEach(add);
     yield null;
   }
-  return { firsts, repeated };
+  all.length = count;
+  return { firsts: all, repeated };
 }
 
 /** Yields where the caller may pause. */

@@ -274,6 +274,7 @@ test('a comparison of a rule has the same result as over all samples, and reads 
           target = samples.scrapeAppender();
         }
         check(samples, minute);
+        check(samples, minute - 1.5);
       }
     }),
     { numRuns: 60 },

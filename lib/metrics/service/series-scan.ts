@@ -12,7 +12,25 @@ import type { SeriesInfo } from '../tsdb/series-index.ts';
 
 /** Of one series, the same as of a whole query: Prometheus's default `--query.max-samples`. */
 const MAX_SAMPLES = 50_000_000;
-const READS_BETWEEN_RESTS = 32;
+const BLOCKS_BETWEEN_RESTS = 8;
+
+/** Some of the oldest blocks, and their newest timestamp. */
+interface Earlier {
+  readonly count: number;
+  readonly until: Ms;
+}
+const NO_BLOCKS: Earlier = { count: 0, until: Number.NEGATIVE_INFINITY };
+
+/** The blocks that only the lookback reaches. Most series have a later sample for the first step, and don't need them. */
+const earlierOf = (cursors: readonly BlockCursor[], { to, steps }: SampleSpan): Earlier => {
+  if (steps === null) return NO_BLOCKS;
+  const ends = cursors.map(({ block }) => block.lastAt);
+  const reached = ends.findIndex((at) => at >= steps.from);
+  // The other series are read twice, which must not take long.
+  if (reached !== -1 && to > steps.from) return NO_BLOCKS;
+  const count = reached === -1 ? ends.length : reached;
+  return { count, until: Math.max(...ends.slice(0, count)) };
+};
 
 /** Reads one label set after another from the blocks and the head, so that a query holds the samples of only one. */
 export class SeriesScan implements Disposable {
@@ -22,15 +40,16 @@ export class SeriesScan implements Disposable {
   readonly #most: number;
   readonly #buffer = new SampleBuffer();
   #cursors: readonly BlockCursor[] = [];
-  #sealedUntil: Ms = Number.NEGATIVE_INFINITY;
+  #earlier = NO_BLOCKS;
+  /** How many of the oldest blocks the current attempt leaves out. */
+  #skipped = 0;
   /** The head's count when the blocks were listed; −1: they have to be listed. */
   #dropped = -1;
   /** Where each run in the buffer ends. A series has two: its samples in blocks, and those in the head. */
   readonly #ends: number[] = [];
-  /** Where reading goes on after a pause. */
+  /** Where reading goes on after a pause. The block is −1 between label sets. */
   #series = 0;
-  #block = 0;
-  #reads = 0;
+  #block = -1;
 
   /** @param open lists the blocks of the span */
   constructor(head: Head, open: () => readonly BlockCursor[], span: SampleSpan, most = MAX_SAMPLES) {
@@ -47,9 +66,13 @@ export class SeriesScan implements Disposable {
    */
   read(infos: readonly SeriesInfo[]): boolean {
     if (this.#dropped !== this.#head.dropped) this.#startOver();
-    if (this.#series + this.#block === 0 && this.#readRecent(infos)) return true;
+    if (this.#block < 0) this.#begin(infos.length === 1 ? this.#earlier.count : 0);
     try {
-      return this.#readAll(infos);
+      while (this.#readOn(infos)) {
+        if (this.#isEnough()) return true;
+        this.#begin(0);
+      }
+      return false;
     } catch (cause) {
       if (!(cause instanceof BlockGone)) throw cause;
       this.#dropped = -1;
@@ -59,11 +82,10 @@ export class SeriesScan implements Disposable {
 
   /** The samples that were read, oldest first; null: there are none. */
   take(): Iterable<Sample> | null {
-    const runs = 2 * this.#series;
-    this.#series = 0;
+    this.#block = -1;
     if (this.#buffer.length === 0) return null;
     const columns = this.#buffer.take();
-    return columns.isRising ? columns : inOrder(columns, this.#ends.slice(0, runs));
+    return columns.isRising ? columns : inOrder(columns, this.#ends.slice(0, 2 * this.#series));
   }
 
   [Symbol.dispose](): void {
@@ -76,26 +98,26 @@ export class SeriesScan implements Disposable {
     this[Symbol.dispose]();
     this.#dropped = this.#head.dropped;
     this.#cursors = this.#open();
-    this.#sealedUntil = Math.max(...this.#cursors.map(({ block }) => block.lastAt));
+    this.#earlier = earlierOf(this.#cursors, this.#span);
+    this.#block = -1;
+  }
+
+  #begin(skipped: number): void {
     this.#buffer.clear();
     this.#series = 0;
-    this.#block = 0;
+    this.#block = this.#skipped = skipped;
   }
 
-  /** @returns whether the head is enough, because every step sees a sample that is newer than all blocks */
-  #readRecent(infos: readonly SeriesInfo[]): boolean {
+  /** Whether the blocks that were left out don't matter. Drops the samples if the query has no use for their values. */
+  #isEnough(): boolean {
     const { steps } = this.#span;
-    const only = infos.length === 1 ? infos[0] : undefined;
-    if (only === undefined || steps === null || steps.from <= this.#sealedUntil) return false;
-    if (this.#cursors.length === 0 && steps.wants === undefined) return false; // nothing to save
-    const buffer = this.#buffer;
-    this.#head.read(only, this.#span, buffer);
-    const isEnough = buffer.hasOrdered(this.#sealedUntil, steps.from);
-    if (!isEnough || (steps.wants !== undefined && !buffer.some(steps.wants))) buffer.clear();
-    return isEnough;
+    if (steps === null) return true;
+    if (this.#skipped > 0 && !this.#buffer.hasOrdered(this.#earlier.until, steps.from)) return false;
+    if (steps.wants !== undefined && !this.#buffer.some(steps.wants)) this.#buffer.clear();
+    return true;
   }
 
-  #readAll(infos: readonly SeriesInfo[]): boolean {
+  #readOn(infos: readonly SeriesInfo[]): boolean {
     const buffer = this.#buffer;
     const cursors = this.#cursors;
     for (; this.#series < infos.length; this.#series += 1, this.#block = 0) {
@@ -104,7 +126,7 @@ export class SeriesScan implements Disposable {
       while (this.#block < cursors.length) {
         const wasSlow = cursors[this.#block++]?.read(info.ref, this.#span, buffer);
         if (buffer.length > this.#most) throw tooManySamples();
-        if (wasSlow === true || (this.#reads += 1) % READS_BETWEEN_RESTS === 0) return false;
+        if (wasSlow === true || this.#block % BLOCKS_BETWEEN_RESTS === 0) return false;
       }
       this.#ends[2 * this.#series] = buffer.length;
       this.#head.read(info, this.#span, buffer);

@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { aggregation } from './aggregate.ts';
 import { AllWindows } from './all-steps.ts';
 import type { Annotations } from './annotations.ts';
-import { unwrapParens, type Expr, type Subquery, type VectorSelector } from './ast.ts';
+import { type Expr, type Subquery, type VectorSelector, unwrapParens } from './ast.ts';
 import { mapped, scalarCall, vectorCall } from './calls.ts';
 import type { Emit, Evaluation } from './evaluation.ts';
 import { smoothedHistogram } from './extended-histograms.ts';
@@ -17,13 +17,11 @@ import { chain } from './operations.ts';
 import { Matrix, RowWriter } from './row.ts';
 import { enteredSince } from './samples-read.ts';
 import { reachOf, type FetchedSeries, type QuerySteps, type Selection } from './selection.ts';
-import { Window, type HeldSeries, type HistogramPoint, type Span } from './window.ts';
-import { samplesOfHistogram, type Work } from './work.ts';
+import { type HeldSeries, type HistogramPoint, type Span, Window } from './window.ts';
+import { NUMBERS_PER_SAMPLE, samplesOfHistogram, type Work } from './work.ts';
 
 /** As many inner steps of a subquery are evaluated together, about as many steps as a range query has at most. */
 const MAX_STEPS = 10_000;
-/** So many numbers of a window take about as long as other work takes for one sample. */
-const NUMBERS_PER_SAMPLE = 8;
 /** So many numbers in the windows of a series take less than a millisecond. */
 const MAX_NUMBERS_AT_ONCE = 200_000;
 

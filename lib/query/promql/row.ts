@@ -205,14 +205,16 @@ export class RowTable {
   }
 }
 
+const MAX_RUN = 1000;
+
 /**
  * Rejects a result in which two series have the same labels at the same step. Operations that only remove the metric
  * name need no comparison if all series had the same one.
  */
 export class Uniqueness {
   readonly #resultOf: (labels: Labels) => Labels;
-  readonly #labels: Labels[] = [];
-  readonly #has: Uint8Array[] = [];
+  /** Series with the same steps. A long array would leave its shorter copies to a collection of the whole heap. */
+  readonly #runs: { readonly has: Uint8Array; readonly series: Labels[] }[] = [];
   #lost: string | null = null;
   #isSure = true;
 
@@ -225,26 +227,27 @@ export class Uniqueness {
   add(labels: Labels, has: Uint8Array, lost: string | null): void {
     this.#lost ??= lost;
     this.#isSure &&= lost !== null && lost === this.#lost;
-    this.#labels.push(labels);
-    this.#has.push(has);
+    const run = this.#runs.at(-1);
+    if (run?.has === has && run.series.length < MAX_RUN) run.series.push(labels);
+    else this.#runs.push({ has, series: [labels] });
   }
 
   /** @throws PromqlEvalError */
   *check(work: Work): Task<void> {
     if (this.#isSure) return;
     const byKey = new Map<string, Uint8Array[]>();
-    for (const [i, labels] of this.#labels.entries()) {
-      const key = keyOf(this.#resultOf(labels));
-      const has = this.#has[i] ?? new Uint8Array();
-      if (work.touch()) yield;
-      const others = byKey.get(key);
-      if (others === undefined) byKey.set(key, [has]);
-      else {
-        if (others.some((other) => other.some((one, step) => one === 1 && has[step] === 1)))
-          throw new PromqlEvalError(SAME_LABELS);
-        others.push(has);
+    for (const { has, series } of this.#runs)
+      for (const labels of series) {
+        const key = keyOf(this.#resultOf(labels));
+        if (work.touch()) yield;
+        const others = byKey.get(key);
+        if (others === undefined) byKey.set(key, [has]);
+        else {
+          if (others.some((other) => other.some((one, step) => one === 1 && has[step] === 1)))
+            throw new PromqlEvalError(SAME_LABELS);
+          others.push(has);
+        }
       }
-    }
   }
 }
 

@@ -23,7 +23,7 @@ import { MAX_SECONDS } from './literal.ts';
 import { counterSelector, startSeconds, startSelector } from './start-timestamps.ts';
 import type { EvalOptions, Queryable } from './value.ts';
 import type { HeldSeries, Span } from './window.ts';
-import { Holding, samplesOfHistogram, type Work } from './work.ts';
+import { Holding, NUMBERS_PER_SAMPLE, samplesOfHistogram, type Work } from './work.ts';
 
 /** The times at which a query is evaluated. */
 export interface QuerySteps {
@@ -159,7 +159,7 @@ export class Selection {
         holding.add(size - largest);
         largest = size;
       }
-      if (this.#work.touch(points.length + 1)) yield null;
+      if (this.#work.touch(1 + Math.ceil(size / NUMBERS_PER_SAMPLE))) yield null;
       yield series;
       if (isRepeated) kept.push(series);
     }

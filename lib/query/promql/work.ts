@@ -5,6 +5,8 @@ import type { Task } from '#lib/model/task.ts';
 
 /** Processing this many samples takes well under a millisecond. */
 const PIECE = 500;
+/** So many numbers in columns take about as long as other work takes for one sample. */
+export const NUMBERS_PER_SAMPLE = 8;
 
 /** A sample in columns takes about as much memory as this many characters of a label set and its key. */
 const CHARACTERS_PER_SAMPLE = 16;

@@ -105,7 +105,9 @@ export const usageOf = async (peer: Peer, seconds: number): Promise<Usage> => {
 export const versionOf = (program: string): string => {
   const { error, stdout, stderr } = spawnSync(program, ['--version'], { encoding: 'utf8' });
   if (error !== undefined) throw new Error(`${program} must be on the PATH`, { cause: error });
-  return `${stdout}${stderr}`.trim().split('\n')[0] || 'this build names no version';
+  return (
+    /^.*(?:version|victoria-metrics-).*$/im.exec(`${stdout}${stderr}`)?.[0] ?? 'this build names no version'
+  );
 };
 
 export const startDefaultQuorate = async (config: string): Promise<Peer> => {

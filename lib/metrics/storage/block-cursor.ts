@@ -137,6 +137,6 @@ export class BlockCursor {
     this.#page = null;
     if (this.#select !== null) return this.#warn(`page ${this.#number} of block ${id} is damaged: ${reason}`);
     this.#starts = NO_PAGES;
-    this.#warn(`block ${id} in ${file} can’t be read: ${reason}`);
+    this.#warn(`${file} can’t be read: ${reason}`);
   }
 }

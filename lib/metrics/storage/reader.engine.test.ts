@@ -207,5 +207,5 @@ test('a query names a thinned block that can’t be opened, and returns the othe
       sealedSamples(reader, [0], { from: 0, to: 4 * DAY, steps: null }, (text) => warnings.push(text)),
     );
     assert.deepEqual(found.get(0)?.points.values, [2, 3]);
-    assert.match(warnings.join(), /block -4 in blk-\S+ can’t be read/);
+    assert.match(warnings.join(), /blk-86400000-1-1\.db can’t be read/);
   }));

@@ -1,18 +1,19 @@
 import type { ProjectionJson } from '#lib/events/projection.ts';
-import type { EventDraft, NewEvent } from '#lib/model/event.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
-import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
+import type { EventDraft, NewEvent } from '#lib/model/event.ts';
+import type { SeriesBatch } from '#lib/model/series/sample.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import type { MonitorConfig } from './monitor-config.ts';
 import type { SeriesReading } from './from-series/readings.ts';
-import type { Found } from './plan.ts';
+import type { JudgedNode } from './live.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';
+import type { Found } from './plan.ts';
 import type { MonitorState } from './state.ts';
 import type { Testimony } from './witnesses.ts';
 
@@ -78,7 +79,7 @@ export type Input =
   /** The caller's work for an item threw. Recorded as an error of that item. */
   | { readonly kind: 'failed'; readonly failure: Failure }
   /** A client received a snapshot of the current state. Later events get a later timestamp. */
-  | { readonly kind: 'snapshot-taken' };
+  | { readonly kind: 'snapshot-taken'; readonly nodes: readonly JudgedNode[] };
 
 /** State from before this start. */
 export interface Past {

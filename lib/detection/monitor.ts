@@ -1,29 +1,31 @@
 import { emptyProjection, projectionFromJson } from '#lib/events/projection.ts';
-import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import type { MonitorConfig } from './monitor-config.ts';
-import { createDerivedMetrics } from './series/derived-metrics.ts';
-import { createFailures } from './self/failures.ts';
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';
+import { createMemberReports } from './clusters/member-reports.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
-import { createIsolation } from './self/isolation.ts';
+import type { JudgedNode } from './live.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
+import type { MonitorConfig } from './monitor-config.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
 import { flagMaintenance } from './nodes/maintenance.ts';
-import { createMemberReports } from './clusters/member-reports.ts';
 import { createNodeEvaluator } from './nodes/node-evaluator.ts';
+import type { EvaluatorOptions } from './nodes/node-evaluator.ts';
+import { createNodeRegistry } from './nodes/node-registry.ts';
+import { createPushes } from './nodes/pushes.ts';
+import { createSymptoms } from './nodes/symptoms.ts';
 import { createOutput } from './output.ts';
 import type { Output } from './output.ts';
+import { createPlanning } from './planning.ts';
+import { createFailures } from './self/failures.ts';
+import { createIsolation } from './self/isolation.ts';
+import { createSelfMonitoring } from './self/self-monitoring.ts';
+import { createDerivedMetrics } from './series/derived-metrics.ts';
 import { createPeriodicSeries } from './series/periodic-series.ts';
 import { isGroupUnobserved, isNodeUnobserved } from './series/unobserved.ts';
-import { createSelfMonitoring } from './self/self-monitoring.ts';
-import { createPlanning } from './planning.ts';
 import { createPools } from './suspicion/pools.ts';
-import { createPushes } from './nodes/pushes.ts';
-import { createNodeRegistry } from './nodes/node-registry.ts';
-import { createSymptoms } from './nodes/symptoms.ts';
 import { createVersions } from './versions.ts';
 import { createWitnesses } from './witnesses.ts';
 
@@ -39,6 +41,16 @@ const emitStart = (output: Output, past: Past | null, boot: string): void => {
     boot,
     lastAliveAt: past?.lastAliveAt ?? null,
   });
+};
+
+/** A node may be late only between two evaluations. If a client has read it then, no change would ever correct that. */
+const resendLate = (
+  { registry, versions }: Pick<EvaluatorOptions, 'registry' | 'versions'>,
+  sent: readonly JudgedNode[],
+): void => {
+  for (const { status, phi } of sent)
+    if (Math.round((phi ?? 0) * 10) > 0 && registry.nodes.get(status.id)?.shownPhi === 0)
+      versions.touch(`n:${status.id}`);
 };
 
 const pushJobsOf = (config: MonitorConfig | null, names: readonly string[]) =>
@@ -197,6 +209,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
       case 'failed':
         return failures.note(input.failure, at);
       case 'snapshot-taken':
+        resendLate(parts, input.nodes);
         return output.snapshotTaken();
     }
   };

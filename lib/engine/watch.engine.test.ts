@@ -316,3 +316,25 @@ test('waits for the stored state while samples load, but not for ever', async ()
     port2.close();
   }
 });
+
+test('a node that was read while it was late between two evaluations isn’t shown as late for ever', () => {
+  const config = 'heartbeats: [{ name: web, interval: 1s, static_configs: [{ targets: ["10.0.0.1:1"] }] }]';
+  const { watch, run, freeze, end } = play(config, () => ({ outcome: 'ok', body: {} }));
+  const { changesSince } = watch.services.detection;
+  try {
+    run(120_000);
+    while ((watch.services.detection.node(toNodeId('10.0.0.1:1'))?.silentMs ?? Infinity) < 500) run(10);
+    freeze(800);
+    const late = changesSince(0);
+    assert.ok((late.nodes[0]?.phi ?? 0) >= 0.1);
+    run(5000);
+    const after = changesSince(late.version);
+    assert.deepEqual(
+      after.nodes.map(({ phi, silentSince }) => [phi, silentSince]),
+      [[0, null]],
+    );
+    assert.deepEqual(changesSince(after.version).nodes, []);
+  } finally {
+    end();
+  }
+});

@@ -92,7 +92,7 @@ const readsOf = (
   changesSince: (version) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at);
-    monitor.step({ kind: 'snapshot-taken' }, at);
+    monitor.step({ kind: 'snapshot-taken', nodes: changes.nodes }, at);
     return changes;
   },
   node: (id) => nodeDetail(monitor.state, id, now()),

@@ -128,7 +128,7 @@ export const playMonitor = ({
     state: monitor.state,
     changesSince: (version) => {
       const changes = changesSince(monitor.state, version, { wall: wallOf('m', now), mono: now });
-      step({ kind: 'snapshot-taken' });
+      step({ kind: 'snapshot-taken', nodes: changes.nodes });
       return changes;
     },
     emit: (event) => step({ kind: 'event', event, actor: null }),

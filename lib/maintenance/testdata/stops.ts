@@ -39,7 +39,8 @@ export const assertStoppable = (
   // Before, a replay repeats itself, so that log positions go backwards.
   const asked = moments.filter(({ stops, tMs }) => stops !== null && tMs > 1000);
   assert.ok(asked.length > 0);
-  for (const { stops, nodes } of asked) assert.deepEqual(stops, { allowed: [...nodes.keys()], all: 'no', waiting: [] });
+  for (const { stops, nodes } of asked)
+    assert.deepEqual({ ...stops, allowed: new Set(stops?.allowed) }, { allowed: new Set(nodes.keys()), all: 'no', waiting: [] });
 };
 
 /** The worst cluster's answer, with its reason or what a yes assumes, and the groups that would stop. */

@@ -306,9 +306,11 @@ test('waits for the stored state while samples load, but not for ever', async ()
   const { port1, port2 } = new MessageChannel();
   try {
     watch.attach('data', port1);
-    await link<WatchPeer>(port2, {}).remote.expectPast();
+    const { remote } = link<WatchPeer>(port2, {});
+    await remote.expectPast();
     run(30_000);
     assert.equal(watch.state.nodes.size, 0);
+    await remote.expectPast(); // `data` has crashed, and loads again
     run(31_000);
     assert.equal(watch.state.nodes.size, 1);
   } finally {

@@ -24,6 +24,7 @@ export const createStartup = ({ clock, restore, recall, areSeedsReady, plan }: S
   const { promise: firstPlan, resolve: onFirstPlan } = Promise.withResolvers<void>();
   /** Number of pushed heartbeats that arrived before the first plan. */
   let early = 0;
+  let waitingSince: Ms | null = null;
   let wait: NodeJS.Timeout | undefined;
 
   const planWhenReady = (): void => {
@@ -44,10 +45,11 @@ export const createStartup = ({ clock, restore, recall, areSeedsReady, plan }: S
   };
   return {
     begin,
-    /** Begins without the stored state unless it comes within this time from now. */
+    /** Begins without the stored state unless it comes within this time of the first call. */
     waitFor: (ms: Ms): void => {
       clearTimeout(wait);
-      wait = setTimeout(() => begin(null), ms);
+      waitingSince ??= clock.mono();
+      wait = setTimeout(() => begin(null), Math.max(0, waitingSince + ms - clock.mono()));
     },
     stop: (): void => clearTimeout(wait),
     /** Makes the first plan, unless it has to wait. */

@@ -48,7 +48,12 @@ export const createBlockList = (folder: string, head: DatabaseSync) => {
   );
   const listed = head.prepare('SELECT 1 FROM block WHERE id = ? AND file = ?');
   const expectListed = ({ id, file }: Block): void => {
-    if (listed.get(id, file) === undefined) throw new BlockGone();
+    try {
+      if (listed.get(id, file) !== undefined) return;
+    } catch {
+      return; // a failure of `head.db` says nothing about the block
+    }
+    throw new BlockGone();
   };
   return {
     /** The blocks that overlap a range, oldest first. */

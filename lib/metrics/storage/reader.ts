@@ -82,6 +82,8 @@ const dataOfRecord = ({ data, crc }: Readonly<Record<string, unknown>>): Uint8Ar
   }
 };
 
+const refsIn = (data: unknown): Iterable<number> => (data === undefined ? [] : decodeRefs(bytesOf(data)));
+
 const LOCKED_MS = 5000;
 
 const recover = (head: DatabaseSync): Recovered => {
@@ -116,7 +118,7 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
     try {
       using db = list.open(block);
       const row = db.prepare(`SELECT ${column} FROM bindex WHERE block = ? AND part = 0`).get(block.id);
-      return row === undefined ? null : read(row[column]);
+      return read(row?.[column]);
     } catch (cause) {
       if (!(cause instanceof BlockGone)) list.failed(block, cause);
       return null;
@@ -129,9 +131,10 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
     cursors: (from, to, warn) =>
       list.within(from, to).map((block) => new BlockCursor(block, list, caches, warn)),
     blocks: () =>
-      list.within(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY).map((block) => {
+      list.within(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY).flatMap((block) => {
         const { id, level, firstAt, lastAt, samples } = block;
-        return { id, level, firstAt, lastAt, samples, series: fromIndex(block, 'n', Number) ?? 0 };
+        const series = fromIndex(block, 'n', (count) => Number(count ?? 0));
+        return series === null ? [] : { id, level, firstAt, lastAt, samples, series };
       }),
     *mark(from, to, held) {
       const done = new Set<string>();
@@ -140,8 +143,7 @@ export const openSampleReader = (folder: string, place = path.join(folder, 'head
       for (let blocks = left(); blocks.length > 0; blocks = left())
         for (const block of blocks) {
           done.add(`${block.id} ${block.file}`);
-          for (const ref of fromIndex(block, 'data', (data) => decodeRefs(bytesOf(data))) ?? [])
-            held.add(ref);
+          for (const ref of fromIndex(block, 'data', refsIn) ?? []) held.add(ref);
           yield null;
         }
     },

@@ -452,6 +452,7 @@ test('a damaged block costs its own samples, and the result says so', async (t) 
     damage();
     const without = await queries.query({ ...settings, text: 'm[2h]', at: T + 3700 * SECOND }, plain, never);
     assert.match(without.ok ? without.warnings.join() : without.message, warning);
+    assert.deepEqual(queries.blocks(), []);
     assert.equal(await query(queries, 'count_over_time(m[2h])', 3700), '1');
     assert.deepEqual(await queries.labelValues('__name__', [], T, T + 3700 * SECOND), ['m']);
   }

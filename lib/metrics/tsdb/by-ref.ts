@@ -88,6 +88,7 @@ interface ValuePage {
   readonly values: Float64Array;
   /** 1 where there is a value. */
   readonly has: Uint8Array;
+  size: number;
 }
 
 /** The current value of each series, by the series' reference. */
@@ -116,10 +117,12 @@ export class ValuesByRef {
     const page = (this.#pages[ref >>> PAGE_BITS] ??= {
       values: new Float64Array(PAGE_SIZE),
       has: new Uint8Array(PAGE_SIZE),
+      size: 0,
     });
     const at = ref & IN_PAGE;
     if (page.has[at] === 0) {
       this.#size += 1;
+      page.size += 1;
       page.has[at] = 1;
     } else if (Number.isNaN(page.values[at])) this.#histograms.delete(ref);
     page.values[at] = value;
@@ -130,7 +133,9 @@ export class ValuesByRef {
     const page = this.#pages[ref >>> PAGE_BITS];
     if (page?.has[ref & IN_PAGE] !== 1) return false;
     page.has[ref & IN_PAGE] = 0;
+    page.size -= 1;
     this.#size -= 1;
+    if (page.size === 0) this.#pages[ref >>> PAGE_BITS] = undefined; // references are never used again
     this.#histograms.delete(ref);
     return true;
   }
@@ -172,8 +177,8 @@ export class ValuesByRef {
     const copied = new ValuesByRef();
     copied.#size = this.#size;
     for (const [at, page] of this.#pages.entries())
-      if (page?.has.includes(1) === true)
-        copied.#pages[at] = { values: page.values.slice(), has: page.has.slice() };
+      if (page !== undefined)
+        copied.#pages[at] = { values: page.values.slice(), has: page.has.slice(), size: page.size };
     for (const [ref, histogram] of this.#histograms) copied.#histograms.set(ref, histogram);
     return copied;
   }

@@ -4,8 +4,9 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { SeriesTest } from '../tsdb/matcher.ts';
 import { seriesInfo } from '../tsdb/series-index.ts';
-import type { SeriesInfo, SeriesParts, StoredSeries } from '../tsdb/series-index.ts';
+import type { SeriesInfo, SeriesParts } from '../tsdb/series-index.ts';
 import { openSeries } from '../tsdb/series-list.ts';
+import type { OpenSeries } from '../tsdb/series-list.ts';
 import { createReadCache } from './read-cache.ts';
 import { bytesOf } from './rows.ts';
 
@@ -13,14 +14,15 @@ const LISTS_AT_ONCE = 256;
 /** Of a full list, once its series are decoded. */
 const LIST_BYTES = 128 * 1024;
 
-/** A list of series that have ended. They are decoded by the first query that may need one. */
+/** A list of series that have ended. Those of a metric are decoded by the first query that may need one. */
 class EndedList {
   readonly endedAt: Ms;
   readonly #texts: ReadonlySet<string>;
-  readonly #read: () => StoredSeries[];
-  #byName: ReadonlyMap<string, readonly SeriesInfo[]> | null = null;
+  readonly #read: OpenSeries['read'];
+  readonly #byName = new Map<string, readonly SeriesInfo[]>();
+  #isWhole = false;
 
-  constructor(endedAt: Ms, { texts, read }: ReturnType<typeof openSeries>) {
+  constructor(endedAt: Ms, { texts, read }: OpenSeries) {
     this.endedAt = endedAt;
     this.#texts = new Set(texts);
     this.#read = read;
@@ -33,12 +35,22 @@ class EndedList {
   }
 
   match(test: SeriesTest): SeriesInfo[] {
-    this.#byName ??= Map.groupBy(this.#read().map(seriesInfo), ({ labels }) => labels.__name__ ?? '');
+    if (test.name && !this.#texts.has(test.name)) return [];
+    this.#decode(test.name);
     const found: SeriesInfo[] = [];
     for (const [name, infos] of this.#byName)
       if (test.acceptsName(name))
         for (const info of infos) if (test.acceptsLabels(info.labels)) found.push(info);
     return found;
+  }
+
+  /** @param metric null: all */
+  #decode(metric: string | null): void {
+    if (this.#isWhole || (metric !== null && this.#byName.has(metric))) return;
+    const series = this.#read(metric).map(seriesInfo);
+    for (const [name, infos] of Map.groupBy(series, ({ labels }) => labels.__name__ ?? ''))
+      this.#byName.set(name, infos);
+    this.#isWhole = metric === null;
   }
 }
 

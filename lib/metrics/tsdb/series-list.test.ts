@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { decodeSeries, encodeSeries } from './series-list.ts';
+import { decodeSeries, encodeSeries, openSeries } from './series-list.ts';
 
 const text = fc.oneof(
   fc.constantFrom('', '__proto__', 'constructor', 'é"\\\n\0', '\u{1f600}', 'job', 'api'),
@@ -23,6 +23,17 @@ test('any series are read as they were written', () => {
       assert.deepEqual(decodeSeries(encodeSeries(plain)), plain);
     }),
   );
+});
+
+test('reads only the series of one metric', () => {
+  const all = ['up', 'load', 'up'].map((name, i) => ({
+    ref: 3 * i,
+    clock: 2 * i,
+    report: false,
+    labels: { job: 'up', __name__: name },
+  }));
+  const { read } = openSeries(encodeSeries(all));
+  assert.deepEqual([read('up'), read('load'), read('job')], [[all[0], all[2]], [all[1]], []]);
 });
 
 test('a damaged list is refused', () => {

@@ -47,34 +47,52 @@ const textsOf = (bytes: Uint8Array): readonly string[] => {
   return texts;
 };
 
-const readSeries = (reader: Reader, texts: readonly string[]): StoredSeries[] => {
+const readSeries = (reader: Reader, texts: readonly string[], metric: string | null): StoredSeries[] => {
   const text = (): string => texts[reader.varint()] ?? '';
   const labels = (): Labels => {
     const found: Record<string, string> = {};
     for (let left = reader.varint(); left > 0; left -= 1) addLabel(found, text(), text());
     return found;
   };
+  /** Moves past the labels if they are of another metric. */
+  const skipOther = (): boolean => {
+    const start = reader.position;
+    let name = '';
+    for (let left = reader.varint(); left > 0; left -= 1)
+      if (text() === '__name__') name = text();
+      else reader.varint();
+    if (name === metric) reader.position = start;
+    return name !== metric;
+  };
+  const series: StoredSeries[] = [];
   let [ref, lastClock] = [0, 0];
-  return Array.from({ length: reader.varint() }, () => {
+  for (let left = reader.varint(); left > 0; left -= 1) {
     ref += reader.signed();
     const kind = reader.byte();
     if (kind !== 0) lastClock += reader.signed();
-    return { ref, clock: kind === 0 ? null : lastClock, report: kind === 2, labels: labels() };
-  });
+    if (metric !== null && skipOther()) continue;
+    series.push({ ref, clock: kind === 0 ? null : lastClock, report: kind === 2, labels: labels() });
+  }
+  return series;
 };
+
+export interface OpenSeries {
+  readonly texts: readonly string[];
+  /** Decodes the series with a metric name; null: all. */
+  readonly read: (metric: string | null) => StoredSeries[];
+}
 
 /**
  * Reads the names and values of all labels in a list, which often show that it has no series of a query.
  * @throws Error if the data is damaged
  */
-export const openSeries = (
-  data: Uint8Array,
-): { readonly texts: readonly string[]; read(): StoredSeries[] } => {
+export const openSeries = (data: Uint8Array): OpenSeries => {
   const bytes = zstdDecompressSync(data);
   const reader = new Reader(bytes);
   const texts = textsOf(reader.take(reader.varint()));
-  return { texts, read: () => readSeries(new Reader(bytes, reader.position), texts) };
+  const rest = new Uint8Array(bytes.subarray(reader.position)); // a view would keep a much larger buffer alive
+  return { texts, read: (metric) => readSeries(new Reader(rest), texts, metric) };
 };
 
 /** @throws Error if the data is damaged */
-export const decodeSeries = (data: Uint8Array): StoredSeries[] => openSeries(data).read();
+export const decodeSeries = (data: Uint8Array): StoredSeries[] => openSeries(data).read(null);

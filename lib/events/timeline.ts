@@ -18,7 +18,7 @@ export interface TimelineQuery {
   readonly merged?: boolean;
 }
 
-const MAX_SEGMENTS = 2000;
+export const MAX_SEGMENTS = 2000;
 
 /** Event kinds, by prefix, that don't change the status of a node, cluster or alert. */
 const WORDLESS = new Set([

@@ -129,13 +129,10 @@ test('strips grow without the event log, until the level changes and the log has
     },
     history: {
       ...idle.history,
-      timeline: async (query) => {
+      recentLevels: async (_from, to) => {
         reads += 1;
-        const segments = [{ from: 0, to: query.to, value: logged, detail: {} }];
-        return {
-          ...(await idle.history.timeline(query)),
-          lanes: [{ kind: 'level', subject: someCluster.status.id, segments }],
-        };
+        const segments = [{ from: 0, to, value: logged, detail: {} }];
+        return [{ kind: 'level', subject: someCluster.status.id, segments }];
       },
     },
   });

@@ -30,7 +30,7 @@ import type {
 } from './schema.ts';
 import { live } from './services.ts';
 import { snapshot } from './snapshot.ts';
-import { liveStrips, stripsOrNone } from './strips.ts';
+import { liveStrips, pastStrips } from './strips.ts';
 
 export interface ReadOptions {
   readonly lang: Lang;
@@ -51,7 +51,7 @@ const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
   const shown = snapshot(engine, at);
   const state = await shown.state();
   const [strips, places] = await Promise.all([
-    at === null ? liveStrips(engine, state) : stripsOrNone(engine, state.at),
+    at === null ? liveStrips(engine, state) : pastStrips(engine, state.at),
     shown.places(),
   ]);
   return { ...state, strips, places };

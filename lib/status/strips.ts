@@ -1,6 +1,7 @@
 import 'server-only';
 
 import type { State } from '#lib/detection/api/state.ts';
+import type { Lane } from '#lib/events/lane.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
@@ -10,33 +11,29 @@ import type { StripSegment } from './dto.ts';
 import type { StatusServices } from './services.ts';
 
 type Strips = ReadonlyMap<ClusterId, readonly StripSegment[]>;
-type History = { readonly history: Pick<StatusServices['history'], 'timeline'> };
+type History = { readonly history: Pick<StatusServices['history'], 'timeline' | 'recentLevels'> };
 
 const SIX_HOURS_MS = 6 * 3_600_000;
 const KEPT_MS = 30_000;
 
 const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
 
-/** The level of each cluster over the six hours before `at`. */
-const strips = async (engine: History, at: Ms): Promise<Strips> => {
-  const { lanes } = await engine.history.timeline({
-    from: at - SIX_HOURS_MS,
-    to: at,
-    cluster: null,
-    node: null,
-    kinds: ['level'],
-  });
-  return new Map(
-    lanes.map((lane) => [
+/** None while the store is loading or busy. */
+const stripsOf = async (lanes: Promise<readonly Lane[]>): Promise<Strips> =>
+  new Map(
+    (await promptOr(lanes, [])).map((lane) => [
       lane.subject,
       lane.segments.flatMap(({ from, to, value }) => (isLevel(value) ? [{ from, to, level: value }] : [])),
     ]),
   );
-};
 
-/** The strips, or none while the store is loading or busy. */
-export const stripsOrNone = (engine: History, at: Ms): Promise<Strips> =>
-  promptOr(strips(engine, at), new Map());
+/** The level of each cluster over the six hours before `at`. */
+export const pastStrips = ({ history }: History, at: Ms): Promise<Strips> =>
+  stripsOf(
+    history
+      .timeline({ from: at - SIX_HOURS_MS, to: at, cluster: null, node: null, kinds: ['level'] })
+      .then(({ lanes }) => lanes),
+  );
 
 const lastRead = new WeakMap<History, { readonly at: Ms; readonly strips: Strips }>();
 
@@ -54,12 +51,12 @@ export const liveStrips = async (
       const end = last.strips.get(status.id)?.at(-1);
       return end?.to === last.at && end.level === status.level && status.since <= last.at;
     });
+  const start = at - SIX_HOURS_MS;
   if (!isCurrent) {
-    const read = await stripsOrNone(engine, at);
+    const read = await stripsOf(engine.history.recentLevels(start, at));
     lastRead.set(engine, { at, strips: read });
     return read;
   }
-  const start = at - SIX_HOURS_MS;
   const moved = ({ from, to, level }: StripSegment): StripSegment => ({
     from: Math.max(from, start),
     to: to === last.at ? at : to,

@@ -703,6 +703,7 @@ metricStore: null,
     readEvents: async () => ({ events: [], next: null }),
     alertCounts: async () => ({ fired: new Map(), resolved: 0 }),
     projectionAt: async () => past,
+    recentLevels: async () => [],
     timeline: async () => ({ lanes: [], truncated: false }),
     latest: async () => [{ ...version, draft: silenceDraft }] as never, // only silences are read
     eventDensity: async (_from, _to, buckets) =>

@@ -15,6 +15,9 @@ import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StorePeer, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
+import { createRecentLevels } from './recent-levels.ts';
+import type { ReadLevels } from './recent-levels.ts';
+
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {
   /** The events of a cluster include those of its nodes, as of the end of the range. */
@@ -22,6 +25,8 @@ export interface HistoryReads extends StateReader {
   projectionAt(at: Ms): Promise<ProjectionJson>;
   /** `hasTooManyAlerts`: the lanes of alerts are left out. */
   timeline(query: TimelineQuery): Promise<{ lanes: Lane[]; truncated: boolean; hasTooManyAlerts?: boolean }>;
+  /** The lanes of levels, for the one range that ends now and is asked for again and again. */
+  recentLevels: ReadLevels;
 }
 
 /** More alerts and changes of alerts take seconds to turn into lanes, while every other read of the log waits. */
@@ -46,6 +51,24 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
     const gaps = await reader.eventsUntil(after, query.to, GAP_KINDS);
     return [...own, ...gaps].sort((a, b) => Number(a.id) - Number(b.id));
   };
+  const timelineOf: HistoryReads['timeline'] = async (wanted) => {
+    // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
+    const cutoff = Math.min(wanted.to, (await reader.deletedUntil()) ?? -Infinity);
+    const asked = { ...wanted, from: Math.max(wanted.from, cutoff) };
+    const from = await start(asked.from);
+    const ofAlerts = { from: asked.from, to: asked.to, kinds: ALERT_KINDS, cluster: null, node: null };
+    const hasTooManyAlerts =
+      asked.kinds.includes('alert') &&
+      from.projection.alerts.size + (await reader.countEvents(ofAlerts)) > MAX_ALERT_EVENTS;
+    const query = { ...asked, kinds: asked.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts) };
+    const events = await eventsOfLanes(from.id, query);
+    const before = reduceAll(
+      events.filter((event) => event.at < query.from),
+      from.projection,
+    );
+    const during = events.filter((event) => event.at >= query.from);
+    return { ...timeline(before, during, query), hasTooManyAlerts };
+  };
   return {
     ...reader,
     readEvents: async (filter, ...page) => {
@@ -55,24 +78,11 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
       return reader.readEvents({ ...filter, clusterNodes }, ...page);
     },
     projectionAt: async (at) => projectionToJson(await projectionAt(at)),
-    timeline: async (wanted) => {
-      // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
-      const cutoff = Math.min(wanted.to, (await reader.deletedUntil()) ?? -Infinity);
-      const asked = { ...wanted, from: Math.max(wanted.from, cutoff) };
-      const from = await start(asked.from);
-      const ofAlerts = { from: asked.from, to: asked.to, kinds: ALERT_KINDS, cluster: null, node: null };
-      const hasTooManyAlerts =
-        asked.kinds.includes('alert') &&
-        from.projection.alerts.size + (await reader.countEvents(ofAlerts)) > MAX_ALERT_EVENTS;
-      const query = { ...asked, kinds: asked.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts) };
-      const events = await eventsOfLanes(from.id, query);
-      const before = reduceAll(
-        events.filter((event) => event.at < query.from),
-        from.projection,
-      );
-      const during = events.filter((event) => event.at >= query.from);
-      return { ...timeline(before, during, query), hasTooManyAlerts };
-    },
+    timeline: timelineOf,
+    recentLevels: createRecentLevels(
+      reader,
+      async (from, to) => (await timelineOf({ from, to, cluster: null, node: null, kinds: ['level'] })).lanes,
+    ),
   };
 };
 

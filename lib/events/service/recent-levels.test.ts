@@ -108,3 +108,19 @@ test('a range that moves on is read once, and then only at its end', async () =>
   }
   assert.deepEqual(minutesRead, [20, 2, 2]);
 });
+
+test('the levels of an erased cluster are forgotten', async () => {
+  await using open = new AsyncDisposableStack();
+  const { writer, history } = await openLog(open);
+  const clustersAt = async (to: number) =>
+    (await history.recentLevels(to - RANGE, to)).map(({ subject }) => subject);
+  await writer.appendEvents([levelAt(MINUTE, 'own', 'healthy'), levelAt(2 * MINUTE, 'sample', 'lost')]);
+  assert.deepEqual(await clustersAt(RANGE), ['own', 'sample']);
+  await writer.erase({
+    eventIds: [await history.lastEventId()],
+    from: 0,
+    rewrite: (same) => same,
+    change: {},
+  });
+  assert.deepEqual(await clustersAt(RANGE + 1), ['own']);
+});

@@ -15,6 +15,16 @@ export const useJson = <Answer>(
   options: SWRConfiguration<Answer, Error> = {},
 ) => useSWR<Answer, Error>(address, getJson, options);
 
+const refreshed = new Set<string | null>();
+
+/** Each row of a table may read the same address, and SWR would send a request for each one's refresh. */
+const isFirstToRefresh = (address: string | null): boolean => {
+  if (refreshed.has(address)) return false;
+  refreshed.add(address);
+  queueMicrotask(() => refreshed.delete(address));
+  return true;
+};
+
 /**
  * Reads the API in the user's language, at the page's time. Current data is refreshed, past data is loaded once.
  * While another time loads, the previous data stays visible, but live data is never shown for a past time.
@@ -44,8 +54,8 @@ export const useRead = <Answer>(address: Address<Answer> | null, refreshMs = 0, 
   const readFor = useRef(changed);
   useEffect(() => {
     if (isValidating) return; // SWR would discard the answer that is under way
-    if (readFor.current !== changed) refresh();
+    if (readFor.current !== changed && isFirstToRefresh(address)) refresh();
     readFor.current = changed;
-  }, [changed, isValidating, refresh]);
+  }, [address, changed, isValidating, refresh]);
   return { data: data?.isPast === isPast ? data.body : undefined, error, isLoading, refresh };
 };

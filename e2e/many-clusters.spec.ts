@@ -1,0 +1,43 @@
+import { expect, test } from '@playwright/test';
+import type { Request } from '@playwright/test';
+import { stringify } from 'yaml';
+
+import { openPage } from './open-page.ts';
+import { freePort, startProduct } from './product.ts';
+
+const CLUSTERS = 8;
+
+const isList = (request: Request): boolean => new URL(request.url()).pathname === '/api/incidents';
+
+test('the rows of failing clusters share their requests for incidents', async ({ page }) => {
+  await using running = new AsyncDisposableStack();
+  const port = await freePort();
+  const heartbeats = Array.from({ length: CLUSTERS }, (_, i) => ({
+    name: `group-${i}`,
+    pull: { path: '/' },
+    static_configs: [{ targets: [`127.0.0.${i + 1}:${port}`] }],
+  }));
+  const product = running.adopt(
+    await startProduct({ config: stringify({ heartbeats, detection: { max_silence: '5s' } }) }),
+    async (started) => void (await started.stop()),
+  );
+  await openPage(page, product.url);
+  await expect(page.locator('tr.has-why').nth(CLUSTERS - 2)).toBeVisible();
+  const incident = await page.locator('table a[href^="/incidents/"]').first().getAttribute('href');
+
+  let [open, most] = [0, 0];
+  page.on('request', async (request) => {
+    if (!isList(request)) return;
+    most = Math.max(most, (open += 1));
+    await request.response().catch(() => null);
+    open -= 1;
+  });
+  // One of the responses may be that of the regular refresh.
+  for (const note of ['Looking into it', 'It is the switch'])
+    await Promise.all([
+      page.waitForResponse((response) => isList(response.request())),
+      product.change(`POST /api${incident}/notes`, { note }),
+    ]);
+  expect(most).toBeGreaterThan(0);
+  expect(most).toBeLessThanOrEqual(2);
+});

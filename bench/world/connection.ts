@@ -1,4 +1,5 @@
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';

@@ -27,7 +27,7 @@ keys:
   heartbeats.*.observers: The [observers](../observers.md) that probe it, too.
   heartbeats.*.via: The observer that probes it instead of this instance.
   heartbeats.*.interval: The time between probes.
-  heartbeats.*.timeout: How long a probe may take; by default the interval, but at least 1s.
+  heartbeats.*.timeout: How long to wait for a response; by default the interval, but at least 10s. It is never below `max_response_time`.
   heartbeats.*.pull: Probe by an [HTTP request](../heartbeats.md#http-checks).
   heartbeats.*.pull.scheme: With `https`, requests use TLS.
   heartbeats.*.pull.path: The path of the request.

@@ -5,7 +5,7 @@ import type { Term } from '#lib/model/clusters/term.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from './leadership-policy.ts';

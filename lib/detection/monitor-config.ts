@@ -48,6 +48,8 @@ export interface ClusterConfig extends Vantage {
   readonly members: readonly MemberConfig[];
   /** Null: the adapter's default. */
   readonly electionTimeoutMs: Ms | null;
+  /** Limits that replace the global ones. */
+  readonly detection?: Partial<Sensitivity> | undefined;
 }
 
 export type PullConfig =
@@ -77,13 +79,19 @@ export interface HeartbeatJob extends Vantage {
   readonly groups: readonly TargetGroup[];
   /** Leaves out nodes that are monitored already, as members of a cluster or by another job. Absent: false. */
   readonly isSecondary?: boolean;
+  /** Limits that replace the global ones. */
+  readonly detection?: Partial<Sensitivity> | undefined;
 }
 
-export interface DetectionConfig {
+/** When a silent node is down. Each job and cluster may have its own. */
+export interface Sensitivity {
   /** False DOWN verdicts per node in 30 days. */
   readonly budget: number;
-  readonly suspectAt: number;
   readonly maxSilenceMs: Ms;
   readonly tolerateMs: Ms;
+}
+
+export interface DetectionConfig extends Sensitivity {
+  readonly suspectAt: number;
   readonly preset: 'q-phi' | 'phi-normal';
 }

@@ -2,7 +2,6 @@ import { requestTo, statementEndpoint } from '#lib/consensus/adapter.ts';
 import type { Adapter } from '#lib/consensus/adapter.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
-import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { MEMBER_RECONNECT_MS } from '#lib/model/targets/certificate.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
@@ -16,7 +15,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import type { ClusterConfig, HeartbeatJob, MonitorConfig } from './monitor-config.ts';
+import { checkTarget } from './check-target.ts';
+import type { ClusterConfig, HeartbeatJob, MonitorConfig, Sensitivity } from './monitor-config.ts';
 
 /** A node to monitor. */
 export interface NodePlan {
@@ -36,6 +36,8 @@ export interface NodePlan {
   readonly isSecondary?: boolean;
   /** The observer that probes it instead of this monitor. */
   readonly via?: string;
+  /** The limits of its job or cluster that differ from the global ones. */
+  readonly detection?: Partial<Sensitivity>;
 }
 
 /**
@@ -250,6 +252,7 @@ const planCluster = (
       address: member.at,
       pool: cluster.name,
       ...(cluster.via === undefined ? {} : { via: cluster.via }),
+      ...(cluster.detection === undefined ? {} : { detection: cluster.detection }),
       etaMs: live?.intervalMs ?? CONNECT.intervalMs,
       liveness: live?.key ?? null,
     });
@@ -296,30 +299,12 @@ const planTarget = (
     address,
     pool: job.name,
     ...(job.via === undefined ? {} : { via: job.via }),
+    ...(job.detection === undefined ? {} : { detection: job.detection }),
     etaMs: job.pull === null ? (job.push?.intervalMs ?? job.intervalMs) : job.intervalMs,
     liveness: job.pull === null ? null : key,
     ...(isSecondary ? { isSecondary } : {}),
   };
   if (job.pull === null) return { node, probe: null };
-  const url =
-    job.pull.kind === 'http' ? `${job.pull.scheme}://${address}${job.pull.path}` : `tcp://${address}`;
-  const target: ProbeSpec['target'] =
-    job.pull.kind === 'http'
-      ? {
-          kind: 'http',
-          url,
-          status: job.pull.status,
-          body: null,
-          access: job.pull.access ?? OPEN_ACCESS,
-          ...(job.pull.check === undefined ? {} : { check: job.pull.check }),
-        }
-      : {
-          kind: 'tcp',
-          host: hostOf(address),
-          port: portOf(address, 80),
-          // A server may handle one connection at a time, and needs it for scrapes.
-          ...(isSecondary ? { isBrief: true } : {}),
-        };
   return {
     node,
     probe: {
@@ -327,8 +312,7 @@ const planTarget = (
       node: id,
       endpoint: 'liveness',
       reads: null,
-      target,
-      url,
+      ...checkTarget(job, job.pull, address),
       job: job.name,
       intervalMs: job.intervalMs,
       timeoutMs: job.timeoutMs,

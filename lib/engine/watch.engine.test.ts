@@ -4,7 +4,8 @@ import { MessageChannel } from 'node:worker_threads';
 
 import type { WatchPeer } from '#lib/detection/service/peers.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';

@@ -29,7 +29,7 @@ export const assignmentOf = (
       unblockedAddresses,
       clusters: clusters
         .filter(isOwn)
-        .map(({ name, system, scheme, access, seeds, members, electionTimeoutMs }) => ({
+        .map(({ name, system, scheme, access, seeds, members, electionTimeoutMs, detection: own }) => ({
           name,
           system,
           scheme,
@@ -37,21 +37,25 @@ export const assignmentOf = (
           seeds,
           members,
           electionTimeoutMs,
+          ...(own === undefined ? {} : { detection: own }),
         })),
-      heartbeats: heartbeats.filter(isOwn).map(({ name, intervalMs, timeoutMs, pull, groups }) => ({
-        name,
-        intervalMs,
-        timeoutMs,
-        pull,
-        push: null,
-        groups: [...groups, ...(discovered.get(name) ?? [])].map(({ targets, labels }) => ({
-          targets,
-          labels: Object.fromEntries(Object.entries(labels).filter(([label]) => !label.startsWith('__'))),
+      heartbeats: heartbeats
+        .filter(isOwn)
+        .map(({ name, intervalMs, timeoutMs, pull, groups, detection: own }) => ({
+          name,
+          intervalMs,
+          timeoutMs,
+          pull,
+          push: null,
+          ...(own === undefined ? {} : { detection: own }),
+          groups: [...groups, ...(discovered.get(name) ?? [])].map(({ targets, labels }) => ({
+            targets,
+            labels: Object.fromEntries(Object.entries(labels).filter(([label]) => !label.startsWith('__'))),
+          })),
+          unrelabelled: [],
+          discoveries: [],
+          relabel: [],
         })),
-        unrelabelled: [],
-        discoveries: [],
-        relabel: [],
-      })),
     },
   };
 };

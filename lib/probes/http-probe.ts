@@ -1,4 +1,5 @@
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
 import { classify, Landing, messageOf } from './probe-result.ts';

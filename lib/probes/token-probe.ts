@@ -1,7 +1,8 @@
 import { LRUCache } from 'lru-cache';
 
 import { credentialsOf } from '#lib/consensus/login.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createHttpProber } from './http-probe.ts';

@@ -31,6 +31,7 @@ export interface NodeBlocks extends Pick<MonitorConfig, 'detection'> {
 
 type Root = z.infer<typeof nodeKeys>;
 
+const DEFAULT_TIMEOUT_MS = 10_000;
 const LISTING = SYSTEMS.filter(listsMembers).map(({ id }) => id);
 
 const seedProblems = (
@@ -72,6 +73,30 @@ const vantageOf = (
   return { via };
 };
 
+/** The limits that a job or cluster sets for itself. Reports those that couldn't act. */
+const sensitivityOf = (
+  { detection: own }: Pick<NonNullable<Root['heartbeats']>[number], 'detection'>,
+  { detection: global }: Root,
+  path: readonly [string, number],
+  { problems, places }: Reading,
+): Pick<HeartbeatJob, 'detection'> => {
+  if (own == null) return {};
+  const { budget, max_silence: maxSilenceMs, tolerate: tolerateMs } = own;
+  const report = (key: string, message: string): void =>
+    void problems.push(places([...path, 'detection', key], message));
+  if (maxSilenceMs !== undefined && maxSilenceMs < (tolerateMs ?? global?.tolerate ?? 0))
+    report('max_silence', 'max_silence is shorter than tolerate; raise it, or lower tolerate');
+  if (budget !== undefined && global?.preset === 'phi-normal')
+    report('budget', 'the preset phi-normal has a fixed limit; remove budget, or use q-phi');
+  return {
+    detection: {
+      ...(budget === undefined ? {} : { budget }),
+      ...(maxSilenceMs === undefined ? {} : { maxSilenceMs }),
+      ...(tolerateMs === undefined ? {} : { tolerateMs }),
+    },
+  };
+};
+
 const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
   (root.clusters ?? []).map((cluster, index) => {
     const { problems, places, access } = reading;
@@ -94,6 +119,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
     return {
       name: cluster.name,
       ...vantageOf(cluster, ['clusters', index], reading),
+      ...sensitivityOf(cluster, root, ['clusters', index], reading),
       system: cluster.system,
       scheme: cluster.scheme,
       access: access.read(cluster, ['clusters', index]),
@@ -139,8 +165,12 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
     return {
       name: job.name,
       ...vantageOf(job, ['heartbeats', index], reading),
+      ...sensitivityOf(job, root, ['heartbeats', index], reading),
       intervalMs: job.interval,
-      timeoutMs: job.timeout ?? Math.max(job.interval, 1000),
+      timeoutMs: Math.max(
+        job.timeout ?? Math.max(job.interval, DEFAULT_TIMEOUT_MS),
+        job.pull?.max_response_time ?? 0,
+      ),
       pull:
         job.push !== undefined
           ? null

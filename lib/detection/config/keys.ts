@@ -19,6 +19,15 @@ const clusterId = z
 const observer = z.string().min(1);
 const vantageKeys = { observers: z.array(observer).optional(), via: observer.optional() };
 
+const sensitivityKeys = z
+  .strictObject({
+    budget: numeric(z.number().positive()).optional().describe('Replaces `detection.budget`.'),
+    max_silence: positive.optional().describe('Replaces `detection.max_silence`.'),
+    tolerate: duration.optional().describe('Replaces `detection.tolerate`.'),
+  })
+  .nullish()
+  .describe('Its own [sensitivity](../detection.md#choose-the-sensitivity).');
+
 const clusterKeys = z.strictObject({
   name: clusterId,
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
@@ -29,6 +38,7 @@ const clusterKeys = z.strictObject({
   relabel_configs: relabelList,
   ...accessKeys,
   ...vantageKeys,
+  detection: sensitivityKeys,
   members: z
     .array(
       z.strictObject({
@@ -62,6 +72,7 @@ const heartbeatKeys = z.strictObject({
     .optional(),
   ...sources,
   ...vantageKeys,
+  detection: sensitivityKeys,
 });
 
 export const detectionKeys = z.strictObject({

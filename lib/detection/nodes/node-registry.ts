@@ -137,7 +137,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     if (before !== undefined && !isStale && same(before.runtime.plan, node)) return;
     const runtime = new NodeRuntime({
       plan: node,
-      detection: by,
+      detection: { ...by, ...node.detection },
       pool: pools.of(node.pool, at.wall),
       restored: known,
       silence: health.silence,

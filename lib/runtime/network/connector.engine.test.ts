@@ -9,7 +9,8 @@ import { after, before, test } from 'node:test';
 
 import { probeAddress, parseAddress } from '#lib/targets/probe-address.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { createUndiciClient } from '#lib/metrics/scrape/client.ts';
 import { firing } from '#lib/alerting/receivers/testdata/vendor.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';

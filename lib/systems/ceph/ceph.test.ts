@@ -10,7 +10,7 @@ import { evaluateAll } from '#lib/consensus/rules.ts';
 import type { JsonValue } from '#lib/consensus/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -8,7 +8,7 @@ import type { JsonValue } from '#lib/consensus/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
 import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';

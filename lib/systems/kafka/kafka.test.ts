@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertCharts } from '../testdata/charts.ts';

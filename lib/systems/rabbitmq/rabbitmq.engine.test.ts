@@ -8,7 +8,7 @@ import { bodyOf } from '#lib/consensus/body.ts';
 import { evaluateAll } from '#lib/consensus/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 

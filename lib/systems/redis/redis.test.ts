@@ -14,7 +14,7 @@ import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 

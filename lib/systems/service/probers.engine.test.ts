@@ -14,7 +14,8 @@ import { setTimeout } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from './probers.ts';

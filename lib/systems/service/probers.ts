@@ -1,4 +1,4 @@
-import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
 import { withBackOff, withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';

@@ -1,7 +1,7 @@
 import type { Replay, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';

@@ -8,7 +8,7 @@ import { evaluateAll } from '#lib/consensus/rules.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 

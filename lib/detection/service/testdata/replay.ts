@@ -9,7 +9,8 @@ import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
-import type { ProbeAnswer, ProbeTarget } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 

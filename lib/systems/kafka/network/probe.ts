@@ -1,6 +1,6 @@
 import { hostOf, parseHostPort, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { WireTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';

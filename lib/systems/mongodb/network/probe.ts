@@ -1,4 +1,4 @@
-import type { WireTarget } from '#lib/model/targets/probe.ts';
+import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';

@@ -1,0 +1,52 @@
+import type { Ms } from '../time.ts';
+import type { Access } from './access.ts';
+import type { HostPort } from './host-port.ts';
+import type { HttpCheck } from './http-check.ts';
+
+/** What a probe sends, and where. */
+export type ProbeTarget =
+  | {
+      readonly kind: 'http';
+      readonly url: string;
+      /** Empty: any from 200 to 299. */
+      readonly status: readonly number[];
+      readonly check?: HttpCheck;
+      /** The path where etcd exchanges a user and a password for a token. */
+      readonly tokenPath?: string;
+      /** How long a TLS connection is used. Absent: a minute. */
+      readonly reconnectMs?: Ms;
+      /** JSON body of a POST request; null: GET. */
+      readonly body: string | null;
+      readonly headers?: Readonly<Record<string, string>>;
+      readonly access: Access;
+    }
+  | {
+      readonly kind: 'tcp';
+      readonly host: string;
+      readonly port: number;
+      /** Closes the connection at once. Absent: it is held, so that its end shows a crash. */
+      readonly isBrief?: true;
+      /** A text to send, whose reply is the response. Absent: the probe only connects. */
+      readonly send?: string;
+      /** A text to send before, over a connection of its own. The response is both replies. */
+      readonly first?: string | undefined;
+      /** Closes our side of the connection after the text. Absent: the server closes it after its reply. */
+      readonly isLast?: true;
+      /** Absent: without TLS. */
+      readonly tls?: Access;
+    }
+  | WireTarget;
+
+/** A request over a system's own protocol. Its prober converts the response to JSON. */
+export interface WireTarget<Request extends string = string> {
+  readonly kind: 'wire';
+  /** Its name in `systems/service/probers.ts`. */
+  readonly protocol: string;
+  readonly request: Request;
+  readonly host: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  /** Other nodes to ask if this one can't respond for the whole cluster. */
+  readonly others: readonly HostPort[];
+  readonly access: Access;
+}

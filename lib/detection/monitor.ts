@@ -124,7 +124,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     }
     if (clusterEvaluator.round(at, isFull)) planning.outdate(); // some endpoints are only probed on the leader
     periodicSeries.writeDue(at);
-    pools.decayWhenDue(at);
+    pools.advance(at, groups);
   };
 
   const restore = (past: Past | null, at: Instant): void => {

@@ -13,6 +13,7 @@ import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
 import { createStartup } from '#lib/detection/service/startup.ts';
 import { createTicks } from '#lib/detection/service/ticks.ts';
+import { sensitivityOf } from '#lib/detection/sensitivity.ts';
 import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
@@ -98,6 +99,7 @@ const readsOf = (
   node: (id) => nodeDetail(monitor.state, id, now()),
   source: (id) => sourceOf(monitor.state, id),
   heartbeatTargets: () => heartbeatTargets(monitor.state),
+  sensitivity: (cluster) => sensitivityOf(monitor.state, cluster),
   groups: (query) => groupsPage(monitor.state, query),
 });
 

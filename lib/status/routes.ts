@@ -30,6 +30,7 @@ import {
   NodeSourceSchema,
   NodesSchema,
   ReplicationGroupsSchema,
+  SensitivitySchema,
   StatusSchema,
   TIMELINE_KINDS,
   TimelineSchema,
@@ -63,6 +64,17 @@ export const stateRoutes = [
     query: GROUPS_QUERY,
     answer: ReplicationGroupsSchema,
     handle: ({ params, query }) => readReplicationGroups(params.cluster, query),
+  }),
+  route('get /api/clusters/{cluster}/sensitivity', {
+    summary: 'How many false alarms each limit of silence would have caused in the last week',
+    isByCluster: true,
+    answer: SensitivitySchema,
+    handle: async ({ params, lang }) => {
+      const { id } = await readCluster(params.cluster, { lang, at: null });
+      const report = await live().detection.sensitivity(id);
+      if (report === null) throw new Problem('not-found', `${id} has no heartbeats of its own`);
+      return report;
+    },
   }),
   route('post /api/clusters/{cluster}/accept-size', {
     summary: 'Accept a cluster without its missing or dropped members; changes nothing if there are none',

@@ -499,3 +499,14 @@ formerly(brokenLinks, 'cuts');
 formerly(NodeSchema.shape.phi, 'fused');
 formerly(NodeSchema.shape.suspicion.shape.phi, 'fused');
 formerly(StreamDeltaSchema.shape.removed, 'gone');
+
+/** How many false alarms each limit of silence would have caused in the last week. */
+export const SensitivitySchema = z.object({
+  recordedMs: z.number(),
+  intervalMs: z.number(),
+  downAfterMs: z.number().nullable(),
+  falseAlarms: z.int(),
+  settings: z.object({ tolerateMs: z.number(), maxSilenceMs: z.number(), budget: z.number() }),
+  limits: z.array(z.object({ silenceMs: z.number(), falseAlarms: z.int() })),
+});
+export type SensitivityDto = z.infer<typeof SensitivitySchema>;

@@ -10,7 +10,7 @@ import { createCrashEvidence } from './crash-evidence.ts';
 import type { Detector } from '../suspicion/detector.ts';
 import { withFailedCheck } from './failed-checks.ts';
 import type { FailedChecks, Sign } from './failed-checks.ts';
-import type { LatenessPool } from '../suspicion/lateness-pool.ts';
+import type { Pool } from '../suspicion/pools.ts';
 import type { NodeDetail, ProbeRecord } from '../live.ts';
 import type { NodePlan } from '../plan.ts';
 import { ProbeLog } from './probe-log.ts';
@@ -34,7 +34,7 @@ const NO_HEARTBEAT: CheckFailure = { kind: 'unheard', error: '' };
 export interface RuntimeOptions {
   readonly plan: NodePlan;
   readonly detection: DetectionConfig;
-  readonly pool: LatenessPool;
+  readonly pool: Pool;
   /** The node's last status before our own restart or before its plan changed. */
   readonly restored: NodeStatus | null;
   /** How long a node last heard at `last` has been silent, excluding our own stalls. */
@@ -65,7 +65,8 @@ const lastHeardOf = (restored: NodeStatus | null, now: Instant): Ms => {
 export class NodeRuntime {
   readonly plan: NodePlan;
   readonly history: Trace;
-  readonly #detection: DetectionConfig;
+  readonly detection: DetectionConfig;
+  readonly pool: Pool;
   readonly #silence: RuntimeOptions['silence'];
   readonly #suspicion: Suspicion;
   readonly #detector: Detector;
@@ -91,9 +92,10 @@ export class NodeRuntime {
   constructor({ plan, detection, pool, restored, silence, history, now }: RuntimeOptions) {
     this.plan = plan;
     this.history = history;
-    this.#detection = detection;
+    this.detection = detection;
+    this.pool = pool;
     this.#silence = silence;
-    this.#suspicion = createSuspicion(plan, detection, pool);
+    this.#suspicion = createSuspicion(plan, detection, pool.lateness);
     this.#detector = this.#suspicion.detector;
     const { suspectAt, maxSilenceMs, tolerateMs } = detection;
     this.#verdict = createVerdict(
@@ -127,6 +129,7 @@ export class NodeRuntime {
       const interval = this.#silence(this.#lastHeard, at, this.plan);
       // The interval before an extra probe is not a heartbeat period.
       if (interval >= this.plan.etaMs / 2) this.#detector.learn(interval);
+      if (interval >= 2 * this.plan.etaMs) this.pool.gaps.add(interval);
     }
     if (!(this.#lastHeard > at)) this.#lastHeard = at;
     this.#hasLearned = true;
@@ -194,7 +197,7 @@ export class NodeRuntime {
 
   /** Whether anything has come back from a failed probe within `max_silence`. */
   hasAnsweredLately(at: Ms): boolean {
-    return at - (this.#failed?.answeredAt ?? -Infinity) < this.#detection.maxSilenceMs;
+    return at - (this.#failed?.answeredAt ?? -Infinity) < this.detection.maxSilenceMs;
   }
 
   /** For how long there has been no heartbeat, even if there never was one. */
@@ -238,7 +241,7 @@ export class NodeRuntime {
 
   /** Whether its silence is long enough to make it suspect or down, unless its peers hear it. */
   isSilent(at: Ms): boolean {
-    const { suspectAt, maxSilenceMs } = this.#detection;
+    const { suspectAt, maxSilenceMs } = this.detection;
     return (
       (this.phi(at) ?? 0) >= suspectAt || (this.silenceMs(at) ?? 0) >= maxSilenceMs || this.#isFailing(at)
     );
@@ -251,6 +254,11 @@ export class NodeRuntime {
 
   downLimit(): number {
     return this.#suspicion.downLimit;
+  }
+
+  /** After how much silence it would be down if its process froze. */
+  frozenDownAfterMs(): Ms {
+    return this.#downAfter().silenceMs;
   }
 
   timeToDownMs(at: Ms): Ms | null {
@@ -280,7 +288,7 @@ export class NodeRuntime {
   }
 
   detail(at: Ms, atWall: Ms, withheld: boolean): NodeDetail {
-    const { suspectAt, maxSilenceMs, preset } = this.#detection;
+    const { suspectAt, maxSilenceMs, preset } = this.detection;
     const down = this.#downAfter();
     const phi = this.phi(at);
     return {
@@ -306,7 +314,7 @@ export class NodeRuntime {
 
   /** Whether it keeps giving wrong answers, or its first heartbeat is overdue. */
   #isFailing(at: Ms): boolean {
-    const { maxSilenceMs, tolerateMs } = this.#detection;
+    const { maxSilenceMs, tolerateMs } = this.detection;
     const { etaMs, liveness, address } = this.plan;
     const failed = this.#failed;
     const wrongMs = failed?.answeringSince == null ? 0 : failed.last.monoAt - failed.answeringSince;

@@ -8,6 +8,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { NodesConfig } from '../config/config.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
 import type { NodeSource } from '../nodes/source.ts';
+import type { SensitivityReport } from '../sensitivity.ts';
 
 /** The current state of nodes and clusters, and the heartbeats that nodes push. */
 export interface DetectionService {
@@ -17,6 +18,8 @@ export interface DetectionService {
   heartbeatTargets(): HeartbeatTarget[];
   /** A page of a cluster's replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
+  /** Null: the cluster has no heartbeats of its own. */
+  sensitivity(cluster: string): SensitivityReport | null;
   /** @throws `not-found` */
   source(node: NodeId): NodeSource;
   /** Retires a pushed node that is gone. @returns null once that is stored, or why it stays @throws `not-found` */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 
 import { loadConfig } from '#lib/settings/load.ts';
 
-import { createLatenessPool } from '../suspicion/lateness-pool.ts';
+import { createPools } from '../suspicion/pools.ts';
 import { NodeRuntime } from '../nodes/node-runtime.ts';
 import type { NodePlan } from '../plan.ts';
 import { Trace, TraceSteps } from '../nodes/trace.ts';
@@ -25,7 +25,7 @@ export const startNode = (plan: Partial<NodePlan> = {}, config = ''): NodeRuntim
   return new NodeRuntime({
     plan: { ...PLAN, ...plan },
     detection: loaded.config.detection,
-    pool: createLatenessPool(0, null),
+    pool: createPools().of(PLAN.pool, 0),
     restored: null,
     silence: (last, now) => now - last,
     history: new Trace(new TraceSteps(300)),

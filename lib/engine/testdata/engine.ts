@@ -686,6 +686,7 @@ metricStore: null,
     node: async (id) => (id === 'x' ? detail : null),
     heartbeatTargets: async () => [],
     source: async () => ({ kind: 'configured', job: 'kv', address: null }),
+    sensitivity: async () => ({ recordedMs: 0, intervalMs: 1000, downAfterMs: null, falseAlarms: 0, settings: { tolerateMs: 0, maxSilenceMs: 30_000, budget: 1 }, limits: [] }),
     forget: async () => null,
     acceptSize: async () => undefined,
     groups: async () => ({

@@ -284,3 +284,15 @@ test('allows a blocked address only while the configuration lists it', async (t)
   prober.close();
   assert.match(await probe(open, target), /blocked address \(unspecified\)/);
 });
+
+test('a connector for one IP version uses only that version, and the same blocked list', async () => {
+  const both = createConnector([], resolve);
+  const four = both.withFamily(4);
+  assert.deepEqual(await four.addresses('dual.example'), [{ address: '127.0.0.1', family: 4 }]);
+  for (const host of ['dual.example', '[::1]'])
+    assert.deepEqual(await four.withFamily(6).addresses(host), [{ address: '::1', family: 6 }]);
+  await assert.rejects(once(four.tcp('::1', 1), 'connect'), /::1 is an IPv6 address, but IPv4 is required/);
+  await assert.rejects(four.addresses('0.0.0.0'), { code: 'EBLOCKED' });
+  both.configure(['0.0.0.0']);
+  assert.equal((await four.addresses('0.0.0.0')).length, 1);
+});

@@ -64,40 +64,38 @@ const canonical = (host: string): string => {
   return isIP(bare) === 0 ? (URL.parse(`http://${bare}`)?.hostname ?? bare) : bare;
 };
 
-/**
- * Opens every connection to an address that a user, service discovery or a cluster member can choose. Blocked
- * addresses (see `blocked-addresses`) fail with code `EBLOCKED` before a packet is sent. Names are resolved once,
- * so that the checked addresses are those connected to.
- */
-export const createConnector = (unblocked: readonly string[] = [], resolve: Resolve = dns.lookup) => {
-  let allowed = unblockedSubnets(unblocked);
-  /** Open connections to blocked addresses that the configuration allows, with the address of each. */
-  const exceptions = new Map<Socket, string>();
-  const certificates = createCertificates();
+/** What the connections of all IP versions have in common. */
+interface Shared {
+  readonly resolve: Resolve;
+  readonly blockedError: (host: string, ip: string) => Error | null;
+  readonly watch: (socket: Socket, host: string) => void;
+  readonly certificates: ReturnType<typeof createCertificates>;
+}
 
+/** @param family the only IP version to use; 0 for both */
+const createConnections = ({ resolve, blockedError, watch, certificates }: Shared, family: 0 | 4 | 6) => {
   const errorOf = (host: string, ip: string): Error | null => {
-    const text = blockedText(host, ip, allowed);
-    return text === null ? null : Object.assign(new Error(text), { code: BLOCKED_CODE });
+    if (family === 0 || isIP(ip) === 0 || isIP(ip) === family) return blockedError(host, ip);
+    const text = `${ip} is an IPv${isIP(ip)} address, but IPv${family} is required; change the address or the IP version`;
+    return Object.assign(new Error(text), { code: 'ENETUNREACH' });
   };
   const lookup: LookupFunction = (host, options, done) =>
-    resolve(host, { ...options, all: true }, (error, addresses) => {
-      if (error !== null) {
-        done(error, []);
-        return;
-      }
-      const errors = addresses.flatMap(({ address }) => errorOf(host, address) ?? []);
-      const open = addresses.filter(({ address }) => errorOf(host, address) === null);
-      const [first] = open;
-      if (first === undefined) done(errors[0] ?? null, []);
-      else if (options.all === true) done(null, open);
-      else done(null, first.address, first.family);
-    });
-  const watch = (socket: Socket, host: string): void => {
-    const address = isIP(host) === 0 ? (socket.remoteAddress ?? '') : host;
-    if (blockedText(address, address, []) === null) return;
-    exceptions.set(socket, address);
-    socket.once('close', () => exceptions.delete(socket));
-  };
+    resolve(
+      host,
+      { ...options, ...(family === 0 ? {} : { family, hints: 0 }), all: true },
+      (error, addresses) => {
+        if (error !== null) {
+          done(error, []);
+          return;
+        }
+        const errors = addresses.flatMap(({ address }) => errorOf(host, address) ?? []);
+        const open = addresses.filter(({ address }) => errorOf(host, address) === null);
+        const [first] = open;
+        if (first === undefined) done(errors[0] ?? null, []);
+        else if (options.all === true) done(null, open);
+        else done(null, first.address, first.family);
+      },
+    );
   const http = (options: buildConnector.BuildOptions, access = OPEN_ACCESS): buildConnector.connector => {
     const open = buildConnector({ ...options, ...EVERY_ADDRESS, lookup });
     return (to, done) => {
@@ -170,37 +168,9 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
       return errorOf(host, host);
     },
   });
-  const tokens = createAccessTokens(
-    (origin, access) => client(origin, access, { keepAliveTimeout: 1, maxResponseSize: TOKEN_BYTES }),
-    () => performance.now(),
-  );
-
-  /** The headers for an access never change, and every scrape needs them. */
-  const headersOf = new WeakMap<Access, Headers>();
-
   return {
-    /** @param unblocked blocked addresses and CIDRs to allow; open connections to other blocked ones are closed */
-    configure: (next: readonly string[]): void => {
-      allowed = unblockedSubnets(next);
-      for (const [socket, address] of exceptions) {
-        const error = errorOf(address, address);
-        if (error !== null) socket.destroy(error);
-      }
-    },
     client,
     certificates,
-    /**
-     * The headers that a server expects of us. Only a new access token needs waiting for.
-     * @throws if there is none
-     */
-    headers: (access: Access): Headers | Promise<Headers> => {
-      const { http: options } = access;
-      const headers = headersOf.get(access) ?? ownHeaders(access);
-      headersOf.set(access, headers);
-      return options?.oauth2 == null
-        ? headers
-        : tokens(options.oauth2).then((token) => ({ ...headers, authorization: `Bearer ${token}` }));
-    },
     /** HTTP requests to any address. */
     agent: (
       options?: Pick<Agent.Options, 'keepAliveTimeout' | 'maxResponseSize'>,
@@ -208,6 +178,16 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
     ): Agent =>
       new Agent({ ...options, connect: http({ timeout: CONNECT_MS, ...tlsOptions(access) }, access) }),
     tcp,
+    /**
+     * The addresses of a name or a literal that aren't blocked, for UDP.
+     * @throws if there is none
+     */
+    addresses: async (name: string): Promise<LookupAddress[]> => {
+      const host = canonical(name);
+      const error = errorOf(host, host);
+      if (error !== null) throw error;
+      return isIP(host) === 0 ? addressesOf(host) : [{ address: host, family: isIP(host) }];
+    },
     /**
      * The address of a host that accepts connections, for a library that connects by itself. Its socket must be passed
      * to `watch`.
@@ -236,4 +216,70 @@ export const createConnector = (unblocked: readonly string[] = [], resolve: Reso
   };
 };
 
-export type Connector = ReturnType<typeof createConnector>;
+export interface Connector extends ReturnType<typeof createConnections> {
+  /** @param unblocked blocked addresses and CIDRs to allow; open connections to other blocked ones are closed */
+  readonly configure: (unblocked: readonly string[]) => void;
+  /**
+   * The headers that a server expects of us. Only a new access token needs waiting for.
+   * @throws if there is none
+   */
+  readonly headers: (access: Access) => Headers | Promise<Headers>;
+  /** The same connector for one IP version. A literal of the other version fails with code `ENETUNREACH`. */
+  readonly withFamily: (family: 4 | 6) => Connector;
+}
+
+/**
+ * Opens every connection to an address that a user, service discovery or a cluster member can choose. Blocked
+ * addresses (see `blocked-addresses`) fail with code `EBLOCKED` before a packet is sent. Names are resolved once,
+ * so that the checked addresses are those connected to.
+ */
+export const createConnector = (
+  unblocked: readonly string[] = [],
+  resolve: Resolve = dns.lookup,
+): Connector => {
+  let allowed = unblockedSubnets(unblocked);
+  /** Open connections to blocked addresses that the configuration allows, with the address of each. */
+  const exceptions = new Map<Socket, string>();
+  const blockedError = (host: string, ip: string): Error | null => {
+    const text = blockedText(host, ip, allowed);
+    return text === null ? null : Object.assign(new Error(text), { code: BLOCKED_CODE });
+  };
+  const watch = (socket: Socket, host: string): void => {
+    const address = isIP(host) === 0 ? (socket.remoteAddress ?? '') : host;
+    if (blockedText(address, address, []) === null) return;
+    exceptions.set(socket, address);
+    socket.once('close', () => exceptions.delete(socket));
+  };
+  const shared: Shared = { resolve, blockedError, watch, certificates: createCertificates() };
+  const connections = createConnections(shared, 0);
+  const byFamily: Partial<Record<4 | 6, Connector>> = {};
+  const tokens = createAccessTokens(
+    (origin, access) =>
+      connections.client(origin, access, { keepAliveTimeout: 1, maxResponseSize: TOKEN_BYTES }),
+    () => performance.now(),
+  );
+
+  /** The headers for an access never change, and every scrape needs them. */
+  const headersOf = new WeakMap<Access, Headers>();
+
+  const connector: Connector = {
+    ...connections,
+    configure: (next: readonly string[]): void => {
+      allowed = unblockedSubnets(next);
+      for (const [socket, address] of exceptions) {
+        const error = blockedError(address, address);
+        if (error !== null) socket.destroy(error);
+      }
+    },
+    headers: (access: Access): Headers | Promise<Headers> => {
+      const { http: options } = access;
+      const headers = headersOf.get(access) ?? ownHeaders(access);
+      headersOf.set(access, headers);
+      return options?.oauth2 == null
+        ? headers
+        : tokens(options.oauth2).then((token) => ({ ...headers, authorization: `Bearer ${token}` }));
+    },
+    withFamily: (family) => (byFamily[family] ??= { ...connector, ...createConnections(shared, family) }),
+  };
+  return connector;
+};

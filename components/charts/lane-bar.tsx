@@ -9,6 +9,7 @@ const UNKNOWN: LaneShape = { height: 3, fill: 'var(--st-unknown)' };
 const SHAPES: Readonly<Record<string, LaneShape>> = {
   up: { height: 3, fill: 'var(--st-ok)' },
   recovering: { height: 5, fill: 'var(--st-ok)' },
+  degraded: { height: 5, fill: 'var(--st-suspect)' },
   suspect: { height: 8, fill: 'var(--st-suspect)' },
   down: { height: 16, fill: 'var(--st-down)' },
   maintenance: { height: 5, fill: 'var(--st-maint)' },

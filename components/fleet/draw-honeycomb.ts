@@ -29,6 +29,7 @@ export const APPEARANCE_STYLES: Readonly<Record<Appearance, Style>> = {
   suspect: { ...plain, fill: '--st-suspect', ink: '--on-suspect' },
   down: { ...plain, fill: '--st-down', ink: '--on-down', hasCross: true },
   recovering: { ...outline, stroke: '--st-ok' },
+  degraded: { ...outline, stroke: '--st-suspect' },
   maintenance: { ...outline, stroke: '--st-maint' },
   unheard: { ...outline, stroke: '--st-unknown', width: 1.25, isDashed: true },
 };

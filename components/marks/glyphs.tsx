@@ -198,6 +198,7 @@ export const LEVEL_INK: Readonly<Record<Level, string>> = {
 export const STATE_INK: Readonly<Record<ShownState, string>> = {
   up: 'text-ok-ink',
   suspect: 'text-suspect-ink',
+  degraded: 'text-suspect-ink',
   down: 'text-down-ink',
   unknown: 'text-unknown-ink',
   recovering: 'text-ok-ink',

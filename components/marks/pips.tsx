@@ -4,7 +4,16 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { Glyph } from './glyphs.tsx';
 
-const ORDER = ['up', 'recovering', 'suspect', 'unknown', 'maintenance', 'cut-off', 'down'] as const;
+const ORDER = [
+  'up',
+  'degraded',
+  'recovering',
+  'suspect',
+  'unknown',
+  'maintenance',
+  'cut-off',
+  'down',
+] as const;
 const MAX_DRAWN = 9;
 
 /** A voter in maintenance counts for as long as it runs. */

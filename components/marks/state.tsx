@@ -15,11 +15,11 @@ export const StateMark = ({ state }: { state: ShownState }) => {
   return <Marked glyph={state} ink={STATE_INK[state]} word={t(`ui.state.${state}`)} />;
 };
 
-/** Tags behind the name of a node, such as "restarted". Maintenance is shown as its state. */
+/** Tags behind the name of a node, such as "restarted". Its state shows maintenance and degraded; flapping is unstable. */
 export const Flags = ({ flags }: { flags: readonly NodeFlag[] }) => {
   const t = useTranslations();
   return flags
-    .filter((flag) => flag !== 'maintenance')
+    .filter((flag) => !['maintenance', 'degraded', 'flapping'].includes(flag))
     .map((flag) => (
       <span key={flag} className="tag ml-2">
         {t(`ui.flag.${flag}`)}

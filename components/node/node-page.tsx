@@ -24,6 +24,7 @@ import type { NodeDto } from '#lib/status/schema.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { Availability } from './availability.tsx';
+import { Conditions } from './conditions.tsx';
 import { Detection } from './detection.tsx';
 import { KeyCharts } from './key-charts.tsx';
 import { OwnAlerts } from './own-alerts.tsx';
@@ -118,7 +119,7 @@ const Page = ({ node }: { node: NodeDto }) => {
     node.failure !== undefined &&
     !node.flags.includes('withheld') &&
     sentence.length > 80;
-  const isWell = isMaintained(node) || (node.state === 'up' && !node.flags.includes('withheld'));
+  const isWell = isMaintained(node) || (shownState(node) === 'up' && !node.flags.includes('withheld'));
   return (
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
@@ -128,8 +129,11 @@ const Page = ({ node }: { node: NodeDto }) => {
           className="flex-1 basis-72"
         >
           <p className="lede col-start-2 mt-1">
+            <Conditions node={node} />
             {isLong && sentence}
-            {(node.failure === undefined || node.flags.includes('withheld')) && node.suspicion.explain.text}
+            {shownState(node) !== 'degraded' &&
+              (node.failure === undefined || node.flags.includes('withheld')) &&
+              node.suspicion.explain.text}
             {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
               <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">
                 {t('ui.limited')}
@@ -141,7 +145,7 @@ const Page = ({ node }: { node: NodeDto }) => {
         {shownState(node) === 'suspect' && <Countdown node={node} />}
       </div>
       <Facts node={node} />
-      <Availability of={of} state={node.state} />
+      <Availability of={of} state={shownState(node)} />
       <OwnAlerts of={of} />
       {!isWell && <Detection node={node} startsOpen />}
       <KeyCharts of={of} />

@@ -1,4 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
+import { hasCondition } from '#lib/model/clusters/shown.ts';
 import type { NodeDto, NodeRowDto } from '#lib/status/schema.ts';
 
 /** Summarizes a node's state and the reason for it in one sentence. */
@@ -8,8 +9,11 @@ export const useNodeSentence = (
 ): string => {
   const t = useTranslations();
   const silentMs = suspicion.silentMs ?? 0;
+  const isAlive = state === 'up' || state === 'recovering';
   if (flags.includes('maintenance')) return t('ui.node.maintenance', { node: name, state });
   if (flags.includes('withheld')) return t('ui.node.withheld', { node: name });
+  if (isAlive && hasCondition(flags))
+    return t(flags.includes('unstable') ? 'ui.node.unstable' : 'ui.node.degraded', { node: name });
   if (failure !== undefined) return t('node.failing', { node: name, state, ...failure });
   if (state === 'down')
     return t(certainty.kind === 'certain' ? 'ui.node.down-certain' : 'ui.node.down-inferred', {

@@ -54,7 +54,7 @@ const Bars = ({
   });
 };
 
-const NODE_STATES = ['up', 'suspect', 'down', 'recovering', 'unknown', 'maintenance'] as const;
+const NODE_STATES = ['up', 'degraded', 'suspect', 'down', 'recovering', 'unknown', 'maintenance'] as const;
 const ALERT_KINDS = ['critical', 'warning', 'info', 'pending', 'suppressed'] as const;
 const codeOf = (word: string): MessageCode => {
   const state = NODE_STATES.find((each) => each === word);

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 
+import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { Button } from '#components/marks/button.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
@@ -136,8 +137,8 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
         )}
         <td>
           <span className="flex flex-wrap gap-x-3">
-            {SHOWN_STATES.filter((state) => summary.nodes[state] > 0).map((state) => (
-              <StateCount key={state} state={state} count={summary.nodes[state]} />
+            {SHOWN_STATES.filter((state) => shownCount(summary, state) > 0).map((state) => (
+              <StateCount key={state} state={state} count={shownCount(summary, state)} />
             ))}
           </span>
         </td>

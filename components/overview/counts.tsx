@@ -10,7 +10,15 @@ import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
 
 export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
-export const SHOWN_STATES = [...STATES_WORST_FIRST, 'maintenance'] as const;
+export const SHOWN_STATES = [
+  'down',
+  'suspect',
+  'recovering',
+  'degraded',
+  'unknown',
+  'up',
+  'maintenance',
+] as const;
 export const LEVELS_WORST_FIRST = ['lost', 'at-risk', 'degraded', 'unknown', 'healthy'] as const;
 const ALERTS = ['critical', 'warning', 'pending', 'suppressed'] as const;
 
@@ -36,7 +44,8 @@ export const Totals = ({ ofSites }: { ofSites?: SitesDto['counts'] | undefined }
   const byState = Object.groupBy(nodes.values(), shownState);
   const inLevel = (level: Level): number => (byLevel[level]?.length ?? 0) + (ofSites?.clusters[level] ?? 0);
   const inState = (state: ShownState): number =>
-    (byState[state]?.length ?? 0) + (state === 'maintenance' ? 0 : (ofSites?.nodes[state] ?? 0));
+    (byState[state]?.length ?? 0) +
+    (state === 'maintenance' || state === 'degraded' ? 0 : (ofSites?.nodes[state] ?? 0));
   const alertsOf = (word: (typeof ALERTS)[number]): number =>
     (alerts?.[word] ?? 0) + (ofSites?.alerts[word] ?? 0);
   return (

@@ -21,6 +21,7 @@ const RING: Readonly<Record<ShownState, string>> = {
   suspect: 'var(--st-suspect)',
   down: 'var(--st-down)',
   unknown: 'var(--st-unknown)',
+  degraded: 'var(--st-suspect)',
   maintenance: 'var(--st-maint)',
 };
 

@@ -231,8 +231,8 @@ const plainMembers = (
   liveness: (node: NodeId) => NodeLiveness,
 ): readonly PlainMember[] =>
   members.map(({ node, labels, readError }) => {
-    const { state, withheld, silentSince = null, isMaintained } = liveness(node);
-    return { node, labels, state: withheld ? 'up' : state, silentSince, readError, isMaintained };
+    const { state, withheld, silentSince = null, isMaintained, condition } = liveness(node);
+    return { node, labels, state: withheld ? 'up' : state, silentSince, readError, isMaintained, condition };
   });
 
 /** How long a report about the whole cluster counts as current, even if the next one fails. */

@@ -1,4 +1,5 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -11,6 +12,8 @@ export interface NodeLiveness {
   /** Whether it is in maintenance. Absent if it is up. */
   readonly isMaintained?: boolean;
   readonly failure?: CheckFailure | undefined;
+  /** The worst reason why it is degraded or unstable. */
+  readonly condition?: NodeCondition | undefined;
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;
   /** When it entered its state, by the wall clock. Absent if it is up. */

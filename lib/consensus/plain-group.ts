@@ -1,5 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import { CONDITION_FLAGS, conditionText } from '#lib/model/clusters/node-condition.ts';
+import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -10,7 +12,7 @@ import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
 interface Judgement {
   readonly level: Level;
   readonly sentence: Text;
-  /** Set if the sentence names a failure domain; otherwise the reason lists nodes. */
+  /** Absent: the reason lists nodes by their state. */
   readonly why?: Text;
 }
 
@@ -64,6 +66,22 @@ const countsOf = (name: string, up: number, down: number, suspect: number, nodes
   return message('verdict.nodes-some', { name, up, nodes });
 };
 
+/** Null: no node is degraded or unstable. */
+const judgeConditions = (name: string, members: readonly PlainMember[]): Judgement | null => {
+  const affected = members.flatMap(({ node, condition }) =>
+    condition === undefined ? [] : { node, condition },
+  );
+  const [first] = affected;
+  if (first === undefined) return null;
+  const isUnstable = affected.every(({ condition }) => CONDITION_FLAGS[condition.kind].includes('unstable'));
+  const counts = { name, count: affected.length, nodes: members.length };
+  return {
+    level: 'degraded',
+    sentence: message(isUnstable ? 'verdict.nodes-unstable' : 'verdict.nodes-degraded', counts),
+    why: conditionText(first.node, first.condition),
+  };
+};
+
 const judgeGroup = (
   name: string,
   members: readonly PlainMember[],
@@ -78,7 +96,13 @@ const judgeGroup = (
     return { level: 'lost', sentence: message('verdict.nodes-none', { name }) };
   if (count('unknown') === nodes)
     return { level: 'unknown', sentence: message('verdict.nodes-unknown', { name }) };
-  if (up === nodes) return { level: 'healthy', sentence: message('verdict.nodes-up', { name, nodes }) };
+  if (up === nodes)
+    return (
+      judgeConditions(name, members) ?? {
+        level: 'healthy',
+        sentence: message('verdict.nodes-up', { name, nodes }),
+      }
+    );
   const place = silentDomain(members, namedBefore(before));
   return place === null
     ? { level: 'degraded', sentence: countsOf(name, up, down, count('suspect'), nodes) }
@@ -95,6 +119,7 @@ export interface PlainMember {
   /** When it was last heard from, if it is silent. */
   readonly silentSince?: Ms | null;
   readonly readError: string | null;
+  readonly condition?: NodeCondition | undefined;
   /** Whether it is away for maintenance. */
   readonly isMaintained?: boolean | undefined;
 }
@@ -121,7 +146,7 @@ const reasonOf = (members: readonly PlainMember[]): Text | null => {
 
 /** Null unless maintenance explains all absences. */
 const judgeMaintenance = (name: string, members: readonly PlainMember[]): Judgement | null => {
-  const away = members.filter(({ state }) => state !== 'up');
+  const away = members.filter(({ state, condition }) => state !== 'up' || condition !== undefined);
   if (away.length === 0 || !away.every(({ isMaintained }) => isMaintained)) return null;
   const up = members.length - away.length;
   return {
@@ -130,6 +155,9 @@ const judgeMaintenance = (name: string, members: readonly PlainMember[]): Judgem
     why: message('why.maintenance', { nodes: listed(away.map(({ node }) => node)) }),
   };
 };
+
+const failedShareOf = ({ state, condition }: PlainMember): number =>
+  state === 'down' ? 1 : condition?.kind === 'errors' ? condition.share : 0;
 
 /** The status of a group without consensus: node counts, or the failure domain that fell silent. */
 export const plainGroup = (
@@ -146,6 +174,7 @@ export const plainGroup = (
       ? { level: 'unknown', sentence: message('verdict.undetected', { name }) }
       : judged;
   const { level, sentence, why = reasonOf(members) } = shown;
+  const failedShare = members.reduce((least, member) => Math.min(least, failedShareOf(member)), 1);
   return {
     id: name,
     name,
@@ -155,6 +184,7 @@ export const plainGroup = (
     sentence,
     why,
     since: before !== null && before.level === level ? before.since : now,
+    ...(level === 'degraded' && failedShare > 0 && failedShare < 1 ? { failedShare } : {}),
     leader: null,
     quorum: null,
     members: members.map(({ node, readError }) => ({

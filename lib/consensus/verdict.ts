@@ -1,10 +1,12 @@
 import type { BrokenLink, MemberStatus, QuorumStatus } from '#lib/events/projection.ts';
+import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Leadership } from './claims.ts';
+import type { NodeLiveness } from './liveness.ts';
 import { isMajority } from './quorum.ts';
 import type { GroupsSummary } from './replication-groups.ts';
 
@@ -12,7 +14,7 @@ export interface VerdictInput {
   readonly name: string;
   readonly leader: Leadership;
   readonly quorum: QuorumStatus;
-  readonly members: readonly (MemberStatus & { readonly state: NodeState; readonly withheld: boolean })[];
+  readonly members: readonly (MemberStatus & Pick<NodeLiveness, 'state' | 'withheld' | 'condition'>)[];
   /** Members that have reported another membership for two election timeouts, which no majority confirms. */
   readonly dissenters: readonly NodeId[];
   /** At least how many members aren't in `members`. */
@@ -79,6 +81,8 @@ const reasonOf = (input: VerdictInput): Text | null => {
       : message('why.down', { nodes: names(down) });
   const suspect = inState('suspect');
   if (suspect.length > 0) return message('why.suspect', { nodes: names(suspect) });
+  for (const { node, condition } of members)
+    if (condition !== undefined) return conditionText(node, condition);
   const back = inState('recovering');
   if (back.length > 0) return message('why.recovering', { nodes: names(back) });
   const unknown = inState('unknown');

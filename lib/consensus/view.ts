@@ -378,6 +378,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           ...member,
           state: liveness(member.node).state,
           withheld: withheld.includes(member.node),
+          condition: liveness(member.node).condition,
         })),
         dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
         unmonitored,

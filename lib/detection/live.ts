@@ -5,6 +5,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { SilenceLimit } from './nodes/silence-limit.ts';
 import type { Hearing } from './witnesses.ts';
 
 /** Types of the monitor's live state: status from the event reducer, and current measurements. */
@@ -83,7 +84,7 @@ export interface NodeDetail {
   readonly silentMs: number | null;
   readonly timeToSuspectMs: number | null;
   readonly timeToDownMs: number | null;
-  readonly downBy: 'phi' | 'max-silence';
+  readonly downBy: SilenceLimit['by'];
   readonly maxSilenceMs: number;
   readonly detector: string;
   readonly explain: Text;

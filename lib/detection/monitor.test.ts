@@ -220,7 +220,7 @@ test('a frozen member becomes suspect, then down, and is up again after respondi
   assert.deepEqual(run(60_000), [
     '22.0 node.suspect: n3 is suspect: no heartbeat for 2.4 s.',
     '22.0 quorum.at-risk: kv can’t tolerate another failure.',
-    '38.0 node.down: n3 is down: no heartbeat for 18 s.',
+    '29.2 node.down: n3 is down: no heartbeat for 9.6 s.',
     '60.1 node.recovering: n3 is responding again.',
     '61.1 node.up: n3 is up.',
   ]);
@@ -307,7 +307,7 @@ test('reports isolation when all nodes fall silent at once, and detects a real f
     '320.2 monitor.isolated: Quorate has its network back after 5 min 1 s.',
     '323.2 node.suspect: n3 is suspect: no heartbeat for 3 s.',
     '323.2 quorum.at-risk: kv can’t tolerate another failure.',
-    '338.6 node.down: n3 is down: no heartbeat for 18 s.',
+    '329.7 node.down: n3 is down: no heartbeat for 9.5 s.',
   ]);
 });
 
@@ -361,7 +361,7 @@ test('a canary that responds proves that the outage is real', () => {
     run(60_000).map((line) => line.replace(/:.*/, '')),
     [
       ...['22.0 node.suspect', '22.0 node.suspect', '22.0 node.suspect', '22.0 quorum.at-risk'],
-      ...['39.4 node.down', '39.4 node.down', '39.4 node.down', '39.4 quorum.lost'],
+      ...['29.2 node.down', '29.2 node.down', '29.2 node.down', '29.2 quorum.lost'],
     ],
   );
 });
@@ -383,7 +383,7 @@ test('a monitor notices that it lost its network while all other nodes are down;
   };
   assert.deepEqual(isolatedWith(4000), []);
   const [lost, back] = isolatedWith(20_000);
-  assert.match(lost ?? '', /^6[89]\.\d monitor.isolated: Quorate has had no network connection/);
+  assert.match(lost ?? '', /^6[7-9]\.\d monitor.isolated: Quorate has had no network connection/);
   assert.match(back ?? '', /^8[01]\.\d monitor.isolated: Quorate has its network back/);
 });
 
@@ -413,7 +413,7 @@ test('reports isolation when a canary falls silent together with the only node',
   alone.run(20_000);
   assert.deepEqual(alone.run(60_000), [
     '24.5 node.suspect: 10.0.0.1:1 is suspect: no heartbeat for 5.5 s.',
-    '49.1 node.down: 10.0.0.1:1 is down: no heartbeat for 30 s.',
+    '29.1 node.down: 10.0.0.1:1 is down: no heartbeat for 10 s.',
   ]);
 });
 

@@ -72,7 +72,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     group: (group): boolean | null => isGroupUnobserved(group, nodes, witnesses, evaluatedAt),
   });
   const pushes = createPushes();
-  const planning = createPlanning(pushes);
+  const planning = createPlanning(pushes, (id) => output.projection().nodes.get(id)?.job);
   const registry = createNodeRegistry({ output, versions, pools, derivedMetrics, health });
   const { nodes, groups } = registry;
   const failures = createFailures(name, output, nodes);

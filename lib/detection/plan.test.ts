@@ -67,7 +67,7 @@ heartbeats:
   assert.deepEqual(planned.nodes.get('web-1')?.labels, { zone: 'a', host: 'h1' });
 });
 
-test('a node in several entries is defined by the first one, probed once, and a member of all', () => {
+test('a member keeps its name beside checks with the same one, and a target that is listed twice is probed once', () => {
   const text = `
 clusters:
   - { name: kv, system: raft, members: [{ node: n1, address: "10.0.0.1:8080", zone: a }] }
@@ -82,6 +82,8 @@ heartbeats:
     probesOf(planned).filter((line) => line.includes('liveness') || line.includes('heartbeat')),
     [
       'kv/n1/heartbeat http://10.0.0.1:8080/heartbeat 1 s',
+      'machines/machines.n1/liveness http://10.0.0.1:9100/ 1 s',
+      'machines/machines.n1@10.0.0.9:9100/liveness http://10.0.0.9:9100/ 1 s',
       'machines/10.0.0.2:9100/liveness http://10.0.0.2:9100/ 1 s',
     ],
   );
@@ -91,7 +93,7 @@ heartbeats:
     [...planned.clusters.values()].map(({ id, members }) => [id, members.map(({ node }) => node)]),
     [
       ['kv', ['n1']],
-      ['machines', ['n1', '10.0.0.2:9100']],
+      ['machines', ['machines.n1', 'machines.n1@10.0.0.9:9100', '10.0.0.2:9100']],
     ],
   );
 });
@@ -100,7 +102,7 @@ test('an endpoint that a member doesn’t have is requested again only after the
   const config = configOf(
     'clusters: [{ name: kv, system: raft, members: [{ node: n1, address: "10.0.0.1:1" }] }]',
   );
-  const planning = createPlanning(createPushes());
+  const planning = createPlanning(createPushes(), () => undefined);
   assert.equal(planning.next(new Map()), null, 'nothing is configured yet');
   planning.configure(config, new Map());
   const endpoints = (): readonly string[] | null =>

@@ -15,8 +15,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { checkTarget } from './check-target.ts';
-import type { ClusterConfig, HeartbeatJob, MonitorConfig, Sensitivity } from './monitor-config.ts';
+import type { ClusterConfig, MonitorConfig, Sensitivity } from './monitor-config.ts';
+import { planJobs } from './plan-jobs.ts';
 
 /** A node to monitor. */
 export interface NodePlan {
@@ -38,6 +38,8 @@ export interface NodePlan {
   readonly via?: string;
   /** The limits of its job or cluster that differ from the global ones. */
   readonly detection?: Partial<Sensitivity>;
+  /** How long the user allows its responses to take. Absent: no limit was set. */
+  readonly allowedMs?: Ms;
 }
 
 /**
@@ -80,6 +82,8 @@ export interface Circumstances {
   readonly isByMetrics?: (cluster: string) => boolean;
   /** Members that left their cluster. Absent: none. */
   readonly departed?: (cluster: string) => ReadonlySet<NodeId>;
+  /** The job or cluster whose history is stored under a node id. Absent: none has any. */
+  readonly ownerOf?: (node: NodeId) => string | undefined;
   /** What a member has reported. Absent: nothing. */
   readonly known?: (cluster: string, node: NodeId) => Readonly<Record<string, FieldValue>>;
 }
@@ -134,7 +138,10 @@ const membersOf = (
   nodes: ReadonlyMap<NodeId, NodePlan>,
 ): PlannedMember[] => {
   if (cluster.seeds.length === 0)
-    return cluster.members.map((member) => ({ ...member, at: member.address, names: [] }));
+    return cluster.members.map((member) => {
+      const node = freeName(cluster.name, member.node, member.address, nodes);
+      return { ...member, node, at: member.address, names: node === member.node ? [] : [member.node] };
+    });
   if (found?.members == null)
     return cluster.seeds.map((address) => ({
       node: address,
@@ -278,48 +285,6 @@ const planCluster = (
   };
 };
 
-const planTarget = (
-  job: HeartbeatJob,
-  address: HostPort,
-  labels: Labels,
-): { node: NodePlan; probe: ProbeSpec | null } => {
-  const { isSecondary = false } = job;
-  // The `node` label of a scrape target may name the machine that it runs on.
-  const name = isSecondary ? address : (labels.node ?? address);
-  const id = toNodeId(name);
-  const key = `${job.name}/${id}/liveness`;
-  const shown = Object.fromEntries(
-    Object.entries(labels).filter(([label]) => (isSecondary || label !== 'node') && !label.startsWith('__')),
-  );
-  const node: NodePlan = {
-    id,
-    name,
-    labels: shown,
-    host: labels.host ?? hostOf(address),
-    address,
-    pool: job.name,
-    ...(job.via === undefined ? {} : { via: job.via }),
-    ...(job.detection === undefined ? {} : { detection: job.detection }),
-    etaMs: job.pull === null ? (job.push?.intervalMs ?? job.intervalMs) : job.intervalMs,
-    liveness: job.pull === null ? null : key,
-    ...(isSecondary ? { isSecondary } : {}),
-  };
-  if (job.pull === null) return { node, probe: null };
-  return {
-    node,
-    probe: {
-      key,
-      node: id,
-      endpoint: 'liveness',
-      reads: null,
-      ...checkTarget(job, job.pull, address),
-      job: job.name,
-      intervalMs: job.intervalMs,
-      timeoutMs: job.timeoutMs,
-    },
-  };
-};
-
 const CANARY = { endpoint: 'canary', job: 'canary', intervalMs: 10_000, timeoutMs: 1000 };
 
 /** Connects to an address that responds as long as this monitor has a network. */
@@ -344,11 +309,10 @@ const canariesOf = ({ self, defaultCanaries }: MonitorConfig, nodes: Plan['nodes
 };
 
 /**
- * Creates the plan for a configuration. If several entries name a node, the first one defines it, and it is a
- * member of all.
+ * Creates the plan for a configuration. If several clusters have a member with the same name and address, the first
+ * one defines its node. Every check of a heartbeat job is a node of its own.
  */
 export const planOf = (config: MonitorConfig, circumstances: Circumstances): Plan => {
-  const { discovered, pushed } = circumstances;
   const nodes = new Map<NodeId, NodePlan>();
   const clusters = new Map<string, ClusterPlan>();
   const probes: ProbeSpec[] = [];
@@ -358,39 +322,25 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
     probes.push(...planned.probes);
     for (const node of planned.nodes) if (!nodes.has(node.id)) nodes.set(node.id, node);
   }
-  const addresses = new Set([...nodes.values()].map(({ address }) => address));
-  for (const job of config.heartbeats) {
-    const members = new Map<NodeId, ClusterPlan['members'][number]>();
-    const take = (node: NodePlan, probe: ProbeSpec | null): void => {
-      const { id, labels } = node;
-      if (members.has(id)) return;
-      if (job.isSecondary === true && (nodes.has(id) || addresses.has(node.address))) return;
-      members.set(id, {
+  for (const { job, checks } of planJobs(config.heartbeats, nodes, circumstances)) {
+    for (const { node, probe } of checks) {
+      if (!nodes.has(node.id)) nodes.set(node.id, node);
+      if (probe !== null) probes.push(probe);
+    }
+    if (job.isSecondary === true && checks.length === 0) continue;
+    clusters.set(job.name, {
+      id: job.name,
+      system: 'heartbeats',
+      adapter: null,
+      electionTimeoutMs: 0,
+      members: checks.map(({ node: { id, labels } }) => ({
         node: id,
         labels,
         zone: labels.zone ?? null,
         address: null,
         names: [],
         readError: null,
-      });
-      if (nodes.has(node.id)) return;
-      nodes.set(node.id, node);
-      if (node.address !== null) addresses.add(node.address);
-      if (probe !== null) probes.push(probe);
-    };
-    for (const group of [...job.groups, ...(discovered.get(job.name) ?? [])])
-      for (const address of group.targets) {
-        const { node, probe } = planTarget(job, address, group.labels);
-        take(node, probe);
-      }
-    for (const node of pushed.get(job.name)?.values() ?? []) take(node, null);
-    if (job.isSecondary === true && members.size === 0) continue;
-    clusters.set(job.name, {
-      id: job.name,
-      system: 'heartbeats',
-      adapter: null,
-      electionTimeoutMs: 0,
-      members: [...members.values()],
+      })),
     });
   }
   const elsewhere = new Set(

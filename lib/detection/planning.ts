@@ -6,14 +6,14 @@ import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import { createFallbacks } from './clusters/fallbacks.ts';
 import { planOf } from './plan.ts';
-import type { Found, Plan } from './plan.ts';
+import type { Circumstances, Found, Plan } from './plan.ts';
 import type { Pushes } from './nodes/pushes.ts';
 
 /** HTTP status codes of an endpoint that doesn't exist. */
 const ABSENT = [404, 405, 501];
 
 /** Decides what to monitor, based on the configuration and on what was discovered. */
-export const createPlanning = (pushes: Pushes) => {
+export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstances['ownerOf']>) => {
   let config: MonitorConfig | null = null;
   let discovered: ReadonlyMap<string, readonly TargetGroup[]> = new Map();
   const found = new Map<ClusterId, Found>();
@@ -62,6 +62,7 @@ export const createPlanning = (pushes: Pushes) => {
         discovered,
         pushed: pushes.nodes(),
         without,
+        ownerOf,
         isByMetrics: fallbacks.isByMetrics,
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => groups.get(cluster)?.status()?.leader?.node ?? null,

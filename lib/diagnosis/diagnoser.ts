@@ -22,6 +22,7 @@ import { hasQuietTrouble } from './quiet-trouble.ts';
 import { rank } from './ranking.ts';
 import type { Ranking } from './ranking.ts';
 import type { Snapshot } from './snapshot.ts';
+import { isPhaseOfLoop, withUnstableNodes } from './unstable.ts';
 import { witnessedSnapshots } from './witnessed.ts';
 
 /** Evaluation interval. A cause is reported once two consecutive evaluations find it. */
@@ -180,8 +181,11 @@ export const createDiagnoser = (state: MonitorState) => {
     if (snapshot.monitor.canaryAnswers === false) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
     const { nodes } = state.projection();
-    const findings = reportable(patient, snapshot, nodes);
-    const now = withFailingChecks(statusOf(findings, snapshots, cluster, nameOf), cluster, nodes);
+    const findings = reportable(patient, snapshot, nodes).filter(
+      ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall),
+    );
+    const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nameOf), cluster, nodes, at.wall);
+    const now = withFailingChecks(found, cluster, nodes);
     const [first] = now?.news ?? [];
     if (now === null || first === undefined) {
       // Keep the reported diagnosis while another cause awaits confirmation.

@@ -1,6 +1,7 @@
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { hasOnlyMaintenance } from '#lib/events/only-maintenance.ts';
+import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
@@ -29,8 +30,14 @@ const LASTING_MS = 5000;
 const SUSPECT_MS = 10_000;
 const MAX_NAMED = 5;
 
-const isBad = ({ state, flags }: NodeStatus): boolean =>
-  (state === 'down' || state === 'suspect') && !flags.includes('withheld') && !flags.includes('maintenance');
+const isSilent = ({ state }: NodeStatus): boolean => state === 'down' || state === 'suspect';
+
+const isBad = (node: NodeStatus): boolean =>
+  (isSilent(node) || node.conditions !== undefined) &&
+  !node.flags.includes('withheld') &&
+  !isMaintained(node);
+
+const badSince = ({ since, conditionsSince = since }: NodeStatus): Ms => conditionsSince;
 
 const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatus[] =>
   members.flatMap(({ node }) => nodes.get(node) ?? []);
@@ -49,12 +56,15 @@ const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Tro
   const bad = membersOf(projection, cluster).filter(isBad);
   if (cluster.quorum === null)
     return bad
-      .filter(({ state, since }) => state === 'down' || at - since >= SUSPECT_MS)
-      .map((node) => ({ cluster, nodes: [node], since: node.since }));
+      .filter(
+        ({ state, since, conditions }) =>
+          state === 'down' || conditions !== undefined || at - since >= SUSPECT_MS,
+      )
+      .map((node) => ({ cluster, nodes: [node], since: badSince(node) }));
   if (isPlanned(projection, cluster, at)) return [];
   const isEvident = cluster.level === 'lost' || bad.some(({ state }) => state === 'down');
   if (!isEvident && at - cluster.since < LASTING_MS) return [];
-  const since = [cluster.since, cluster.diagnosis?.since ?? at, ...bad.map((node) => node.since)];
+  const since = [cluster.since, cluster.diagnosis?.since ?? at, ...bad.map(badSince)];
   return [{ cluster, nodes: bad, since: Math.min(...since) }];
 };
 
@@ -151,7 +161,16 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
       quorum !== null || diagnosis?.nodes.every((id) => nodes.some((node) => node.id === id)) === true;
     if (diagnosis !== undefined && isWhole && isExplained)
       return { news: diagnosis.news, next: diagnosis.next };
-    if (quorum === null) return { news: groupNews(cluster, nodes), next: null };
+    if (quorum === null) {
+      const silent = nodes.filter(isSilent);
+      const conditions = nodes.flatMap(({ name, conditions: [worst] = [] }) =>
+        worst === undefined ? [] : conditionText(name, worst),
+      );
+      return {
+        news: [...(silent.length === 0 ? [] : groupNews(cluster, silent)), ...conditions.slice(0, MAX_NAMED)],
+        next: null,
+      };
+    }
     // Nodes that failed after the diagnosis: what the cluster has lost comes first, until the next one explains them.
     return {
       news: [level === 'lost' ? sentence : (why ?? sentence), ...(diagnosis?.news ?? [])],

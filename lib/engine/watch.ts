@@ -8,6 +8,7 @@ import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
 import { createForget } from '#lib/detection/service/forget.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
+import { createPlannedProber } from '#lib/detection/service/planned-prober.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
@@ -29,7 +30,6 @@ import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
-import { createProber } from '#lib/systems/service/probers.ts';
 
 export interface WatchOptions {
   readonly monitor: string;
@@ -111,7 +111,7 @@ export const createWatch = (
   options: WatchOptions,
   clock: Clock,
   random: () => number,
-  proberOf: typeof createProber = createProber,
+  proberOf: typeof createPlannedProber = createPlannedProber,
   outbox = createOutbox(options.boot),
 ) => {
   const { isObserver = false, isInterim = false } = options;
@@ -171,7 +171,7 @@ export const createWatch = (
     sleep: sleepSync,
     onAnswer: (key, answer, index) => {
       observers.note(key, answer);
-      metrics.probe(answer.outcome, answer.rttMs);
+      if (answer.isProvisional !== true) metrics.probe(answer.outcome, answer.rttMs);
       step({ kind: 'answer', key, index, answer }, { wall: answer.at, mono: answer.monoAt });
     },
     onReset: ({ key }) => void step({ kind: 'reset', key }),

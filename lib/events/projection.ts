@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { LEVELS, MEMBERSHIPS, PROTOCOLS, QUORUM_RULES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeFlag, NodeId, NodeState } from '#lib/model/clusters/node.ts';
@@ -18,6 +19,9 @@ export interface NodeStatus {
   readonly job?: string;
   readonly state: NodeState;
   readonly failure?: CheckFailure;
+  /** Why it is degraded or unstable, worst first. Absent: it is neither. */
+  readonly conditions?: readonly NodeCondition[];
+  readonly conditionsSince?: Ms;
   readonly flags: readonly NodeFlag[];
   readonly since: Ms;
   /** Its last heartbeat, while it is down; null: there was none. Absent in older checkpoints. */
@@ -117,6 +121,8 @@ export const ClusterStatusSchema = z.object({
     .optional(),
   /** Members that are down and no longer listed, where a removal looks like a failure. */
   dropped: z.array(z.string()).optional(),
+  /** For a job whose nodes all fail checks or are down: the share of the checks that its best node fails. */
+  failedShare: z.number().optional(),
   /** The leaders of its parts, while several accept writes. */
   splitLeaders: z.array(z.string()).optional(),
 });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
+import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
@@ -33,11 +34,12 @@ const detail = z.object({
   name: z.string().optional(),
   labels: z.record(z.string(), z.string()).optional(),
   state: z.enum(NODE_STATES).optional(),
-  /** Comes with `state`; absent there: none. */
+  /** Both come with `state`; absent there: none. */
   failure: z
     .object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() })
     .optional()
     .catch(undefined),
+  conditions: z.array(NodeConditionSchema).optional().catch(undefined),
   /** Both belong to `node.added`. */
   address: z.string().optional().catch(undefined),
   job: z.string().optional().catch(undefined),
@@ -112,13 +114,14 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
   const id = event.node ?? '';
   const state = change.state ?? before?.state ?? 'unknown';
   const lastHeardAt = state === 'down' ? lastHeardOf(before, event, change) : undefined;
-  const { failure } = change.state === undefined ? (before ?? {}) : change;
+  const { failure, conditions } = change.state === undefined ? (before ?? {}) : change;
   const { address, job } = event.kind === 'node.added' ? change : (before ?? {});
   return {
     id,
     ...(address === undefined ? {} : { address }),
     ...(job === undefined ? {} : { job }),
     ...(failure === undefined ? {} : { failure }),
+    ...(conditions === undefined ? {} : { conditions, conditionsSince: before?.conditionsSince ?? event.at }),
     name: change.name ?? before?.name ?? id,
     labels: change.labels ?? before?.labels ?? {},
     state,

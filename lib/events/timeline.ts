@@ -69,7 +69,7 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
   const cluster = projection.clusters.get(id);
   if (cluster === undefined || (query.cluster !== null && id !== query.cluster)) return found;
   if (query.kinds.includes('level') && query.node === null)
-    found.set(`level\u0000${id}`, { value: cluster.level, detail: {} });
+    found.set(`level\u0000${id}`, { value: cluster.level, detail: failedDetail(cluster.failedShare) });
   if (!query.kinds.includes('role') || cluster.protocol === 'none') return found;
   for (const member of cluster.members) {
     if (query.node !== null && member.node !== query.node) continue;
@@ -97,12 +97,17 @@ const isMember = (projection: Projection, cluster: string, id: string): boolean 
   return ids.has(id);
 };
 
+/** What uptime needs to know of a time in which only some checks failed. */
+const failedDetail = (failedShare: number | undefined): JsonObject =>
+  failedShare === undefined ? {} : { failedShare };
+
 const nodeMarks = (projection: Projection, id: string, query: TimelineQuery): Marks => {
   const node = projection.nodes.get(id);
   if (node === undefined || !query.kinds.includes('state')) return new Map();
   if (query.node !== null && id !== query.node) return new Map();
   if (query.cluster !== null && !isMember(projection, query.cluster, id)) return new Map();
-  return new Map([[stateKey(id), { value: node.state, detail: { flags: [...node.flags] } }]]);
+  const failed = failedDetail(node.conditions?.find((each) => each.kind === 'errors')?.share);
+  return new Map([[stateKey(id), { value: node.state, detail: { flags: [...node.flags], ...failed } }]]);
 };
 
 /** Whether an alert concerns a cluster: it names the cluster or, if it names none, one of its members. */

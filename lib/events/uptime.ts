@@ -13,16 +13,24 @@ export interface Uptime {
 
 /**
  * The uptime of a cluster from the segments of its level. Only `lost` is an outage. Gaps and `unknown` count neither as
- * available nor as unavailable, because nobody knows what happened then.
+ * available nor as unavailable, because nobody knows what happened then. While a share of the checks fail, that share
+ * of the time is unavailable.
  */
-export const uptimeOf = (segments: readonly Pick<Segment, 'from' | 'to' | 'value'>[]): Uptime => {
+export const uptimeOf = (
+  segments: readonly (Pick<Segment, 'from' | 'to' | 'value'> & {
+    readonly detail?: Readonly<Record<string, unknown>>;
+  })[],
+): Uptime => {
   let observedMs = 0;
   let lostMs = 0;
   const outages: { from: Ms; to: Ms }[] = [];
-  for (const { from, to, value } of segments) {
+  for (const { from, to, value, detail } of segments) {
     if (value === 'unknown') continue;
     observedMs += to - from;
-    if (value !== 'lost') continue;
+    if (value !== 'lost') {
+      if (typeof detail?.failedShare === 'number') lostMs += detail.failedShare * (to - from);
+      continue;
+    }
     lostMs += to - from;
     const last = outages.at(-1);
     if (last?.to === from) last.to = to;

@@ -6,7 +6,7 @@ import type { Lane, LaneKind, Segment } from './lane.ts';
 /** The values of a lane, best first. Roles have no order. */
 const VALUES: Readonly<Record<LaneKind, readonly string[]>> = {
   level: ['healthy', 'unknown', 'degraded', 'at-risk', 'lost'],
-  state: ['up', 'maintenance', 'unknown', 'recovering', 'suspect', 'down'],
+  state: ['up', 'maintenance', 'unknown', 'degraded', 'recovering', 'suspect', 'down'],
   role: [],
   alert: ['suppressed', 'pending', 'info', 'warning', 'critical'],
 };

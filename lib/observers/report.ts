@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { foundShape } from '#lib/detection/service/seeds.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
+import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import { NODE_FLAGS, NODE_STATES, PROBE_OUTCOMES } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -35,6 +36,7 @@ export const ReportSchema = z.object({
           flags: z.array(z.enum(NODE_FLAGS)).readonly(),
           certainty: z.object({ kind: z.enum(['certain', 'inferred']), confidence: span.max(1) }),
           failure: z.object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() }).optional(),
+          conditions: z.array(NodeConditionSchema).readonly().optional(),
         })
         .optional(),
       phi: z.number().nullable(),

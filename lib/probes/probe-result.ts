@@ -159,3 +159,16 @@ export class Landing {
     return `${((this.#clock.mono() - this.#sentMono) / 1000).toFixed(1)} s`;
   }
 }
+
+/** Says that an endpoint is silent, without ending a request. */
+export const provisionalTimeout = (clock: Clock, error: string): ProbeAnswer => ({
+  sentAt: clock.wall(),
+  at: clock.wall(),
+  monoAt: clock.mono(),
+  outcome: 'timeout',
+  rttMs: null,
+  error,
+  body: null,
+  status: null,
+  isProvisional: true,
+});

@@ -9,6 +9,7 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -49,16 +50,35 @@ export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
   ...(node.status.failure === undefined
     ? {}
     : { failure: { ...node.status.failure, error: visible(node.status.failure.error) } }),
+  ...(node.status.conditions === undefined
+    ? {}
+    : {
+        conditions: node.status.conditions.map((each) =>
+          each.kind === 'errors' ? { ...each, error: visible(each.error) } : each,
+        ),
+      }),
 });
 
 /** Counts nodes by state. Nodes in maintenance are counted separately. */
 export const countStates = (nodes: Iterable<NodeStatus>): NodesDto['counts'] => {
-  const counts = { up: 0, suspect: 0, down: 0, unknown: 0, recovering: 0, maintenance: 0 };
+  const counts = {
+    up: 0,
+    suspect: 0,
+    down: 0,
+    unknown: 0,
+    recovering: 0,
+    maintenance: 0,
+  };
   for (const node of nodes) {
     if (node.flags.includes('maintenance')) counts.maintenance += 1;
     else counts[node.state] += 1;
   }
   return counts;
+};
+
+const degradedIn = (nodes: readonly NodeStatus[]): { degradedNodes?: number } => {
+  const { length } = nodes.filter((node) => shownState(node) === 'degraded');
+  return length === 0 ? {} : { degradedNodes: length };
 };
 
 /** The state of the clusters, with their alerts and their recent levels. */
@@ -164,6 +184,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
           ...maintenanceOf(node, shown),
         })),
       nodes: countStates(membersOf(cluster, shown)),
+      ...degradedIn(membersOf(cluster, shown)),
       mostSuspect:
         cluster.mostSuspect === null
           ? null
@@ -258,6 +279,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         readError: visibleOrNull(member.readError),
         state: stateOf(member.node, shown),
         ...maintenanceOf(member.node, shown),
+        ...(shown.nodes.get(member.node)?.status.conditions === undefined ? {} : { isDegraded: true }),
         phi: shown.nodes.get(member.node)?.phi ?? null,
       };
     }),

@@ -52,7 +52,8 @@ const readUptime = async (kind: 'node' | 'cluster', id: string, at: Ms | null): 
     const { share, observedMs } = uptimeOf(
       (lanes[0]?.segments ?? [])
         .filter(({ to }) => to > start)
-        .map(({ from, to, value }) => ({
+        .map(({ from, to, value, detail }) => ({
+          detail,
           from: Math.max(start, from),
           to,
           value: value === 'down' ? 'lost' : value,

@@ -5,6 +5,7 @@ import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
+import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
 import {
   LEVELS,
@@ -149,6 +150,8 @@ export const ClusterRowSchema = z.object({
       recovering: z.number(),
       maintenance: z.number(),
     }),
+    /** How many of the nodes that are up are degraded or unstable. Absent: none. */
+    degradedNodes: z.number().optional(),
     mostSuspect: z
       .object({
         node: z.string(),
@@ -272,6 +275,8 @@ export const ClusterSchema = ClusterRowSchema.extend({
       readError: z.string().nullable(),
       state: nodeState,
       isMaintained,
+      /** Present while the node is degraded or unstable. */
+      isDegraded: z.boolean().optional(),
       phi: z.number().nullable(),
     }),
   ),
@@ -349,6 +354,8 @@ export const NodeRowSchema = z.object({
   silentSince: instant.nullable(),
   /** Why its checks fail, if more is known than that it fell silent. */
   failure: z.object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() }).optional(),
+  /** Why it is degraded or unstable, worst first. */
+  conditions: z.array(NodeConditionSchema).optional(),
 });
 export type NodeRowDto = z.infer<typeof NodeRowSchema>;
 
@@ -363,7 +370,7 @@ export const NodeSchema = NodeRowSchema.extend({
     silentMs: z.number().nullable(),
     timeToSuspectMs: z.number().nullable(),
     timeToDownMs: z.number().nullable(),
-    downBy: z.enum(['phi', 'max-silence']),
+    downBy: z.enum(['phi', 'max-silence', 'confirmation', 'minimum']),
     maxSilenceMs: z.number(),
     detector: z.string(),
     explain: TextSchema,

@@ -77,6 +77,7 @@ const sentNode = (node: LiveNode, at: Ms): SentNode => ({
     node.status.name,
     node.status.labels,
     node.status.failure,
+    node.status.conditions,
     node.clusters.map(({ id, membership, role }) => [id, membership, role]),
   ]),
   phi: (node.phi ?? 0).toFixed(1),

@@ -13,9 +13,10 @@ import { SITE_RULES } from './site-rules.ts';
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'NodeDown',
-    expr: 'quorate_node_state{state="down"} == 1',
+    // One alert covers all outages of a crash loop. Its value is 0 in between.
+    expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_flapping == 1)',
     severity: 'critical',
-    summary: '{{ $labels.node }} is down.',
+    summary: '{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}.',
     description:
       'The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.',
   },
@@ -28,6 +29,20 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     summary: '{{ $labels.node }} is suspect.',
     description:
       '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s.',
+  },
+  {
+    name: 'NodeDegraded',
+    expr: 'quorate_node_degraded == 1',
+    severity: 'warning',
+    summary: '{{ $labels.node }} is degraded.',
+    description: 'This alert lasts until its checks succeed in the usual time again.',
+  },
+  {
+    name: 'NodeUnstable',
+    expr: 'quorate_node_unstable == 1',
+    severity: 'warning',
+    summary: '{{ $labels.node }} is unstable.',
+    description: 'This alert lasts until it has kept running for a while.',
   },
   {
     name: 'QuorumAtRisk',

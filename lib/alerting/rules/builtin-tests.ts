@@ -24,6 +24,22 @@ export const TESTS: Readonly<Record<string, string>> = {
         exp_samples:
           - labels: ALERTS{alertname="NodeDown", alertstate="firing", node="kv-1", severity="critical", state="down", zone="a"}
             value: 1
+  - name: the alert of a flapping node lasts until it is stable
+    interval: 5s
+    input_series:
+      - series: quorate_node_state{node="kv-1", state="down"}
+        values: 1 0x3
+      - series: quorate_node_flapping{node="kv-1"}
+        values: 1x2 stale
+    alert_rule_test:
+      - alertname: NodeDown
+        eval_time: 10s
+        exp_alerts:
+          - exp_labels: { node: kv-1, state: down, severity: critical }
+            exp_annotations:
+              summary: kv-1 keeps going down.
+              description: The page of kv-1 has the evidence.
+      - { alertname: NodeDown, eval_time: 15s, exp_alerts: [] }
 `,
   NodeSuspect: `
   - name: a silence shorter than 10 s doesn’t fire, a longer one does
@@ -48,6 +64,38 @@ export const TESTS: Readonly<Record<string, string>> = {
               summary: kv-1 is suspect.
               description: "kv-1 in zone a has been suspect for 10 s."
       - { alertname: NodeSuspect, eval_time: 30s, exp_alerts: [] }
+`,
+  NodeDegraded: `
+  - name: the alert lasts as long as the node is degraded
+    interval: 5s
+    input_series:
+      - series: quorate_node_degraded{node="kv-1"}
+        values: _ 1x2 stale
+    alert_rule_test:
+      - alertname: NodeDegraded
+        eval_time: 15s
+        exp_alerts:
+          - exp_labels: { node: kv-1, severity: warning }
+            exp_annotations:
+              summary: kv-1 is degraded.
+              description: This alert lasts until its checks succeed in the usual time again.
+      - { alertname: NodeDegraded, eval_time: 20s, exp_alerts: [] }
+`,
+  NodeUnstable: `
+  - name: the alert lasts as long as the node is unstable
+    interval: 5s
+    input_series:
+      - series: quorate_node_unstable{node="kv-1"}
+        values: _ 1x2 stale
+    alert_rule_test:
+      - alertname: NodeUnstable
+        eval_time: 15s
+        exp_alerts:
+          - exp_labels: { node: kv-1, severity: warning }
+            exp_annotations:
+              summary: kv-1 is unstable.
+              description: This alert lasts until it has kept running for a while.
+      - { alertname: NodeUnstable, eval_time: 20s, exp_alerts: [] }
 `,
   QuorumAtRisk: `
   - name: a cluster without margin for 15 s can’t tolerate another failure

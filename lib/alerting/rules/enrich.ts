@@ -2,6 +2,7 @@ import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -17,6 +18,14 @@ export interface EnrichOptions {
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
+const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
+
+/** Why a node is degraded or unstable, and what to do. */
+const conditionsOf = ({ name, conditions = [], failure }: NodeStatus): (Text | null)[] => [
+  ...conditions.map((condition) => conditionText(name, condition)),
+  failure === undefined ? null : message('check.reason', { ...failure }),
+  message(conditions[0]?.kind === 'slow' ? 'next.load' : 'next.logs', { nodes: name }),
+];
 
 /** What is wrong with a node, and what to do. The diagnosis comes some seconds later, and large groups get none. */
 const causeOf = (node: NodeStatus, clusters: readonly ClusterStatus[]): (Text | null)[] => {
@@ -73,11 +82,17 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
   const factsOf = ({ labels, annotations: { summary, description } }: Alert): Labels => {
     const now = projection();
     const node = now.nodes.get(labels.node ?? '');
-    if (node !== undefined && OF_NODE_STATE.includes(labels.alertname ?? '')) {
+    const isOfCondition = OF_CONDITIONS.includes(labels.alertname ?? '');
+    if (node !== undefined && (isOfCondition || OF_NODE_STATE.includes(labels.alertname ?? ''))) {
       const clusters = nodeClusters(now, labels).flatMap((id) => now.clusters.get(id) ?? []);
       return {
         summary: joined(summary, ...clusters.map(({ sentence }) => sentence)),
-        description: joined(...causeOf(node, clusters), description),
+        description: joined(
+          ...(isOfCondition || node.flags.includes('flapping')
+            ? conditionsOf(node)
+            : causeOf(node, clusters)),
+          description,
+        ),
       };
     }
     // A scrape target may have a label `cluster` that means something else.

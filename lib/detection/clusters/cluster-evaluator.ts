@@ -56,9 +56,10 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         return seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
       }
       if (entry === undefined) return { state: 'unknown', withheld: false };
-      const { state, flags, failure } = entry.decision;
+      const { state, flags, failure, conditions } = entry.decision;
+      const condition = flags.includes('maintenance') ? undefined : conditions?.[0];
       const withheld = flags.includes('withheld');
-      if (state === 'up') return { state, withheld };
+      if (state === 'up') return { state, withheld, condition };
       const since = output.projection().nodes.get(node)?.since;
       const isRelayed = entry.runtime.plan.via !== undefined;
       return {
@@ -68,6 +69,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         isRelayed,
         isMaintained: flags.includes('maintenance'),
         failure,
+        condition,
         silentSince: silentSince(entry, at.mono, at.wall),
       };
     });

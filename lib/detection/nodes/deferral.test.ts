@@ -34,7 +34,7 @@ const configOf = (first: number) => {
 const poolsOfAnHour = (): Record<string, string> => {
   const pools = createPools();
   const pool = pools.of('fleet', EPOCH);
-  for (let i = 0; i < NODES * 3600; i += 1) pool.add(0);
+  for (let i = 0; i < NODES * 3600; i += 1) pool.lateness.add(0);
   return pools.save();
 };
 

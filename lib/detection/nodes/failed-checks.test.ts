@@ -208,7 +208,7 @@ test('without responses after a restart, a cluster is at first neither healthy n
   assert.match(first.run(5, OK), /^healthy/);
   const { run } = play(...first.stop());
   run(4, TIMEOUT);
-  for (let i = 0; i < 15; i += 1) assert.match(run(1, TIMEOUT), /^unknown/, `after ${i + 5} s`);
+  for (let i = 0; i < 5; i += 1) assert.match(run(1, TIMEOUT), /^unknown/, `after ${i + 5} s`);
 });
 
 test('a cluster whose statuses all come too late to count becomes unknown', () => {

@@ -2,6 +2,8 @@ import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Confirmation } from './silence-limit.ts';
+
 /**
  * What a failed probe shows:
  * - `bad-news`: the process itself says that it doesn't work.
@@ -21,8 +23,12 @@ const signOf = ({ outcome, status }: ProbeAnswer): Sign => {
 export const isWrongAnswer = (outcome: string | undefined): boolean =>
   outcome === 'http-status' || outcome === 'tls';
 
-const failureOf = ({ outcome, error }: ProbeAnswer): CheckFailure => ({
-  kind: isWrongAnswer(outcome) ? 'answer' : outcome === 'reset' ? 'closed' : 'unreached',
+const failureOf = ({ outcome, error, isHeldWorking }: ProbeAnswer): CheckFailure => ({
+  kind: isWrongAnswer(outcome)
+    ? 'answer'
+    : outcome === 'reset' || isHeldWorking === true
+      ? 'closed'
+      : 'unreached',
   error: error ?? outcome,
 });
 
@@ -33,6 +39,10 @@ const REPEATS = 3;
 export interface FailedChecks {
   readonly last: ProbeAnswer;
   readonly sign: Sign;
+  readonly count: number;
+  /** Whether nothing has come back from any of them, not even a refusal. */
+  readonly isSilence: boolean;
+  readonly wasHostLost: boolean;
   /** How many in a row have ended like the last one. */
   readonly repeats: number;
   /** Since when something has come back each time; null: nothing did the last time. */
@@ -53,14 +63,25 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
   const isNews =
     before === null ||
     repeats === REPEATS ||
+    last.isHeldWorking !== before.last.isHeldWorking ||
     (sign === 'refused' && before.failure.kind === 'closed') ||
     (failure.kind === 'answer' && before.failure.kind !== 'answer');
   return {
     last,
     sign,
+    count: (before?.count ?? 0) + 1,
+    isSilence: sign === 'nothing' && before?.isSilence !== false,
+    wasHostLost: last.isHostLost === true || before?.wasHostLost === true,
     repeats,
     answeringSince: isAnswered ? (before?.answeringSince ?? last.monoAt) : null,
     answeredAt: isAnswered ? last.monoAt : (before?.answeredAt ?? -Infinity),
     failure: isNews && failure.error !== before?.failure.error ? failure : (before?.failure ?? failure),
   };
+};
+
+/** What the probes since the last heartbeat show about a silence. */
+export const confirmationOf = (failed: FailedChecks | null): Confirmation => {
+  if (failed?.last.isHostLost === true) return 'host-lost';
+  if (failed === null || failed.count < 2) return 'none';
+  return failed.last.isHeldWorking === true ? 'new-connections' : 'silent';
 };

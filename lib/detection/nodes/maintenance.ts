@@ -5,6 +5,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Output } from '../output.ts';
 import type { Versions } from '../versions.ts';
 import type { NodeRegistry } from './node-registry.ts';
+import { decisionDetail } from './node-transition.ts';
 import type { Decision } from './verdict.ts';
 
 /** Sets or clears the flag. Returns the same decision if it is right already. */
@@ -27,15 +28,11 @@ export const flagMaintenance = (
     const decision = withMaintenance(entry.decision, nodes.has(id));
     if (decision === entry.decision) continue;
     entry.decision = decision;
+    entry.runtime.isMaintained = nodes.has(id);
     const title = message(nodes.has(id) ? 'node.maintenance' : 'node.maintenance-ended', {
       node: entry.runtime.plan.name,
     });
-    output.emitNode('node.flag', 'info', id, title, {
-      state: decision.state,
-      flags: [...decision.flags],
-      certainty: { ...decision.certainty },
-      ...(decision.failure === undefined ? {} : { failure: { ...decision.failure } }),
-    });
+    output.emitNode('node.flag', 'info', id, title, decisionDetail(decision));
     versions.touch(`n:${id}`);
     for (const group of entry.groups) registry.changed.add(group);
   }

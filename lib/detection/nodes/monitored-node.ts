@@ -2,6 +2,7 @@ import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { isLocal } from '#lib/consensus/addresses.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeStatus, Projection } from '#lib/events/projection.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -13,6 +14,9 @@ import { RemoteClock } from './remote-clock.ts';
 import type { Written } from '../series/series.ts';
 import type { Decision } from './verdict.ts';
 import { Vitals } from '../self/vitals.ts';
+
+/** Responses in the backlog are too fast to be compared with those of peers. */
+const NO_PEERS = (): null => null;
 
 /** A monitored node: its detector, and everything else that is tracked for it. */
 export class MonitoredNode {
@@ -64,7 +68,9 @@ export class MonitoredNode {
       flags: known?.flags ?? [],
       certainty: known?.certainty ?? { kind: 'certain', confidence: 1 },
       failure: known?.failure,
+      conditions: known?.conditions,
     };
+    runtime.isMaintained = isMaintained(this.decision);
   }
 
   get runtime(): NodeRuntime {
@@ -91,6 +97,7 @@ export class MonitoredNode {
       this.witnessedAt = null;
       this.#clock.answered(answer);
       runtime.record(answer);
+      runtime.conditions.slowness.responded(answer.monoAt, answer.rttMs ?? 0, NO_PEERS);
       this.#vitals.heard(answer.monoAt, runtime.silenceMs(answer.monoAt));
       runtime.heard(answer.monoAt, null, !this.withheld);
     }

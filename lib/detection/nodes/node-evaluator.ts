@@ -6,6 +6,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
+import { MIN_SLOWER_MS } from '../conditions/slowness.ts';
 import type { DerivedMetrics } from '../series/derived-metrics.ts';
 import type { DueNodes } from './due-nodes.ts';
 import type { Failures } from '../self/failures.ts';
@@ -17,10 +18,11 @@ import type { Incarnation } from './node-runtime.ts';
 import { nodeTransition } from './node-transition.ts';
 import type { Output } from '../output.ts';
 import type { SelfMonitoring } from '../self/self-monitoring.ts';
-import { probeKey, provesHostOf } from '../plan.ts';
+import { probeKey } from '../plan.ts';
+import { CONFIRM_MS, takeFailure, takeResponse } from './probe-results.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
-import { isUnprovenSeed, isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
+import { isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import type { Decision } from './verdict.ts';
@@ -62,10 +64,6 @@ export interface EvaluatorOptions {
 
 const MIN_SERIES_INTERVAL_MS = 1000;
 const HISTORY_STEP_MS = 1000;
-const CONFIRM_MS = 250;
-/** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
-const CONFIRM_RESETS = 10;
-const HOST_ANSWERS_MS = 3000;
 const LARGE_FLEET = 1000;
 
 const PUSHES_ELSEWHERE: Decision = {
@@ -95,14 +93,6 @@ const incarnationOf = (answer: ProbeAnswer): Incarnation | null => {
     return null; // still a heartbeat: its body may be anything
   }
 };
-
-/** Whether the host of a node has recently answered for another node on it. */
-const hostAnswers = ({ onHost }: NodeRegistry, { runtime }: MonitoredNode, at: Ms): boolean =>
-  onHost(runtime.plan.host).some((other) => {
-    if (!provesHostOf(runtime.plan, other.runtime.plan) || other.decision.state === 'down') return false;
-    const heard = other.runtime.lastHeard();
-    return heard !== null && at - heard <= HOST_ANSWERS_MS && other.runtime.last()?.outcome === 'ok';
-  });
 
 /** Requests extra probes of the other members. */
 const requestFromOthers = (
@@ -159,6 +149,7 @@ const defer = (
 ): boolean => {
   if (answer.outcome !== 'ok' || answer.expiries !== undefined || incarnationOf(answer) !== null)
     return false;
+  if ((answer.rttMs ?? 0) > MIN_SLOWER_MS) return false;
   const node = registry.deferral().defer(index, answer);
   if (node === null) return false;
   isolation.heard(node, answer.monoAt);
@@ -206,7 +197,7 @@ const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decisi
 };
 
 export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator => {
-  const { output, failures, registry, health, witnesses, derivedMetrics, versions } = options;
+  const { output, failures, registry, health, derivedMetrics, versions } = options;
   let lastHistory = 0;
   let evaluations = 0;
 
@@ -236,9 +227,20 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     });
     if (transition === null) return;
     output.emit([transition]);
+    if (decision.flags.includes('flapping') && !before.flags.includes('flapping'))
+      output.emitNode(
+        'node.flapping',
+        'warning',
+        id,
+        message('node.flapping', { node: runtime.plan.name }),
+        {},
+      );
     versions.touch(`n:${id}`);
     for (const group of entry.groups) if (!canWait(group, before, decision)) registry.changed.add(group);
-    if (decision.state === before.state) return;
+    if (decision.state === before.state) {
+      if (decision.flags.join() !== before.flags.join()) derivedMetrics.writeNode(entry, at);
+      return;
+    }
     entry.peakPhi = level; // the largest φ before belongs to the previous state
     derivedMetrics.writeNode(entry, at);
     // A removed member stops like a crashed one. Only the member lists of the others show the difference.
@@ -262,30 +264,15 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
         incarnation: { ...now },
       });
     health.heard(entry.runtime.plan, heardAt);
-    if (restarted || !entry.isCalm) evaluate(entry, at);
+    if (restarted || !entry.isCalm || entry.runtime.conditions.hasAny()) evaluate(entry, at);
     postpone(registry.due(), entry);
   };
 
   const probed: NodeEvaluator['probed'] = (entry, spec, answer, at) => {
-    entry.runtime.record(answer);
     if (answer.outcome === 'ok') {
-      entry.resets = 0;
-      return heard(entry, answer.monoAt, incarnationOf(answer), at);
-    }
-    const wasDown = entry.decision.state === 'down';
-    entry.resets = answer.outcome === 'reset' ? entry.resets + 1 : 0;
-    const isSeed = isUnprovenSeed(entry, registry.nodes);
-    const witnessed = witnesses.verdictOn(entry.runtime.plan, entry.runtime.lastHeard(), at.mono);
-    const proved = entry.runtime.failed(
-      answer,
-      !isSeed && hostAnswers(registry, entry, answer.monoAt),
-      witnessed !== null,
-    );
-    if (answer.outcome === 'reset' && !wasDown && entry.resets <= CONFIRM_RESETS)
-      output.request(spec.key, 10, true);
-    else if (answer.outcome === 'refused' && !proved && !wasDown && !isSeed && witnessed !== 'heard')
-      output.request(spec.key, CONFIRM_MS, true);
-    if (proved) evaluate(entry, at);
+      takeResponse(options, entry, answer);
+      heard(entry, answer.monoAt, incarnationOf(answer), at);
+    } else if (takeFailure(options, entry, spec, answer)) evaluate(entry, at);
   };
 
   /** Publishes changes of φ and silence that don't change the verdict. */

@@ -126,7 +126,12 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     const { id } = node;
     const known = output.projection().nodes.get(id) ?? null;
     const address = node.address === id ? undefined : (node.address ?? undefined);
-    if (known === null || known.address !== address || labelsKey(known.labels) !== labelsKey(node.labels))
+    if (
+      known === null ||
+      known.address !== address ||
+      (known.job ?? node.pool) !== node.pool ||
+      labelsKey(known.labels) !== labelsKey(node.labels)
+    )
       output.emitNode('node.added', 'info', id, message('node.added', { node: node.name }), {
         name: node.name,
         labels: node.labels,

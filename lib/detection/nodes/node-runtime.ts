@@ -5,15 +5,18 @@ import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
+import { Conditions } from '../conditions/conditions.ts';
 import type { DetectionConfig } from '../monitor-config.ts';
 import { createCrashEvidence } from './crash-evidence.ts';
 import type { Detector } from '../suspicion/detector.ts';
-import { withFailedCheck } from './failed-checks.ts';
+import { confirmationOf, withFailedCheck } from './failed-checks.ts';
 import type { FailedChecks, Sign } from './failed-checks.ts';
 import type { Pool } from '../suspicion/pools.ts';
 import type { NodeDetail, ProbeRecord } from '../live.ts';
 import type { NodePlan } from '../plan.ts';
 import { ProbeLog } from './probe-log.ts';
+import { silenceLimit } from './silence-limit.ts';
+import type { SilenceLimit } from './silence-limit.ts';
 import { createSuspicion } from '../suspicion/suspicion.ts';
 import type { Suspicion } from '../suspicion/suspicion.ts';
 import type { Sighting } from '../witnesses.ts';
@@ -29,6 +32,8 @@ const BEGAN = 'began ';
 const SAME_START_MS = 1500;
 /** Checks may fail for this long while a process starts or reloads. */
 const GLITCH_MS = 5000;
+/** Fewer wrong answers in a row raise no suspicion. */
+const SUSPICIOUS_RUN = 3;
 const NO_HEARTBEAT: CheckFailure = { kind: 'unheard', error: '' };
 
 export interface RuntimeOptions {
@@ -67,6 +72,9 @@ export class NodeRuntime {
   readonly history: Trace;
   readonly detection: DetectionConfig;
   readonly pool: Pool;
+  readonly conditions: Conditions;
+  /** Whether it is in maintenance, where outages and restarts are no instability. */
+  isMaintained = false;
   readonly #silence: RuntimeOptions['silence'];
   readonly #suspicion: Suspicion;
   readonly #detector: Detector;
@@ -80,6 +88,8 @@ export class NodeRuntime {
   /** Whether nothing but heartbeats has happened since the last one. */
   #isSteady = false;
   #isCrashed: boolean;
+  /** Whether its process is gone, but not yet for as long as `tolerate`. */
+  #isCrashTolerated = false;
   #incarnation: Incarnation;
   /** Since when a first heartbeat has been expected. */
   readonly #expectedSince: Ms;
@@ -94,12 +104,13 @@ export class NodeRuntime {
     this.history = history;
     this.detection = detection;
     this.pool = pool;
+    this.conditions = new Conditions(plan, restored?.conditions ?? [], now.mono);
     this.#silence = silence;
     this.#suspicion = createSuspicion(plan, detection, pool.lateness);
     this.#detector = this.#suspicion.detector;
-    const { suspectAt, maxSilenceMs, tolerateMs } = detection;
+    const { suspectAt, tolerateMs } = detection;
     this.#verdict = createVerdict(
-      { etaMs: plan.etaMs, suspectAt, downAt: this.#suspicion.downLimit, maxSilenceMs, tolerateMs },
+      { etaMs: plan.etaMs, suspectAt, downAt: this.#suspicion.downLimit, tolerateMs },
       restored ?? undefined,
     );
     this.#state = restored?.state ?? 'unknown';
@@ -117,20 +128,15 @@ export class NodeRuntime {
   heard(at: Ms, reported: Incarnation | null, learn: boolean): boolean {
     const known = this.#incarnation.id;
     const restarted = reported !== null && reported.id !== null && known !== null && reported.id !== known;
-    const wasUnreadable = this.#state === 'unknown' && this.#failed !== null;
-    if (
-      learn &&
-      this.#hasLearned &&
-      !restarted &&
-      !wasUnreadable &&
-      this.#state !== 'down' &&
-      this.#state !== 'recovering'
-    ) {
-      const interval = this.#silence(this.#lastHeard, at, this.plan);
-      // The interval before an extra probe is not a heartbeat period.
-      if (interval >= this.plan.etaMs / 2) this.#detector.learn(interval);
-      if (interval >= 2 * this.plan.etaMs) this.pool.gaps.add(interval);
-    }
+    // Only a silence of a process that kept running is a gap. A wrong answer or a refusal isn't.
+    const isGap = this.#failed === null || (this.#failed.isSilence && this.#state !== 'unknown');
+    if (learn && this.#hasLearned && isGap && !restarted && !this.isMaintained) this.#learn(at);
+    const { errors, stability } = this.conditions;
+    errors.succeeded(at, this.#state === 'down' || this.#isCrashTolerated || !this.#hasLearned);
+    if (this.#isCrashTolerated && !this.isMaintained) stability.returnedInTime(at);
+    if (restarted && !this.isMaintained) stability.restarted(at);
+    stability.heard(at);
+    this.#isCrashTolerated = false;
     if (!(this.#lastHeard > at)) this.#lastHeard = at;
     this.#hasLearned = true;
     this.#failed = null;
@@ -152,8 +158,10 @@ export class NodeRuntime {
     const isSame = Math.abs(startedAt - (known.startedAt ?? -Infinity)) <= SAME_START_MS;
     if (isKnownOtherwise || isSame) return false;
     this.#incarnation = { id: `${BEGAN}${Math.round(startedAt)}`, startedAt };
-    if (known.id !== null) this.#verdict.restarted(at);
-    return known.id !== null;
+    if (known.id === null) return false;
+    this.#verdict.restarted(at);
+    if (!this.isMaintained) this.conditions.stability.restarted(at);
+    return true;
   }
 
   record(record: ProbeRecord): void {
@@ -185,9 +193,17 @@ export class NodeRuntime {
     this.#isSteady = false;
     this.#failed = withFailedCheck(this.#failed, answer);
     if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers) || isWitnessed) return false;
+    this.#isCrashTolerated =
+      this.#state !== 'down' && this.unheardMs(answer.monoAt) < this.detection.tolerateMs;
+    if (this.#isCrashTolerated) return true;
     this.#isCrashed = true;
     this.#verdict.crashed(answer.monoAt);
     return true;
+  }
+
+  /** How many probes have failed since its last heartbeat. */
+  failures(): number {
+    return this.#failed?.count ?? 0;
   }
 
   /** What its last probe shows; null: it didn't fail. */
@@ -206,13 +222,12 @@ export class NodeRuntime {
   }
 
   evaluate(at: Ms, withheld: boolean, hold: boolean, isUnreadable = false): Decision {
-    const silenceMs = this.silenceMs(at);
-    const phi = silenceMs === null ? 0 : this.#detector.phi(silenceMs);
+    const phi = this.#isCrashTolerated ? CRASHED_PHI : (this.#silencePhi(at) ?? 0);
     const isFailing = this.#isFailing(at);
     const failure = this.#failure(at);
     const decision = this.#verdict.evaluate({
       at,
-      silenceMs,
+      isOverdue: this.#isOverdue(at),
       phi,
       withheld,
       hold,
@@ -220,9 +235,13 @@ export class NodeRuntime {
       isUnreadable,
       failure,
     });
-    this.#state = decision.state;
     if (decision.state !== 'down') this.#isCrashed = false;
-    return decision;
+    else if (this.#state !== 'down') {
+      this.#isCrashTolerated = false;
+      if (this.#hasLearned && !this.isMaintained) this.conditions.stability.wentDown(at);
+    }
+    this.#state = decision.state;
+    return this.conditions.addTo(decision);
   }
 
   /** Null: never heard. */
@@ -234,17 +253,12 @@ export class NodeRuntime {
   /** Null: never heard. */
   phi(at: Ms): number | null {
     if (this.plan.via !== undefined) return this.#adopted?.phi ?? null;
-    if (this.#isCrashed) return CRASHED_PHI;
-    const silent = this.silenceMs(at);
-    return silent === null ? null : Math.min(CRASHED_PHI, this.#detector.phi(silent));
+    return this.#isCrashed || this.#isCrashTolerated ? CRASHED_PHI : this.#silencePhi(at);
   }
 
   /** Whether its silence is long enough to make it suspect or down, unless its peers hear it. */
   isSilent(at: Ms): boolean {
-    const { suspectAt, maxSilenceMs } = this.detection;
-    return (
-      (this.phi(at) ?? 0) >= suspectAt || (this.silenceMs(at) ?? 0) >= maxSilenceMs || this.#isFailing(at)
-    );
+    return (this.phi(at) ?? 0) >= this.detection.suspectAt || this.#isOverdue(at) || this.#isFailing(at);
   }
 
   /** Up to this silence, φ is 0. */
@@ -258,7 +272,7 @@ export class NodeRuntime {
 
   /** After how much silence it would be down if its process froze. */
   frozenDownAfterMs(): Ms {
-    return this.#downAfter().silenceMs;
+    return this.#downAfter(this.plan.liveness === null ? 'none' : 'silent').silenceMs;
   }
 
   timeToDownMs(at: Ms): Ms | null {
@@ -312,13 +326,52 @@ export class NodeRuntime {
     };
   }
 
+  /** Learns the gap that ends now, also if it made the node down: that verdict was false. */
+  #learn(at: Ms): void {
+    const { etaMs } = this.plan;
+    const gapMs = this.#silence(this.#lastHeard, at, this.plan);
+    // The interval before an extra probe is not a heartbeat period.
+    if (gapMs < etaMs / 2) return;
+    if (gapMs >= 2 * etaMs) {
+      this.pool.gaps.add(gapMs);
+      if (this.#state === 'down' && gapMs >= this.detection.maxSilenceMs) return;
+      if (this.#failed?.wasHostLost === true) this.pool.unreachable.add(gapMs - etaMs);
+    }
+    this.#detector.learn(gapMs);
+  }
+
+  /** For how long nothing has come back, not even a wrong answer; null: it was never heard. */
+  #quietMs(at: Ms): Ms | null {
+    const silenceMs = this.silenceMs(at);
+    const answeredAt = this.#failed?.answeredAt ?? -Infinity;
+    return silenceMs === null || answeredAt === -Infinity
+      ? silenceMs
+      : this.#silence(answeredAt, at, this.plan);
+  }
+
+  #silencePhi(at: Ms): number | null {
+    const isGlitch =
+      this.#state === 'up' && (this.failures() < SUSPICIOUS_RUN || this.conditions.errors.isRunLikely());
+    const silenceMs = isGlitch ? this.#quietMs(at) : this.silenceMs(at);
+    return silenceMs === null ? null : Math.min(CRASHED_PHI, this.#detector.phi(silenceMs));
+  }
+
+  #isOverdue(at: Ms): boolean {
+    const silenceMs = this.silenceMs(at) ?? 0;
+    if (silenceMs < 2 * this.plan.etaMs) return false;
+    const limitMs = this.#downAfter().silenceMs;
+    if (silenceMs >= Math.max(limitMs, this.detection.maxSilenceMs)) return true;
+    return (this.#quietMs(at) ?? 0) >= limitMs;
+  }
+
   /** Whether it keeps giving wrong answers, or its first heartbeat is overdue. */
   #isFailing(at: Ms): boolean {
     const { maxSilenceMs, tolerateMs } = this.detection;
     const { etaMs, liveness, address } = this.plan;
     const failed = this.#failed;
     const wrongMs = failed?.answeringSince == null ? 0 : failed.last.monoAt - failed.answeringSince;
-    if (wrongMs >= Math.max(GLITCH_MS, 2 * etaMs, tolerateMs)) return true;
+    if (wrongMs >= Math.max(GLITCH_MS, 2 * etaMs, tolerateMs) && !this.conditions.errors.isRunLikely())
+      return true;
     // A member without an address can't be checked.
     if (this.lastHeard() !== null || address === null) return false;
     if (liveness === null) return this.unheardMs(at) >= Math.max(maxSilenceMs, tolerateMs, 2 * etaMs);
@@ -329,7 +382,8 @@ export class NodeRuntime {
     if (this.#adopted !== null) return this.#adopted.decision.failure;
     if (this.#failed === null)
       return this.#restoredFailure ?? (this.#isFailing(at) ? NO_HEARTBEAT : undefined);
-    const { failure, sign } = this.#failed;
+    const { failure, sign, last } = this.#failed;
+    if (last.isHeldWorking === true) return failure;
     if (this.#isCrashed && (sign === 'refused' || failure.kind === 'unreached')) return undefined;
     if (failure.kind === 'unreached')
       return (this.lastHeard() === null || this.#state === 'unknown') &&
@@ -346,8 +400,8 @@ export class NodeRuntime {
       : Math.max(0, silentAtMs - silent);
   }
 
-  #downAfter(): ReturnType<Verdict['downAfter']> {
-    return this.#verdict.downAfter(this.#detector.timeToPhi(this.downLimit()));
+  #downAfter(confirmation = confirmationOf(this.#failed)): SilenceLimit {
+    return silenceLimit(this.plan, this.detection, this.#suspicion, this.pool, confirmation);
   }
 
   #explain(at: Ms, withheld: boolean): Text {
@@ -355,7 +409,7 @@ export class NodeRuntime {
     const level = this.phi(at);
     const failure = this.#failure(at);
     if (failure !== undefined) return message('check.reason', { ...failure });
-    if (this.#isCrashed) return message('suspicion.crashed');
+    if (this.#isCrashed || this.#isCrashTolerated) return message('suspicion.crashed');
     if (silentMs === null || level === null) return message('suspicion.never');
     return withheld ? message('suspicion.withheld', { silentMs }) : this.#suspicion.explain(silentMs, level);
   }

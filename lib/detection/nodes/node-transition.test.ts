@@ -84,11 +84,11 @@ const CASES: readonly (readonly [
     '本监控无法连接 kv-1，但其他成员或观测点可以：问题出在本监控到该节点的网络。',
   ],
   [
-    as('suspect'),
-    as('suspect', ['flapping']),
-    'node.flapping warning',
-    'kv-1 is flapping between up and down.',
-    'kv-1 状态反复抖动。',
+    as('up'),
+    { ...as('up', ['degraded']), conditions: [{ kind: 'errors', share: 0.5, error: '/ answered 500' }] },
+    'node.flag warning',
+    'kv-1 fails about 50% of its checks: / answered 500.',
+    'kv-1 约 50% 的检查失败：/ answered 500。',
   ],
 ];
 

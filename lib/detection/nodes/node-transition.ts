@@ -1,4 +1,5 @@
-import type { EventDraft, EventKind, Severity } from '#lib/model/event.ts';
+import type { EventDraft, EventKind, JsonObject, Severity } from '#lib/model/event.ts';
+import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
@@ -23,14 +24,28 @@ const EVENT: Readonly<Record<NodeState, readonly [EventKind, Severity]>> = {
   unknown: ['node.flag', 'info'],
 };
 
+const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** Null: no condition has begun, changed or ended. */
+const conditionDraft = (
+  { conditions: before = [] }: Decision,
+  { conditions: after = [] }: Decision,
+  node: string,
+): readonly [EventKind, Severity, Text] | null => {
+  const changed = after.find((each) => !before.some((known) => isSame(each, known)));
+  if (changed !== undefined) return ['node.flag', 'warning', conditionText(node, changed)];
+  const ended = before.find(({ kind }) => !after.some((each) => each.kind === kind));
+  return ended === undefined
+    ? null
+    : ['node.flag', 'info', message('condition.ended', { node, kind: ended.kind })];
+};
+
 const draft = (
   before: Decision,
   after: Decision,
   node: string,
   silentMs: Ms,
 ): readonly [EventKind, Severity, Text] => {
-  const isNew = (flag: 'flapping' | 'withheld'): boolean =>
-    after.flags.includes(flag) && !before.flags.includes(flag);
   const { state, failure } = after;
   if (failure !== undefined && (state !== before.state || failure.error !== before.failure?.error)) {
     const [kind, severity] = state === before.state ? EVENT.unknown : EVENT[state];
@@ -50,12 +65,23 @@ const draft = (
     return ['node.flag', 'info', message('node.down.certain', { node })];
   if (state === 'down' && failure === undefined && before.failure !== undefined)
     return ['node.flag', 'info', message(`node.down.${after.certainty.kind}`, { node, silentMs })];
-  if (isNew('flapping')) return ['node.flapping', 'warning', message('node.flapping', { node })];
-  if (isNew('withheld')) return ['node.flag', 'warning', message('node.withheld', { node })];
+  const condition = conditionDraft(before, after, node);
+  if (condition !== null) return condition;
+  if (after.flags.includes('withheld') && !before.flags.includes('withheld'))
+    return ['node.flag', 'warning', message('node.withheld', { node })];
   return after.flags.length === 0
     ? ['node.flag', 'info', message('node.unflagged', { node })]
     : ['node.flag', 'info', message('node.flag', { node, flags: after.flags.join(', ') })];
 };
+
+/** The fields of an event from which the projection reads a decision. */
+export const decisionDetail = ({ state, failure, conditions, flags, certainty }: Decision): JsonObject => ({
+  state,
+  ...(failure === undefined ? {} : { failure: { ...failure } }),
+  ...(conditions === undefined ? {} : { conditions: [...conditions] }),
+  flags: [...flags],
+  certainty: { ...certainty },
+});
 
 /** Converts a change of a node's verdict to an event; null: nothing changed. */
 export const nodeTransition = (
@@ -68,6 +94,7 @@ export const nodeTransition = (
     after.state === before.state &&
     after.certainty.kind === before.certainty.kind &&
     after.failure?.error === before.failure?.error &&
+    isSame(after.conditions, before.conditions) &&
     after.flags.join() === before.flags.join()
   )
     return null;
@@ -81,10 +108,7 @@ export const nodeTransition = (
     detail: {
       ...title.params,
       ...(kind === 'node.down' ? { silentMs: moment.silentMs } : {}),
-      state: after.state,
-      ...(after.failure === undefined ? {} : { failure: { ...after.failure } }),
-      flags: [...after.flags],
-      certainty: { ...after.certainty },
+      ...decisionDetail(after),
       phi: moment.phi === null ? null : Number(moment.phi.toFixed(2)),
       downLimit: Number(moment.downLimit.toFixed(2)),
     },

@@ -6,6 +6,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatJob } from '../monitor-config.ts';
+import { qualifiedName } from '../plan-jobs.ts';
 import type { NodePlan } from '../plan.ts';
 import { follow } from './sequence.ts';
 import type { Sequence } from './sequence.ts';
@@ -119,6 +120,17 @@ const planOfClaim = (pool: string, { name, labels, etaMs }: z.infer<typeof claim
   return { id, name, labels, host: labels.host ?? id, address: null, pool, etaMs, liveness: null };
 };
 
+/** The node that a sender means. A listed one has its job in its id if a check or a member has the same name. */
+const idOf = (jobs: readonly HeartbeatJob[], name: string, planned: Planned): NodeId => {
+  const id = toNodeId(name);
+  for (const job of jobs) {
+    if (planned(id)?.pool === job.name) break;
+    const listed = planned(toNodeId(qualifiedName(job.name, name)));
+    if (listed?.pool === job.name && listed.address !== null) return listed.id;
+  }
+  return id;
+};
+
 export const createPushes = (): Pushes => {
   const byJob = new Map<string, Map<NodeId, NodePlan>>();
   const heard = new Map<NodeId, { readonly at: Ms; readonly sequence: Sequence | null }>();
@@ -216,7 +228,7 @@ export const createPushes = (): Pushes => {
       const counted: Counted[] = [];
       const rejected: Rejected[] = [];
       heartbeats.forEach((heartbeat, index) => {
-        const id = toNodeId(heartbeat.node);
+        const id = idOf(jobs, heartbeat.node, planned);
         const rejection = rejectionOf(jobs, id, heartbeat, planned, at);
         if (rejection !== null) rejected.push({ index, ...rejection });
         else if (planned(id) !== undefined) counted.push({ id, heartbeat });

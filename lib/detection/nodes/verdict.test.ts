@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import fc from 'fast-check';
-
 import { createCrashEvidence } from './crash-evidence.ts';
 import { createMonitorHealth } from '../self/monitor-health.ts';
 import { createVerdict } from './verdict.ts';
@@ -16,7 +14,7 @@ const observed = (
   more: Partial<Observed> = {},
 ): Observed => ({
   at,
-  silenceMs,
+  isOverdue: (silenceMs ?? 0) >= (phi >= options.downAt ? 2000 : options.maxSilenceMs),
   phi,
   withheld: false,
   hold: false,
@@ -118,52 +116,6 @@ void describe('verdict', () => {
     assert.equal(verdict.evaluate(observed(0, null, 0)).state, 'down');
     verdict.heard(10, false);
     assert.equal(verdict.evaluate(observed(10, 0, 0)).state, 'recovering');
-  });
-
-  void test('a node is flapping, not down, after three silences in ten minutes; restarts do not count', () => {
-    for (const restarted of [false, true]) {
-      const verdict = createVerdict(options);
-      verdict.heard(0, false);
-      for (let cycle = 0; cycle < 3; cycle += 1) {
-        verdict.evaluate(observed(cycle * 20_000 + 9000, 9000, 9));
-        for (const after of [10_000, 11_000, 12_000]) verdict.heard(cycle * 20_000 + after, restarted);
-      }
-      const decision = verdict.evaluate(observed(80_000, 9000, 9));
-      assert.equal(decision.state, restarted ? 'down' : 'suspect');
-      assert.equal(decision.flags.includes('flapping'), !restarted);
-    }
-  });
-
-  void test('downAfter returns the earlier of the two limits', () => {
-    const verdict = createVerdict(options);
-    assert.deepEqual(verdict.downAfter(5000), { silenceMs: 5000, by: 'phi' });
-    assert.deepEqual(verdict.downAfter(12_000), { silenceMs: 8000, by: 'max-silence' });
-    assert.deepEqual(verdict.downAfter(100), { silenceMs: 2000, by: 'phi' }, 'never before two periods');
-  });
-
-  void test('for any history, down by silence takes two periods, and a node is unknown until heard', () => {
-    const step = fc.record({
-      heard: fc.boolean(),
-      restarted: fc.boolean(),
-      silence: fc.nat(20_000),
-      phi: fc.double({ min: 0, max: 20, noNaN: true }),
-    });
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        const verdict = createVerdict(options);
-        let at = 0;
-        let everHeard = false;
-        for (const each of steps) {
-          at += 500;
-          if (each.heard) verdict.heard(at, each.restarted);
-          everHeard ||= each.heard;
-          const before = verdict.evaluate(observed(at, null, 0)).state;
-          const { state } = verdict.evaluate(observed(at, everHeard ? each.silence : null, each.phi));
-          if (!everHeard) assert.equal(state, 'unknown');
-          if (state === 'down' && before !== 'down') assert.ok(each.silence >= 2000);
-        }
-      }),
-    );
   });
 
   void test('a node that its peers heard before our restart stays so until they have reported again', () => {

@@ -1,4 +1,5 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -7,8 +8,6 @@ export interface VerdictOptions {
   readonly etaMs: Ms;
   readonly suspectAt: number;
   readonly downAt: number;
-  /** A silence this long is DOWN regardless of φ: completeness must not depend on learning. */
-  readonly maxSilenceMs: Ms;
   /** Shorter silences are never DOWN. */
   readonly tolerateMs: Ms;
 }
@@ -16,8 +15,8 @@ export interface VerdictOptions {
 /** Input of one evaluation of a node. Times are monotonic. */
 export interface Observed {
   readonly at: Ms;
-  /** Excludes our own stalls; null: never heard. */
-  readonly silenceMs: Ms | null;
+  /** Its silence has reached the limit for DOWN: see `silence-limit`. */
+  readonly isOverdue: boolean;
   readonly phi: number;
   /** A peer hears the node but we don't: the path from this monitor is at fault. */
   readonly withheld: boolean;
@@ -39,6 +38,8 @@ export interface Decision {
   readonly state: NodeState;
   readonly flags: readonly NodeFlag[];
   readonly certainty: Certainty;
+  /** Absent: none. */
+  readonly conditions?: readonly NodeCondition[] | undefined;
   readonly failure?: CheckFailure | undefined;
 }
 
@@ -53,8 +54,6 @@ export interface Verdict {
   /** Another monitor has found it DOWN, and we can't judge its silence. */
   missedElsewhere(): void;
   evaluate(observed: Observed): Decision;
-  /** The silence at which the node becomes DOWN, and which of the two limits applies. */
-  downAfter(timeToDownPhi: Ms): { readonly silenceMs: Ms; readonly by: 'phi' | 'max-silence' };
 }
 
 const RECOVERY_SUCCESSES = 3;
@@ -62,8 +61,6 @@ const RECOVERY_MS = 5000;
 const RESTARTED_SHOWN_MS = 60_000;
 const MAX_SUSPICION_HELD_MS = 5000;
 const MAX_HELD_MS = 30_000;
-const FLAP_WINDOW_MS = 600_000;
-const FLAP_CYCLES = 3;
 
 const NO_FLAGS: readonly NodeFlag[] = [];
 /** After our own restart, members have reported again what they hear of their peers within this time. */
@@ -76,7 +73,7 @@ export const createVerdict = (
   options: VerdictOptions,
   restored: Decision = { state: 'unknown', flags: NO_FLAGS, certainty: CERTAIN },
 ): Verdict => {
-  const { etaMs, suspectAt, downAt, maxSilenceMs, tolerateMs } = options;
+  const { etaMs, suspectAt, downAt, tolerateMs } = options;
   const floorMs = Math.max(2 * etaMs, tolerateMs);
   let { state } = restored;
   let certain =
@@ -94,16 +91,6 @@ export const createVerdict = (
   /** Peers heard the node before our own restart. That counts until they have had time to report again. */
   let witnessedBefore = restored.flags.includes('withheld');
   let startedAt: Ms | null = null;
-  /** When silences of the same incarnation ended. A restart doesn't count as flapping. */
-  let cycles: Ms[] = [];
-
-  const isFlapping = (at: Ms): boolean => {
-    if (cycles.length === 0) return false;
-    cycles = cycles.filter((cycle) => cycle > at - FLAP_WINDOW_MS);
-    return cycles.length >= FLAP_CYCLES;
-  };
-  const isDown = (observed: Observed, silenceMs: Ms): boolean =>
-    silenceMs >= floorMs && (silenceMs >= maxSilenceMs || observed.phi >= downAt);
 
   /** The confidence at the last state transition. */
   let inferred: Certainty = { ...restored.certainty, kind: 'inferred' };
@@ -124,12 +111,10 @@ export const createVerdict = (
     const isRestarted = observed.at < restartedUntil;
     const isWitnessed = observed.withheld || isWitnessedBefore(observed.at);
     const isWithheld = isWitnessed && state === 'suspect';
-    const flaps = isFlapping(observed.at);
-    if (!isRestarted && !isWithheld && !flaps) return NO_FLAGS;
+    if (!isRestarted && !isWithheld) return NO_FLAGS;
     const flags: NodeFlag[] = [];
     if (isRestarted) flags.push('restarted');
     if (isWithheld) flags.push('withheld');
-    if (flaps) flags.push('flapping');
     return flags;
   };
 
@@ -141,19 +126,19 @@ export const createVerdict = (
     // A peer that was frozen itself reads old messages first, so it must hear the node for longer than that takes.
     if (state === 'down' && observed.withheld && observed.at - (witnessedSince ?? observed.at) >= floorMs)
       becomes('suspect', observed.phi);
-    const { silenceMs, isFailing = false, isUnreadable = false } = observed;
+    const { isOverdue, isFailing = false, isUnreadable = false } = observed;
     if (state === 'down' && !(isUnreadable && isFailing)) return;
-    const isDue = isFailing || (silenceMs !== null && isDown(observed, silenceMs));
+    const isDue = isFailing || isOverdue;
     dueSince = isDue ? (dueSince ?? observed.at) : null;
     quietSince = observed.phi >= suspectAt ? (quietSince ?? observed.at) : null;
     // Our own delays can make a node look silent, but can't make up its answers.
     const isHeld = observed.hold && !(isFailing && observed.failure?.kind === 'answer');
     if (dueSince !== null && !(isHeld && observed.at - dueSince < MAX_HELD_MS)) {
-      // A node that is flapping or heard by its peers stays suspect: see the flags. A lossy link may interrupt a
-      // peer briefly.
-      const isWitnessed = observed.at - witnessedAt < 2 * floorMs || isWitnessedBefore(observed.at);
+      // A node that its peers hear stays suspect. A lossy link may interrupt a peer briefly.
+      const isWitnessed =
+        observed.at - witnessedAt < Math.max(4 * etaMs, tolerateMs) || isWitnessedBefore(observed.at);
       if (isUnreadable && !isWitnessed) becomes('unknown', observed.phi);
-      else becomes(isWitnessed || isFlapping(observed.at) ? 'suspect' : 'down', observed.phi);
+      else becomes(isWitnessed ? 'suspect' : 'down', observed.phi);
       certain = false;
       recovery = null;
     } else if (state === 'up' && quietSince !== null) {
@@ -168,7 +153,6 @@ export const createVerdict = (
       witnessedBefore = false;
       if (restarted) restartedUntil = at + RESTARTED_SHOWN_MS;
       if (state === 'down') {
-        if (!restarted) cycles.push(at);
         state = restarted ? 'up' : 'recovering';
         recovery = restarted ? null : { from: at, count: 1 };
       } else if (state === 'recovering' && recovery !== null) {
@@ -202,12 +186,6 @@ export const createVerdict = (
       )
         decision = { state, flags, certainty, ...(failure === undefined ? {} : { failure }) };
       return decision;
-    },
-    downAfter: (timeToDownPhi) => {
-      const byPhi = Math.max(floorMs, timeToDownPhi);
-      return byPhi <= Math.max(floorMs, maxSilenceMs)
-        ? { silenceMs: byPhi, by: 'phi' }
-        : { silenceMs: Math.max(floorMs, maxSilenceMs), by: 'max-silence' };
     },
   };
 };

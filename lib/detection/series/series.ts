@@ -65,6 +65,11 @@ const NODE_SERIES: readonly NodeSeries[] = [
     value: ({ node, isSecondary }) => (isSecondary === true ? null : Number(state === node.status.state)),
   })),
   { name: 'quorate_node_withheld', value: ({ node }) => Number(node.status.flags.includes('withheld')) },
+  // Few nodes have these flags, so the others have no series.
+  ...(['degraded', 'unstable', 'flapping'] as const).map((flag): NodeSeries => ({
+    name: `quorate_node_${flag}`,
+    value: ({ node, isSecondary }) => (isSecondary !== true && node.status.flags.includes(flag) ? 1 : null),
+  })),
   { name: 'quorate_node_time_to_down_seconds', value: ({ timeToDownMs }) => seconds(timeToDownMs) },
 ];
 

@@ -73,7 +73,7 @@ void describe('watch with recorded etcd scenarios', () => {
   void test('leader-stop: the frozen leader is suspect, and its successor still leads once it has thawed', () => {
     const moments = play('leader-stop');
     assert.ok(between(moments, 1496 + 600).every((moment) => leaderOf(moment) === 'etcd1'));
-    assert.ok(between(moments, 4000, 14_000).every((moment) => stateOf(moment, 'etcd2') === 'suspect'));
+    assert.ok(between(moments, 4000, 9000).every((moment) => stateOf(moment, 'etcd2') === 'suspect'));
     assert.ok(
       between(moments, 4000, 14_000).every(
         (moment) => !(moment.nodes.get('etcd2')?.status.flags.includes('withheld') ?? false),

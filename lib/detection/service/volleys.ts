@@ -5,7 +5,9 @@ import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reser
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { Timer } from '#lib/runtime/wheel.ts';
 import type { Wheel } from '#lib/runtime/wheel.ts';
-import type { createProber, Flight, Prober } from '#lib/systems/service/probers.ts';
+import type { Flight, Prober } from '#lib/systems/service/probers.ts';
+
+import type { createPlannedProber } from './planned-prober.ts';
 
 export interface ProbeCounters {
   probes: number;
@@ -21,7 +23,7 @@ export interface SendOptions {
   readonly onAnswer: (key: string, answer: ProbeAnswer, index: number) => void;
   /** The held connection of an endpoint closed between probes. */
   readonly onReset: (spec: ProbeSpec) => void;
-  readonly proberOf: typeof createProber;
+  readonly proberOf: typeof createPlannedProber;
 }
 
 /** A timer that fires later means that this process stalled. */
@@ -106,6 +108,11 @@ export const createSend = (
     options.proberOf(entry.spec.target, {
       clock,
       connector: options.connector,
+      spec: entry.spec,
+      index: entry.index,
+      onLate: (answer) => {
+        if (!entry.isRemoved) options.onAnswer(entry.key, answer, entry.index);
+      },
       onReset: () => {
         if (clock.mono() < entry.resetsIgnoredUntil) return;
         entry.isReset = true;

@@ -18,6 +18,8 @@ export interface LatenessPool {
   share(latenessMs: Ms, etaMs: Ms): number;
   /** The lateness at which the share falls to `share`, rounded up to the edge of its bucket. */
   latenessAt(share: number, etaMs: Ms): Ms;
+  /** The lateness that at most `count` heartbeats have reached, rounded up to the edge of its bucket. It has no prior. */
+  reachedBy(count: number): Ms;
   save(): string;
 }
 
@@ -111,6 +113,13 @@ export const createLatenessPool = (now: Ms, state: string | null = null): Latene
       // Beyond the last bucket, only the prior still decreases.
       return etaMs * ((goal * (count + PRIOR_WEIGHT)) / PRIOR_WEIGHT) ** -0.25;
     },
+    reachedBy: (most) =>
+      lowerEdge(
+        Math.min(
+          BUCKETS - 1,
+          suffixes().findIndex((sum) => sum <= most),
+        ),
+      ),
     save: () =>
       JSON.stringify({
         v: 1,

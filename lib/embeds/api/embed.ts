@@ -120,7 +120,11 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
     clusters: clusters.map((cluster) => {
       const strip = stripOf(cluster, lanes);
       const { share, observedMs, outages } = uptimeOf(
-        strip.map(({ from, to, level }) => ({ from: Date.parse(from), to: Date.parse(to), value: level })),
+        (lanes.find(({ subject }) => subject === cluster.id)?.segments ?? []).map((segment) => ({
+          ...segment,
+          from: Date.parse(segment.from),
+          to: Date.parse(segment.to),
+        })),
       );
       const level = observedLevel(cluster.verdict.level, strip, at);
       return {

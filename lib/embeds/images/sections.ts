@@ -60,7 +60,7 @@ const LEVELS: Readonly<Record<Level, Pick<Band, 'tone' | 'height'>>> = {
 };
 
 const stateTone = (state: ShownState): Tone =>
-  state === 'up' ? 'ok' : state === 'recovering' ? 'unknown' : state;
+  state === 'up' ? 'ok' : state === 'recovering' ? 'unknown' : state === 'degraded' ? 'suspect' : state;
 const severityTone = (severity: string): Tone => (severity === 'critical' ? 'down' : 'suspect');
 const levelBands = (strip: ClusterRowDto['summary']['strip']): Band[] =>
   strip.map(({ from, to, level }) => ({ from, to, ...LEVELS[level] }));

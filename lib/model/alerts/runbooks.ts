@@ -2,6 +2,8 @@
 export const RUNBOOKS = [
   'NodeDown',
   'NodeSuspect',
+  'NodeDegraded',
+  'NodeUnstable',
   'QuorumAtRisk',
   'QuorumLost',
   'ClusterUnknown',

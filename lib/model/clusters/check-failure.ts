@@ -1,6 +1,6 @@
 /**
  * - `answer`: something other than expected came back, such as a 503 or a TLS error.
- * - `closed`: the connection was accepted and closed.
+ * - `closed`: the connection was accepted and closed, or only new connections fail.
  * - `unreached`: no probe has ever succeeded, and nothing comes back.
  * - `unheard`: a node that should push never has.
  */

@@ -9,7 +9,14 @@ export const NODE_STATES = ['unknown', 'up', 'suspect', 'down', 'recovering'] as
 /** The state of a node, as decided by the failure detector. */
 export type NodeState = (typeof NODE_STATES)[number];
 
-export const NODE_FLAGS = ['restarted', 'degraded', 'withheld', 'maintenance', 'flapping'] as const;
+export const NODE_FLAGS = [
+  'restarted',
+  'degraded',
+  'withheld',
+  'maintenance',
+  'flapping',
+  'unstable',
+] as const;
 export type NodeFlag = (typeof NODE_FLAGS)[number];
 
 export const isMaintained = (node: { readonly flags: readonly NodeFlag[] } | undefined): boolean =>

@@ -1,23 +1,31 @@
 import type { Level, NodeFlag, NodeState } from './node.ts';
 
-export type ShownState = NodeState | 'maintenance';
+export type ShownState = NodeState | 'maintenance' | 'degraded';
+
+/** Whether these flags of a node say that it is degraded or unstable. */
+export const hasCondition = (flags: readonly unknown[] = []): boolean =>
+  flags.includes('degraded') || flags.includes('unstable');
 
 /** What pages call a node or a member. In maintenance, it is expected to be away. */
 export const shownState = (node: {
   readonly state: NodeState;
   readonly flags?: readonly NodeFlag[];
   readonly isMaintained?: boolean | undefined;
-}): ShownState =>
-  (node.isMaintained ?? node.flags?.includes('maintenance')) === true ? 'maintenance' : node.state;
+  readonly isDegraded?: boolean | undefined;
+}): ShownState => {
+  if ((node.isMaintained ?? node.flags?.includes('maintenance')) === true) return 'maintenance';
+  return node.state === 'up' && (node.isDegraded ?? hasCondition(node.flags)) ? 'degraded' : node.state;
+};
 
 /** For sorting nodes worst first. */
 export const STATE_RANK: Readonly<Record<ShownState, number>> = {
   down: 0,
   suspect: 1,
   recovering: 2,
-  unknown: 3,
-  maintenance: 4,
-  up: 5,
+  degraded: 3,
+  unknown: 4,
+  maintenance: 5,
+  up: 6,
 };
 
 interface Verdict {
@@ -42,5 +50,25 @@ export const tellsOfMaintenance = ({ flags }: Detail): boolean =>
   Array.isArray(flags) && flags.includes('maintenance');
 
 /** The same as `shownState`, for a segment of a lane. Its own value stays as detected, since uptime counts it. */
-export const shownValue = ({ value, detail }: { readonly value: string; readonly detail: Detail }): string =>
-  tellsOfMaintenance(detail) ? 'maintenance' : value;
+export const shownValue = ({
+  value,
+  detail,
+}: {
+  readonly value: string;
+  readonly detail: Detail;
+}): string => {
+  if (tellsOfMaintenance(detail)) return 'maintenance';
+  return value === 'up' && Array.isArray(detail.flags) && hasCondition(detail.flags) ? 'degraded' : value;
+};
+
+/** How many nodes pages show in a state. In the counts of the API, degraded nodes are up, too. */
+export const shownCount = (
+  {
+    nodes,
+    degradedNodes = 0,
+  }: {
+    readonly nodes: Readonly<Record<Exclude<ShownState, 'degraded'>, number>>;
+    readonly degradedNodes?: number | undefined;
+  },
+  state: ShownState,
+): number => (state === 'degraded' ? degradedNodes : nodes[state] - (state === 'up' ? degradedNodes : 0));

@@ -22,6 +22,14 @@ export interface ProbeAnswer {
   readonly date?: Ms | undefined;
   /** After a timeout: whether a plain connection was accepted in the meantime. Absent if not tried. */
   readonly accepted?: boolean | undefined;
+  /** After a timeout: many attempts to connect got no reply, which a paused process can't cause. */
+  readonly isHostLost?: boolean | undefined;
+  /** A new connection failed, while one from before still worked. */
+  readonly isHeldWorking?: boolean | undefined;
+  /** A timeout of a request that is still open: its real result follows. */
+  readonly isProvisional?: true;
+  /** A failure of a request that a later one has overtaken, so it says nothing about the present. */
+  readonly isOvertaken?: true;
   /** From the last TLS handshake that succeeded. */
   readonly expiries?: Expiries | undefined;
 }
@@ -40,4 +48,6 @@ export interface ProbeSpec {
   readonly job: string;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;
+  /** For the check of a heartbeat job: how long a request may go on beside later ones, counted from its start. */
+  readonly deadlineMs?: Ms;
 }

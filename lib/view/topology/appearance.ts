@@ -1,4 +1,5 @@
 import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
+import { hasCondition, shownState } from '#lib/model/clusters/shown.ts';
 
 /** The fields of a node that determine its appearance. */
 export interface NodeAppearance {
@@ -8,17 +9,26 @@ export interface NodeAppearance {
   readonly downLimit: number | null;
 }
 
-/** Steps of suspicion: φ 0–1, 1–2, 2–3, suspect, down, and two without φ. Best first. */
+/** Steps of suspicion: φ 0–1, 1–2, 2–3, suspect, down, and three without φ. Best first. */
 export const PHI_APPEARANCES = [
   'phi-0',
   'phi-1',
   'phi-2',
   'phi-3',
   'phi-4',
+  'degraded',
   'maintenance',
   'unheard',
 ] as const;
-export const STATE_APPEARANCES = ['up', 'recovering', 'suspect', 'down', 'maintenance', 'unheard'] as const;
+export const STATE_APPEARANCES = [
+  'up',
+  'degraded',
+  'recovering',
+  'suspect',
+  'down',
+  'maintenance',
+  'unheard',
+] as const;
 /** How a hexagon looks. */
 export type Appearance = (typeof PHI_APPEARANCES)[number] | (typeof STATE_APPEARANCES)[number];
 
@@ -37,11 +47,14 @@ const phiAppearance = ({ state, flags, phi }: NodeAppearance): Appearance => {
   if (state === 'unknown') return 'unheard';
   if (state === 'down') return 'phi-4';
   if (state === 'suspect') return 'phi-3';
+  if (hasCondition(flags)) return 'degraded';
   return PHI_STEPS[Math.max(0, Math.floor(phi ?? 0))] ?? 'phi-3';
 };
 
-const stateAppearance = ({ state, flags }: NodeAppearance): Appearance =>
-  flags.includes('maintenance') ? 'maintenance' : state === 'unknown' ? 'unheard' : state;
+const stateAppearance = (node: NodeAppearance): Appearance => {
+  const state = shownState(node);
+  return state === 'unknown' ? 'unheard' : state;
+};
 
 export const appearanceOf = (node: NodeAppearance, colouring: Colouring): Appearance =>
   colouring === 'state' ? stateAppearance(node) : phiAppearance(node);
@@ -51,6 +64,7 @@ const SEVERITY: Readonly<Record<Appearance, number>> = {
   down: 6,
   'phi-3': 5,
   suspect: 5,
+  degraded: 4.5,
   unheard: 4,
   'phi-2': 3,
   'phi-1': 2,
@@ -74,6 +88,6 @@ export const countAppearances = (appearances: Iterable<Appearance>): ReadonlyMap
   return counts;
 };
 
-/** Whether a node needs attention: down or suspect, and not in maintenance. */
+/** Whether a node needs attention: down, suspect, degraded or unstable, and not in maintenance. */
 export const isAbnormal = ({ state, flags }: Pick<NodeAppearance, 'state' | 'flags'>): boolean =>
-  (state === 'down' || state === 'suspect') && !flags.includes('maintenance');
+  (state === 'down' || state === 'suspect' || hasCondition(flags)) && !flags.includes('maintenance');

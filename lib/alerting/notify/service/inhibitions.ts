@@ -6,6 +6,16 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { createInhibitor } from '../inhibit.ts';
 import type { InhibitRule } from '../inhibit.ts';
 
+/** `NodeDown` lasts as long as a crash loop and names it, so `NodeUnstable` would only repeat that message. */
+const CRASH_LOOP: InhibitRule = {
+  sourceMatchers: [{ name: 'alertname', op: '=', value: 'NodeDown' }],
+  targetMatchers: [
+    { name: 'alertname', op: '=', value: 'NodeUnstable' },
+    { name: 'node', op: '!=', value: '' },
+  ],
+  equal: ['node'],
+};
+
 /**
  * Follows which firing alerts inhibit others.
  * @param labelsOf the labels of an alert as receivers see them
@@ -24,7 +34,7 @@ export const createInhibitions = (
     /** Begins again, with other rules or alerts. */
     restart: (rules: readonly InhibitRule[], alerts: Iterable<Alert>): void => {
       earlier += inhibitor.version + 1;
-      inhibitor = createInhibitor(rules);
+      inhibitor = createInhibitor([...rules, CRASH_LOOP]);
       for (const alert of alerts) update(alert);
     },
     /** The id of the firing alert that inhibits alerts with these labels; null: none. */

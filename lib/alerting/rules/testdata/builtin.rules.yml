@@ -3,11 +3,11 @@ groups:
     interval: 5s
     rules:
       - alert: NodeDown
-        expr: quorate_node_state{state="down"} == 1
+        expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_flapping == 1)
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} is down."
+          summary: "{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}."
           description: The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.
       - alert: NodeSuspect
         expr: quorate_node_state{state="suspect"} == 1 unless on (node) quorate_node_withheld == 1
@@ -17,6 +17,20 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is suspect."
           description: "{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s."
+      - alert: NodeDegraded
+        expr: quorate_node_degraded == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} is degraded."
+          description: This alert lasts until its checks succeed in the usual time again.
+      - alert: NodeUnstable
+        expr: quorate_node_unstable == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} is unstable."
+          description: This alert lasts until it has kept running for a while.
       - alert: QuorumAtRisk
         expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)
         for: 15s

@@ -1,0 +1,111 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import fc from 'fast-check';
+
+import { ERROR, FROZEN, jobWith, OK, playJob, REFUSED } from '../testdata/job.ts';
+
+const failing = (share: number, seed = 1) => {
+  const draws = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 4000 }).values();
+  return () => ((draws.next().value ?? 0) < share * 1000 ? ERROR : OK);
+};
+const taking = (rttMs: number) => ({ ...OK, rttMs });
+const warm = (config = jobWith()) => {
+  const job = playJob(config);
+  job.run(60);
+  return job;
+};
+
+test('a node that fails three checks in four is degraded until its checks succeed, and teaches no gaps', () => {
+  const job = warm();
+  let count = 0;
+  const { state, flags, conditions } = job.run(120, () => ((count += 1) % 4 === 0 ? OK : ERROR));
+  assert.deepEqual([state, flags], ['up', ['degraded']]);
+  assert.deepEqual(conditions, [{ kind: 'errors', share: 0.75, error: '/ answered 500' }]);
+  assert.equal(job.state.projection().clusters.get('web')?.level, 'degraded');
+  assert.equal(job.state.nodes.get('h:1')?.runtime.pool.lateness.atLeast(500), 0);
+  assert.deepEqual(job.run(50).flags, ['degraded']);
+  assert.deepEqual(job.run(15).flags, []);
+  assert.equal(job.state.projection().clusters.get('web')?.level, 'healthy');
+});
+
+test('random errors are one lasting condition and no outage; rare ones are nothing', () => {
+  for (const share of [0.02, 0.3, 0.5]) {
+    const job = warm();
+    const result = failing(share);
+    job.run(90, result);
+    for (let i = 0; i < 60; i += 1)
+      assert.deepEqual(job.run(10, result).flags, share > 0.02 ? ['degraded'] : []);
+    assert.equal(job.count('node.down'), 0);
+  }
+});
+
+test('a degraded node whose checks all fail is down within max_silence', () => {
+  const job = warm();
+  job.run(90, failing(0.5));
+  job.run(1);
+  assert.equal(job.secondsUntilDown(ERROR), 30);
+});
+
+test('an outage leaves no share of failed checks behind', () => {
+  const job = warm();
+  assert.equal(job.run(20, ERROR).state, 'down');
+  assert.deepEqual(job.run(5).flags, []);
+  assert.equal(job.secondsUntilDown(ERROR), 6);
+});
+
+test('a node is slow by its own past and its peers, or if it takes longer than its interval', () => {
+  const after = (own: number, others: number) => warm().run(40, taking(own), taking(others)).conditions;
+  assert.deepEqual(after(400, 20), [{ kind: 'slow', responseMs: 400, usualMs: 21 }]);
+  assert.equal(after(150, 20), undefined);
+  assert.equal(after(400, 400), undefined);
+  assert.equal(after(2000, 2000)?.[0]?.kind, 'slow');
+  assert.equal(playJob().run(60, taking(400)).conditions, undefined, 'it has always been far away');
+  assert.deepEqual(playJob().run(40, taking(1300)).conditions, [
+    { kind: 'slow', responseMs: 1300, usualMs: null },
+  ]);
+});
+
+test('conditions outlast a restart of the monitor, and end when checks have shown it', () => {
+  for (const result of [taking(400), failing(0.5)]) {
+    const before = warm();
+    before.run(60, result);
+    const job = playJob(jobWith(), before.past());
+    for (let i = 0; i < 120; i += 1) assert.deepEqual(job.run(1, result).flags, ['degraded']);
+    assert.deepEqual(job.run(65).flags, []);
+  }
+});
+
+test('a crash loop is unstable from its second outage until the node has kept running', () => {
+  const job = warm();
+  job.run(5, REFUSED);
+  assert.deepEqual([job.run(12).state, job.node().flags], ['up', []]);
+  for (let i = 0; i < 10; i += 1) {
+    assert.equal(job.run(5, REFUSED).state, 'down');
+    assert.deepEqual([job.run(12).state, job.node().flags], ['recovering', ['flapping', 'unstable']]);
+  }
+  assert.equal(job.count('node.flapping'), 1);
+  assert.deepEqual([job.run(20).state, job.node().flags], ['up', []]);
+});
+
+test('a node that flaps goes down as soon as one that doesn’t', () => {
+  const job = warm();
+  for (let i = 0; i < 3; i += 1) {
+    job.run(2, REFUSED);
+    job.run(5);
+  }
+  assert.equal(job.secondsUntilDown(FROZEN), warm().secondsUntilDown(FROZEN));
+});
+
+test('restarts that are too quick for an outage make a node unstable, but not in maintenance', () => {
+  for (const nodes of [[], ['h:1']]) {
+    const job = warm();
+    job.step({ kind: 'maintained', nodes });
+    for (const incarnation of [1, 2, 3, 4])
+      job.run(15, { ...OK, body: Buffer.from(JSON.stringify({ incarnation })) });
+    assert.deepEqual(
+      job.node().conditions,
+      nodes.length === 0 ? [{ kind: 'restarts', count: 3 }] : undefined,
+    );
+  }
+});

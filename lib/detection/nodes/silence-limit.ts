@@ -1,0 +1,61 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import type { DetectionConfig } from '../monitor-config.ts';
+import type { NodePlan } from '../plan.ts';
+import type { LatenessPool } from '../suspicion/lateness-pool.ts';
+import type { Pool } from '../suspicion/pools.ts';
+import type { Suspicion } from '../suspicion/suspicion.ts';
+
+/**
+ * What further probes have shown about a silence:
+ * - `none`: nothing; the node pushes, or only one probe has failed.
+ * - `silent`: they got no response either.
+ * - `new-connections`: they got none, but an open connection works.
+ * - `host-lost`: the host answers no attempt to connect.
+ */
+export type Confirmation = 'none' | 'silent' | 'new-connections' | 'host-lost';
+
+export interface SilenceLimit {
+  readonly silenceMs: Ms;
+  /** `minimum`: by `tolerate`, the interval or the time that a response may take. */
+  readonly by: 'phi' | 'confirmation' | 'max-silence' | 'minimum';
+}
+
+/** How late a heartbeat must be for a confirmed verdict, unless nodes of the job have come back from longer gaps. */
+const PAUSE_MS: Ms = 9000;
+const LOST_MS: Ms = 2500;
+/** Without room above the longest gaps so far, every slightly longer one would be another false verdict. */
+const HEADROOM = 1.2;
+
+/** After how much silence a node is down, with what its job has learned so far. */
+export const silenceLimit = (
+  { etaMs, allowedMs = 0 }: Pick<NodePlan, 'etaMs' | 'allowedMs'>,
+  { tolerateMs, maxSilenceMs, preset }: DetectionConfig,
+  { detector, downLimit }: Suspicion,
+  { lateness, unreachable }: Pool,
+  confirmation: Confirmation,
+): SilenceLimit => {
+  let limit: SilenceLimit = { silenceMs: Infinity, by: 'phi' };
+  const atMost = (silenceMs: Ms, by: SilenceLimit['by']): void => {
+    if (silenceMs < limit.silenceMs) limit = { silenceMs, by };
+  };
+  const atLeast = (silenceMs: Ms): void => {
+    if (silenceMs > limit.silenceMs) limit = { silenceMs, by: 'minimum' };
+  };
+  if (preset === 'q-phi') {
+    // A young pool can't support the limit of φ, so its prior is cautious. A confirmed silence only has to outlast the gaps
+    // that were seen, apart from those that the budget allows.
+    const allowed = lateness.count() * 10 ** -downLimit;
+    const beyond = (seen: LatenessPool, leastMs: Ms): Ms =>
+      detector.expectedMs() + Math.max(leastMs, HEADROOM * seen.reachedBy(allowed));
+    if (confirmation !== 'new-connections')
+      atMost(Math.max(detector.timeToPhi(downLimit), beyond(lateness, 0)), 'phi');
+    if (confirmation !== 'none') atMost(beyond(lateness, PAUSE_MS), 'confirmation');
+    if (confirmation === 'host-lost') atMost(beyond(unreachable, LOST_MS), 'confirmation');
+  } else atMost(detector.timeToPhi(downLimit), 'phi');
+  if (confirmation !== 'host-lost') atLeast(etaMs + allowedMs);
+  atMost(maxSilenceMs, 'max-silence');
+  // One lost heartbeat is no outage, even if the next one is a little late.
+  atLeast(Math.max(tolerateMs, (confirmation === 'none' ? 2.5 : 2) * etaMs));
+  return limit;
+};

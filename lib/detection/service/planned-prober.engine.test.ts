@@ -1,0 +1,122 @@
+import assert from 'node:assert/strict';
+import { EventEmitter, once } from 'node:events';
+import { createServer } from 'node:http';
+import type { ServerResponse } from 'node:http';
+import { Server } from 'node:net';
+import type { AddressInfo } from 'node:net';
+import { test } from 'node:test';
+import type { TestContext } from 'node:test';
+
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
+
+import { createPlannedProber } from './planned-prober.ts';
+import { eventually } from './testdata/monitor.ts';
+
+/** A real server and its check, with a clock that the test moves. */
+const start = async (context: TestContext, check?: { contains: string }) => {
+  const world = { now: 0, hangs: false, waiting: [] as ServerResponse[], ports: [] as unknown[] };
+  const server = createServer((request, response) => {
+    world.ports.push(request.socket.remotePort);
+    if (world.hangs) world.waiting.push(response);
+    else response.end('ok');
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const seen = new EventEmitter();
+  const prober = createPlannedProber(
+    { kind: 'http', url, status: [], body: null, access: OPEN_ACCESS, ...(check && { check }) },
+    {
+      clock: { wall: () => world.now, mono: () => world.now },
+      connector: createConnector(),
+      spec: { endpoint: 'liveness', url, deadlineMs: 600_000 },
+      index: 4,
+      onLate: (answer) => seen.emit('late', answer),
+      onReset: () => seen.emit('reset'),
+    },
+  );
+  context.after(() => {
+    prober.close();
+    server.close().closeAllConnections();
+  });
+  const send = () => {
+    const { promise, resolve } = Promise.withResolvers<ProbeAnswer>();
+    return { answer: promise, flight: prober.probe(false, resolve) };
+  };
+  const probe = async () => {
+    const answer = await send().answer;
+    world.now += 1000;
+    return answer;
+  };
+  /** Sends a request that the server leaves unanswered for a second. */
+  const hang = async () => {
+    world.hangs = true;
+    const sent = send();
+    await once(server, 'request');
+    world.hangs = false;
+    world.now += 1000;
+    sent.flight.expire();
+    return sent;
+  };
+  return { world, server, seen, probe, hang };
+};
+
+for (const [kind, check] of [
+  ['plain', undefined],
+  ['with conditions', { contains: 'ok' }],
+] as const) {
+  test(`${kind}: connects anew every five seconds, and notices the end of the connection that it holds`, async (context) => {
+    const { world, server, seen, probe } = await start(context, check);
+    for (let i = 0; i < 15; i += 1) assert.equal((await probe()).outcome, 'ok');
+    assert.deepEqual(
+      [...Map.groupBy(world.ports, String).values()].map(({ length }) => length),
+      [5, 5, 5],
+    );
+    server.closeAllConnections();
+    await once(seen, 'reset');
+  });
+
+  test(`${kind}: fails if only new connections do, and says so`, async (context) => {
+    const { server, probe } = await start(context, check);
+    for (let i = 0; i < 5; i += 1) await probe();
+    Server.prototype.close.call(server);
+    assert.equal((await probe()).outcome, 'refused');
+    await eventually('the open connection was tried', async () => (await probe()).isHeldWorking === true);
+    assert.match(
+      (await probe()).error ?? '',
+      /^new connections fail, although an open one still worked: .*ECONNREFUSED/,
+    );
+  });
+
+  test(`${kind}: a late answer counts, and the next one is awaited for longer`, async (context) => {
+    const { world, seen, hang } = await start(context, check);
+    assert.equal((await (await hang()).answer).isProvisional, true);
+    world.now += 300;
+    world.waiting.shift()?.end('ok');
+    const [late] = await once(seen, 'late');
+    assert.deepEqual([late.outcome, late.rttMs], ['ok', 1300]);
+    const { answer } = await hang();
+    world.waiting.shift()?.end('ok');
+    assert.equal((await answer).outcome, 'ok');
+  });
+}
+
+test('a request that hangs holds up no other, and fails at its deadline', async (context) => {
+  const { world, seen, probe, hang } = await start(context);
+  const { flight } = await hang();
+  assert.equal((await probe()).outcome, 'ok');
+  world.now += 600_000;
+  const ended = once(seen, 'late');
+  flight.expire();
+  const [late] = await ended;
+  assert.deepEqual([late.outcome, late.isOvertaken, late.isProvisional], ['timeout', true, undefined]);
+});
+
+test('a server that answers nothing has at most four requests open, and isn’t a lost host', async (context) => {
+  const { world, hang } = await start(context);
+  for (let i = 0; i < 12; i += 1) await hang();
+  const { accepted, isHostLost } = await (await hang()).answer;
+  assert.deepEqual([accepted, isHostLost], [true, false]);
+  await eventually('the others are closed', () => world.waiting.filter(({ closed }) => !closed).length === 4);
+});

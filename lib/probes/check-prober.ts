@@ -1,0 +1,208 @@
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+
+import type { HostConfirmation } from './host-confirmation.ts';
+import { provisionalTimeout } from './probe-result.ts';
+import type { Flight, Prober } from './probe-result.ts';
+
+/** How long a check uses one connection. */
+export const RENEW_MS: Ms = 5000;
+/** Probes are due on a grid, but never exactly. */
+const EARLY_MS: Ms = 250;
+/** Overdue requests that are awaited. A further one is only awaited until the next probe. */
+const MAX_OVERDUE = 3;
+/** For how long a server is taken to handle one connection at a time. */
+const SERIAL_MS: Ms = 3_600_000;
+
+export interface CheckOptions {
+  readonly clock: Clock;
+  /** Creates a prober with a connection of its own. */
+  readonly open: () => Prober;
+  /** Returns null if plain connections say nothing about the endpoint. */
+  readonly confirm: (onLost: (answer: ProbeAnswer) => void) => HostConfirmation | null;
+  /** For errors; without secrets. */
+  readonly url: string;
+  readonly deadlineMs: Ms;
+  /** When to replace the first connection; Infinity: each probe connects by itself. */
+  readonly firstRenewalMs: Ms;
+  /** Gets the results that come after a probe was reported as overdue. */
+  readonly onLate: (answer: ProbeAnswer) => void;
+}
+
+class Request implements Flight {
+  flight: Flight | null = null;
+  timer: NodeJS.Timeout | undefined;
+  isOver = false;
+  readonly sentAt: Ms;
+  readonly connection: Prober;
+  /** Null: it was reported as overdue. */
+  done: ((answer: ProbeAnswer) => void) | null;
+  readonly #check: CheckProber;
+
+  constructor(check: CheckProber, connection: Prober, sentAt: Ms, done: (answer: ProbeAnswer) => void) {
+    this.#check = check;
+    this.connection = connection;
+    this.sentAt = sentAt;
+    this.done = done;
+  }
+
+  expire(): void {
+    if (!this.isOver) this.#check.expire(this);
+  }
+
+  /** After a stall of this thread, responses that have arrived are read first. */
+  expireIn(ms: Ms): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => setImmediate(() => this.expire()), Math.ceil(ms));
+  }
+
+  abandon(): void {
+    this.isOver = true;
+    clearTimeout(this.timer);
+    this.flight?.expire();
+    this.connection.close();
+  }
+}
+
+/** A connection that is being replaced. While new ones fail, requests over it show whether only they do. */
+interface Previous {
+  readonly connection: Prober;
+  isAsked: boolean;
+}
+
+/**
+ * Checks an endpoint as a new client would. It holds a connection, whose end shows a crash at once, but replaces it every
+ * few seconds. A request that is overdue goes on beside the next ones, so that a slow service isn't taken for a frozen one.
+ */
+export class CheckProber implements Prober {
+  /** Idle; null: the next probe connects. */
+  #held: Prober | null = null;
+  #current: Request | null = null;
+  #renewAt: Ms;
+  /** When the latest request with a response was sent, and how long it took. */
+  #answeredAt: Ms = -Infinity;
+  #lastRttMs: Ms = 0;
+  #isOk = false;
+  #previous: Previous | null = null;
+  #isPreviousWorking = false;
+  #serialUntil: Ms = -Infinity;
+  #overdue: readonly Request[] = [];
+  #confirmation: HostConfirmation | null = null;
+  readonly #clock: Clock;
+  readonly #options: CheckOptions;
+
+  constructor(options: CheckOptions) {
+    this.#options = options;
+    this.#clock = options.clock;
+    this.#renewAt = options.clock.mono() + options.firstRenewalMs;
+  }
+
+  probe(fresh: boolean, done: (answer: ProbeAnswer) => void): Flight {
+    const now = this.#clock.mono();
+    const isRenewal = now >= this.#renewAt;
+    if (isRenewal) this.#renew(now, fresh);
+    if (this.#overdue.length > MAX_OVERDUE) {
+      this.#overdue.at(-1)?.abandon();
+      this.#overdue = this.#overdue.slice(0, -1);
+    }
+    const request = new Request(this, this.#held ?? this.#options.open(), now, done);
+    this.#held = null;
+    this.#current = request;
+    request.flight = request.connection.probe(fresh || isRenewal, (answer) => this.#finish(request, answer));
+    return request;
+  }
+
+  /** Reports a request as overdue, or ends it at its deadline. */
+  expire(request: Request): void {
+    const { deadlineMs, url } = this.#options;
+    const elapsedMs = this.#clock.mono() - request.sentAt;
+    if (elapsedMs >= deadlineMs) return request.flight?.expire();
+    const { done } = request;
+    // A service that is known to be slow gets no further requests while it works on one.
+    const dueMs = done === null ? deadlineMs : Math.min(deadlineMs, 2 * this.#lastRttMs);
+    if (done === null || elapsedMs < dueMs) return request.expireIn(dueMs - elapsedMs);
+    request.done = null;
+    request.expireIn(deadlineMs - elapsedMs);
+    this.#current = null;
+    this.#overdue = [...this.#overdue, request];
+    const error = `no answer from ${url} after ${(elapsedMs / 1000).toFixed(1)} s`;
+    done(this.#explained(provisionalTimeout(this.#clock, error)));
+  }
+
+  close(): void {
+    for (const request of [this.#current, ...this.#overdue]) request?.abandon();
+    this.#held?.close();
+    this.#closePrevious();
+    this.#confirmation?.end();
+  }
+
+  #renew(now: Ms, isHeldClosed: boolean): void {
+    this.#renewAt = now + RENEW_MS - EARLY_MS;
+    if (this.#held === null || isHeldClosed || !this.#isOk || now < this.#serialUntil) return;
+    this.#previous = { connection: this.#held, isAsked: false };
+    this.#held = null;
+  }
+
+  #finish(request: Request, answer: ProbeAnswer): void {
+    if (request.isOver) return;
+    request.isOver = true;
+    if (request.timer !== undefined) clearTimeout(request.timer);
+    if (request.done === null) this.#overdue = this.#overdue.filter((each) => each !== request);
+    else this.#current = null;
+    if (this.#held === null && this.#current === null && answer.outcome !== 'timeout')
+      this.#held = request.connection;
+    else queueMicrotask(() => request.connection.close()); // it is still handling this answer
+    const report = request.done ?? this.#options.onLate;
+    if (request.sentAt < this.#answeredAt)
+      return report(answer.outcome === 'ok' ? answer : { ...answer, isOvertaken: true });
+    if (answer.outcome !== 'ok' && answer.outcome !== 'http-status') return report(this.#explained(answer));
+    this.#answeredAt = request.sentAt;
+    this.#lastRttMs = answer.rttMs ?? 0;
+    this.#isOk = answer.outcome === 'ok';
+    this.#isPreviousWorking = false;
+    this.#closePrevious();
+    this.#confirmation?.end();
+    this.#confirmation = null;
+    report(answer);
+  }
+
+  /** Adds to a probe without a response what other connections to the endpoint show. */
+  #explained(failed: ProbeAnswer): ProbeAnswer {
+    const { confirm, onLate } = this.#options;
+    this.#isOk = false;
+    this.#lastRttMs = 0;
+    this.#confirmation ??= confirm((lost) => onLate(this.#noted(lost)));
+    const answer = this.#confirmation?.follow(failed) ?? failed;
+    const previous = this.#previous;
+    if (previous === null) this.#isPreviousWorking &&= answer.accepted === true;
+    else if (previous.isAsked) this.#isPreviousWorking &&= answer.isProvisional !== true;
+    else if (this.#isPreviousWorking && answer.accepted === true) {
+      // The server may only serve the new connection once ours is closed.
+      this.#serialUntil = this.#clock.mono() + SERIAL_MS;
+      this.#closePrevious();
+    } else this.#ask(previous);
+    return this.#noted(answer);
+  }
+
+  #noted(answer: ProbeAnswer): ProbeAnswer {
+    if (!this.#isPreviousWorking) return answer;
+    const error = `new connections fail, although an open one still worked: ${answer.error}`;
+    return { ...answer, error, isHeldWorking: true };
+  }
+
+  #ask(previous: Previous): void {
+    previous.isAsked = true;
+    previous.connection.probe(false, ({ outcome }) => {
+      if (this.#previous !== previous) return;
+      previous.isAsked = false;
+      this.#isPreviousWorking = outcome === 'ok';
+      if (outcome !== 'ok') this.#closePrevious();
+    });
+  }
+
+  #closePrevious(): void {
+    const previous = this.#previous;
+    this.#previous = null;
+    previous?.connection.close();
+  }
+}

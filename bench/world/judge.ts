@@ -81,6 +81,7 @@ export class Judge {
   readonly #alerts = new Alerts();
   /** By aspect and subject: the time of the last change that the monitor has caught up with. */
   readonly #followed = new Map<string, Ms>();
+  readonly #unstableAt = new Map<string, Ms>();
 
   constructor(world: World, watcher: Watcher, causeOf: (concerned: readonly string[], at: Ms) => string) {
     this.#world = world;
@@ -122,9 +123,9 @@ export class Judge {
     });
   }
 
-  #judgeNode({ id, state, flags, since }: NodeStatus): void {
+  #judgeNode({ id, state, since }: NodeStatus): void {
     const facts = this.facts.nodes.get(id);
-    if (facts === undefined || flags.includes('flapping')) return; // a flapping node stays suspect on purpose
+    if (facts === undefined) return;
     this.#check({
       aspect: 'node',
       subject: id,
@@ -135,6 +136,11 @@ export class Judge {
       fits: state === 'unknown' || state === 'suspect' ? null : (isAlive) => isAlive === (state !== 'down'),
     });
     if (state === 'down' && !facts.alive.value) this.#judgeSince(facts, id, since);
+  }
+
+  /** Degraded and unstable describe the last minutes of a node, while the truth here is about the moment. */
+  #hasCondition(node: string): boolean {
+    return this.watcher.projection()?.nodes.get(node)?.conditions !== undefined;
   }
 
   /** Checks causes that describe the state of a process. The others describe the network. */
@@ -190,6 +196,12 @@ export class Judge {
     const isRemoved = (node: string): boolean =>
       this.#world.processes.get(node)?.voters.includes(node) === false;
     if (size?.missing.some(isRemoved) === true && (level === 'degraded' || level === 'at-risk')) return;
+    if (
+      level === 'degraded' &&
+      facts.level.value.most === 0 &&
+      facts.members.some((node) => this.#hasCondition(node))
+    )
+      return;
     const severity = SEVERITIES.findIndex((each) => each === level);
     this.#check({
       ...common,
@@ -246,6 +258,9 @@ export class Judge {
     }
     for (const [id, facts] of this.facts.nodes) {
       const isDown = isFiring('NodeDown', id);
+      if (isDown && this.#hasCondition(id)) this.#unstableAt.set(id, now);
+      // The alert of a flapping node lasts until it is stable.
+      if (isDown && now - (this.#unstableAt.get(id) ?? -Infinity) <= ALERT_MS) continue;
       this.#check({
         ...patience,
         subject: id,

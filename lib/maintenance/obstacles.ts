@@ -18,6 +18,8 @@ const STILL_LISTED_MS: Ms = 15_000;
 const LAST_WRITE_MS: Ms = 21_000;
 /** In a larger plain group, calm nodes count as they are: reading all deferred heartbeats would pause the thread. */
 const MAX_EXAMINED = 200;
+/** Fewer outages in a row may be restarts by hand, which say nothing about the next minutes. */
+const CRASH_LOOP = 4;
 /** The values of the field `obstacle`. */
 const REPORTED = ['behind', 'cut-off', 'unread'] as const;
 
@@ -34,7 +36,10 @@ export const obstacleOfNode = ({ nodes, witnesses }: MonitorState, node: NodeId,
   const { via } = runtime.plan;
   if (via !== undefined && witnesses.linkOf(via, at) !== 'current') return 'unread';
   if (decision.state === 'unknown' || decision.flags.includes('withheld')) return 'unread';
-  if (decision.state !== 'up') return decision.state === 'recovering' ? 'behind' : decision.state;
+  if (decision.state === 'down' || decision.state === 'suspect') return decision.state;
+  const [worst] = decision.conditions ?? [];
+  if (worst !== undefined && 'count' in worst && worst.count >= CRASH_LOOP) return 'suspect';
+  if (decision.state === 'recovering' && (via !== undefined || !runtime.hasRecovered())) return 'behind';
   const last = runtime.last();
   if (last === null && via === undefined) return 'unread'; // its state is from before our start
   return (last?.outcome ?? 'ok') !== 'ok' || (runtime.phi(at) ?? 0) >= SILENCE_STANDS_OUT_PHI ? 'late' : null;

@@ -201,6 +201,11 @@ export class NodeRuntime {
     return true;
   }
 
+  /** Whether its heartbeats are steady, even if it is shown as recovering because it flaps. */
+  hasRecovered(): boolean {
+    return this.#state === 'up';
+  }
+
   /** How many probes have failed since its last heartbeat. */
   failures(): number {
     return this.#failed?.count ?? 0;

@@ -67,7 +67,6 @@ export const stateRoutes = [
   }),
   route('get /api/clusters/{cluster}/sensitivity', {
     summary: 'How many false alarms each limit of silence would have caused in the last week',
-    isByCluster: true,
     answer: SensitivitySchema,
     handle: async ({ params, lang }) => {
       const { id } = await readCluster(params.cluster, { lang, at: null });

@@ -1,5 +1,6 @@
 import { globSync } from 'node:fs';
 
+import { createAuthenticator } from '#lib/accounts/testdata/authenticator.ts';
 import { eventually } from '#lib/engine/testdata/quorate.ts';
 
 import type { Client, Stored } from './scene.ts';
@@ -52,7 +53,7 @@ const ITEMS: Readonly<Record<string, readonly [body: object, fields: string]>> =
     { name: 'shop', indicator: { kind: 'targets', job: 'shop' }, targetPercent: 99, windowMs: 604_800_000 },
     'objectives name targetPercent windowMs',
   ],
-  sites: [{ name: 'oslo' }, 'sites name state'],
+  sites: [{ name: 'oslo' }, 'sites name'],
   observers: [{ name: 'lima' }, 'observers name hasToken'],
   'embed-sites': [{ origin: 'https://wiki.example.org' }, 'sites origin'],
   maintenance: [
@@ -61,6 +62,94 @@ const ITEMS: Readonly<Record<string, readonly [body: object, fields: string]>> =
   ],
   views: [{ name: 'Down', href: '/nodes?state=down' }, 'views id name href'],
   senders: [{ name: 'checkout', node: 'kv-2' }, 'aliases name node'],
+};
+
+/** By route: stores what refers to other things, or takes several requests. */
+const OTHERS: Readonly<Record<string, (client: Client) => Promise<Read[]>>> = {
+  rotations: async (client) => {
+    const { receivers } = await client.json<{ receivers: { id: string; name: string }[] }>(
+      'GET /api/receivers',
+    );
+    const ids = receivers.filter(({ name }) => name === '值班').map(({ id }) => id);
+    const shifts = { starts: '2026-01-05T09:00', every: 'week', timeZone: 'Asia/Shanghai' };
+    await client.text('POST /api/rotations', { name: 'weekly', receivers: ids, ...shifts });
+    return [['/api/rotations', 'rotations id name receivers starts every timeZone']];
+  },
+  'rules/groups/{group}': async (client) => {
+    await client.text('PUT /api/rules/groups/shop', { intervalMs: 2000 });
+    return [['/api/rules/groups/shop', 'name version intervalMs']];
+  },
+  'incidents/{incident}/notes': async (client) => {
+    await eventually('an incident', () => client.text('PUT /api/incidents/1/owner', { owner: 'ana' }));
+    await client.text('POST /api/incidents/1/notes', { note: 'The disk is being replaced' });
+    return [['/api/incidents/1', 'id since owner nodes']];
+  },
+  'alerts/acknowledge': async (client) => {
+    const { alerts } = await client.json<{ alerts: { id: string; rule: string }[] }>('GET /api/alerts');
+    const ids = alerts.filter(({ rule }) => rule === 'NodeDown').map(({ id }) => id);
+    await client.text('POST /api/alerts/acknowledge', { alerts: ids, by: 'ana' });
+    return []; // it is in the history
+  },
+  'ping/{token}': async (client) => {
+    const { pingUrl } = await client.json<{ pingUrl: string }>('POST /api/watchdogs', {
+      name: 'pinged',
+      periodMs: 86_400_000,
+    });
+    await client.text(`POST ${new URL(pingUrl).pathname}`);
+    return [['/api/watchdogs', 'watchdogs id name periodMs last at ok']];
+  },
+  'site-reports': async (client) => {
+    const { token } = await client.json<{ token: string }>('POST /api/sites', { name: 'rome' });
+    const counts = { clusters: {}, nodes: {}, alerts: {} };
+    const summary = {
+      version: '1',
+      url: 'https://rome.example.org',
+      counts,
+      clusters: [],
+      alerts: [],
+      incidents: [],
+    };
+    await client.text(
+      'POST /api/site-reports',
+      { instance: 'one', sequence: 1, digest: 'a', summary },
+      token,
+    );
+    return [['/api/sites?q=rome', 'sites name url']];
+  },
+  heartbeats: async (client) => {
+    // Their events are enough for a checkpoint.
+    await client.text(
+      'POST /api/heartbeats',
+      Array.from({ length: 230 }, (_, i) => ({ node: `edge-${i}` })),
+    );
+    return [['/api/nodes/edge-0', 'node id name']];
+  },
+  'imports/{source}': async (client) => {
+    await client.text('PUT /api/imports/former', { copied: { fromMs: 1000, toMs: 2000 } });
+    return [['/api/imports/former', 'copied fromMs toMs']];
+  },
+  'v1/otlp/v1/metrics': async (client) => {
+    const now = Date.now();
+    const timeUnixNano = `${now}000000`;
+    const exemplars = [{ timeUnixNano, asDouble: 3, traceId: 'a'.repeat(32), spanId: 'b'.repeat(16) }];
+    const positive = { offset: 1, bucketCounts: [1, 2] };
+    const dataPoints = [{ timeUnixNano, count: 3, sum: 15, scale: 0, positive, exemplars }];
+    const metrics = [{ name: 'basket', exponentialHistogram: { aggregationTemporality: 2, dataPoints } }];
+    await client.text('POST /api/v1/otlp/v1/metrics', { resourceMetrics: [{ scopeMetrics: [{ metrics }] }] });
+    const end = now / 1000 + 1;
+    return [
+      [`/api/v1/query?query=basket&time=${end}`, 'data result histogram count sum buckets'],
+      [
+        `/api/v1/query_exemplars?query=basket&start=${end - 2}&end=${end}`,
+        'data exemplars labels trace_id value',
+      ],
+    ];
+  },
+  'v1/admin/tsdb/delete_series': async (client) => {
+    const end = Math.floor(Date.now() / 1000) - 2;
+    await client.text(`POST /api/v1/admin/tsdb/delete_series?match[]=shop:orders&end=${end}`);
+    return [[`/api/v1/query?query=absent_over_time(shop:orders[1h])&time=${end}`, 'data result value']];
+  },
 };
 
 const storeTraces = async (client: Client, folder: string): Promise<Read[]> => {
@@ -132,8 +221,39 @@ const historyUntil = (at: string): Read[] => [
   [`/api/events?to=${at}&order=oldest&limit=1000`, 'events id at severity'],
   [`/api/clusters/kv?at=${at}`, 'verdict level leader node quorum needs quorumSize members state role'],
   [`/api/nodes?at=${at}&cluster=kv&state=down&sort=name`, 'nodes id state since'],
-  [`/api/alerts?at=${at}&state=firing`, 'alerts id rule state since'],
+  [`/api/alerts?at=${at}&state=firing`, 'alerts id rule state since acknowledgement by'],
+  [`/api/rules?at=${at}`, 'groups name rules'],
 ];
+
+const responsesOf = async (client: Client, reads: readonly Read[]): Promise<Stored['responses']> => {
+  const responses: Record<string, unknown> = {};
+  for (const [address, fields] of reads)
+    responses[address] = JSON.parse(JSON.stringify(await client.json(`GET ${address}`), fields.split(' ')));
+  return responses;
+};
+
+/** @param secret of the invitation for the first administrator */
+export const storeAccounts = async (
+  client: Client,
+  secret: string,
+  origin: string,
+): Promise<Stored['credentials']> => {
+  const account = { name: 'admin', password: 'only for this recording' };
+  await client.text('POST /api/invitations/accept', { secret, ...account });
+  const { token } = await client.json<{ token: string }>('POST /api/tokens', {
+    name: 'reader',
+    scope: 'read',
+    days: null,
+  });
+  await client.text('POST /api/users', { name: 'invited', role: 'viewer' });
+  const { options } = await client.json<{ options: { challenge: string } }>('POST /api/passkeys/options');
+  await client.text('POST /api/passkeys', createAuthenticator(origin).create(options.challenge));
+  const responses = await responsesOf(client, [
+    ['/api/users', 'users id name role'],
+    ['/api/passkeys', 'passkeys id createdAt'],
+  ]);
+  return { ...account, token, responses };
+};
 
 /** @param folder the release's data folder */
 export const storeEverything = async (client: Client, folder: string): Promise<Stored['responses']> => {
@@ -142,8 +262,10 @@ export const storeEverything = async (client: Client, folder: string): Promise<S
   const reads = await storeAlerting(client, has('receivers') ? 'receivers' : 'channels');
   for (const [name, [body, fields]] of Object.entries(ITEMS).filter(([each]) => has(each))) {
     await client.text(`POST /api/${name}`, body);
-    reads.push([`/api/${name}`, fields]);
+    // The order of sites depends on their states.
+    reads.push([name === 'sites' ? '/api/sites?q=oslo' : `/api/${name}`, fields]);
   }
+  for (const [route, store] of Object.entries(OTHERS)) if (has(route)) reads.push(...(await store(client)));
   if (has('traces')) reads.push(...(await storeTraces(client, folder)));
   if (has('logs')) reads.push(...(await storeLogs(client, folder)));
   if (has('dashboards')) reads.push(...(await storePanels(client)));
@@ -152,8 +274,5 @@ export const storeEverything = async (client: Client, folder: string): Promise<S
 
   const at = new Date();
   await eventually('all up to then is on disk', async () => Date.now() > at.getTime() + 3000);
-  const responses: Record<string, unknown> = {};
-  for (const [address, fields] of [...reads, ...historyUntil(at.toISOString())])
-    responses[address] = JSON.parse(JSON.stringify(await client.json(`GET ${address}`), fields.split(' ')));
-  return responses;
+  return responsesOf(client, [...reads, ...historyUntil(at.toISOString())]);
 };

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import { gunzipSync } from 'node:zlib';
 
 import { extract } from 'tar';
 
@@ -17,10 +18,23 @@ import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';
 import { NO_POSTGRES, PASSWORD, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
 
+import { assertOpensWhole } from './opens-whole.ts';
 import { createClient, RECORDINGS, startScene } from './scene.ts';
 import type { Stored } from './scene.ts';
 
 const QUORATE = path.join(import.meta.dirname, '../../bin/quorate.ts');
+
+for (const name of globSync('*/postgres/{data.tar,backup}.gz', { cwd: RECORDINGS }))
+  test(`${name} opens whole`, { skip: NO_POSTGRES }, async (t) => {
+    const file = path.join(RECORDINGS, name);
+    const server = await startPostgres();
+    t.after(() => server.remove());
+    const { url } = await server.createDatabase();
+    // A backup has the state itself.
+    if (name.endsWith('.tar.gz'))
+      server.load(url, gunzipSync(readFileSync(path.join(file, '../database.sql.gz'))));
+    await assertOpensWhole(t, file, url);
+  });
 
 test(
   'a release’s data is whole after copies to PostgreSQL and back, a backup and a restore',

@@ -14,18 +14,27 @@ export interface Stored {
   /** By request, the parts of its response that time doesn't change. */
   readonly responses: Readonly<Record<string, unknown>>;
   /** Null: it had no accounts. */
-  readonly credentials: { readonly name: string; readonly password: string; readonly token: string } | null;
+  readonly credentials: {
+    readonly name: string;
+    readonly password: string;
+    readonly token: string;
+    /** Like `responses`, for this user. */
+    readonly responses?: Stored['responses'];
+  } | null;
 }
 
 /** Sends requests such as `GET /api/nodes`, which must succeed. */
 export interface Client {
-  text(line: string, body?: unknown): Promise<string>;
+  /** @param token a bearer token */
+  text(line: string, body?: unknown, token?: string): Promise<string>;
   json<Answer>(line: string, body?: unknown): Promise<Answer>;
 }
 
-export const createClient = (send: (line: string, body: unknown) => Promise<Response>): Client => {
-  const text: Client['text'] = async (line, body) => {
-    const response = await send(line, body);
+export const createClient = (
+  send: (line: string, body: unknown, token?: string) => Promise<Response>,
+): Client => {
+  const text: Client['text'] = async (line, body, token) => {
+    const response = await send(line, body, token);
     const answer = await response.text();
     assert.ok(response.ok, `${line}: ${response.status} ${answer}`);
     return answer;
@@ -48,18 +57,22 @@ export const startScene = async (): Promise<Scene> => {
   const shop = await serveMetrics(
     () => `orders_total ${(scrapes += 1)}\nqueue_ratio{queue="订单"} ${1 / scrapes}\n`,
   );
+  const web = await serveMetrics(() => '');
   const webhook = await serveWebhook();
   return {
     config: `
 global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
 clusters: [${kv.config}]
 scrape_configs: [{ job_name: shop, static_configs: [{ targets: ['${shop.address}'] }] }]
+heartbeats:
+  - { name: edge, push: { interval: 1m } }
+  - { name: web, pull: { path: /metrics }, static_configs: [{ targets: ['${web.address}'] }] }
 notify:
   route: { receiver: nobody, routes: [{ receiver: ops, matchers: ['alertname="NodeDown"'], group_wait: 0s }] }
   receivers: [{ name: nobody }, { name: ops, webhook_configs: [{ url: 'http://${webhook.address}/' }] }]
 `,
     kv,
     received: webhook.received,
-    stop: async () => void (await Promise.all([kv.stop(), shop.stop(), webhook.stop()])),
+    stop: async () => void (await Promise.all([kv.stop(), shop.stop(), web.stop(), webhook.stop()])),
   };
 };

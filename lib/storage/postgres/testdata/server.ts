@@ -23,6 +23,10 @@ export interface PostgresServer {
   createDatabase(options?: string): Promise<{ url: string; settings: PostgresSettings }>;
   /** Runs SQL as the superuser. */
   query(text: string, database?: string): Promise<Record<string, unknown>[]>;
+  /** A database as SQL, without its owner. */
+  dump(url: string): Buffer;
+  /** Runs what `dump` returned. */
+  load(url: string, sql: Buffer): void;
   /** Writes a file into its data directory. */
   put(name: string, content: string): void;
   start(): Promise<void>;
@@ -88,6 +92,8 @@ export const startPostgres = async ({ port: wanted, host, standbyOf }: ServerOpt
       await client.on('error', () => undefined).connect();
       return (await client.query(text).finally(() => client.end())).rows;
     },
+    dump: (url) => execFileSync(`${BIN}/pg_dump`, ['--no-owner', url], { maxBuffer: Infinity }),
+    load: (url, input) => void execFileSync(`${BIN}/psql`, ['--no-psqlrc', '--set=ON_ERROR_STOP=1', url], { input }),
     put: (name, content) => {
       writeFileSync(path.join(folder, name), content, { mode: 0o600 });
       own(path.join(folder, name));

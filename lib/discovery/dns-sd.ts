@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 import { positive } from '#lib/model/yaml/duration-schema.ts';
-import { messageOf } from '#lib/model/message-of.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { numeric } from '#lib/model/yaml/scalar.ts';
+import { withDeadline } from '#lib/runtime/network/names/outcomes.ts';
 
 import { discoveryKind } from './discovery.ts';
 import type { DiscoveredGroup, DiscoveryContext } from './discovery.ts';
@@ -77,22 +77,24 @@ export const dnsDiscovery = discoveryKind({
     };
     const groups = new Map<string, readonly DiscoveredGroup[]>();
     const errors = new Map<string, string>();
-    /** A name that can't be resolved keeps its targets, and doesn't hold up the others. */
-    const lookUp = async (name: string): Promise<void> => {
-      try {
-        groups.set(name, await groupsOf(name));
-        errors.delete(name);
-      } catch (cause) {
-        errors.set(name, messageOf(cause));
-      }
-    };
-    poll(
-      intervalMs,
-      async () => {
-        await Promise.all(names.map(lookUp));
-        return names.flatMap((name) => groups.get(name) ?? []);
-      },
-      { ...context, found: (all) => context.found(all, [...errors.values()]) },
-    );
+    const publish = (): void =>
+      context.found(
+        names.flatMap((name) => groups.get(name) ?? []),
+        names.flatMap((name) => errors.get(name) ?? []),
+      );
+    // A name that can't be resolved keeps its targets, and doesn't hold up the others.
+    for (const name of new Set(names))
+      poll(intervalMs, () => withDeadline(name, groupsOf(name)), {
+        signal: context.signal,
+        found: (found) => {
+          groups.set(name, found);
+          errors.delete(name);
+          publish();
+        },
+        failed: (error) => {
+          errors.set(name, error);
+          publish();
+        },
+      });
   },
 });

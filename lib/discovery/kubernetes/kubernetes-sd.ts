@@ -4,6 +4,7 @@ import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
+import { replaceDefaultLookup } from '#lib/runtime/network/names/lookup.ts';
 
 import { discoveryKind } from '../discovery.ts';
 import { objectsFor, withMetadata } from './attached-metadata.ts';
@@ -74,6 +75,7 @@ export const kubernetesDiscovery = discoveryKind({
     signal.addEventListener('abort', () => settling !== null && clearTimeout(settling), { once: true });
 
     const begin = async (): Promise<void> => {
+      replaceDefaultLookup();
       const library = await import('@kubernetes/client-node');
       const connection = connectionOf(new library.KubeConfig(), settings, context.access, context.folder);
       const { names, own_namespace: isOwn } = settings.namespaces;

@@ -6,6 +6,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { batchesOf } from '#lib/runtime/push-bodies.ts';
 import type { PushPath, PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
+import { replaceDefaultLookup } from '#lib/runtime/network/names/lookup.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
 
@@ -81,6 +82,7 @@ export const followTopics = (
   let error: string | null = 'it isn’t connected yet';
 
   const read = async (): Promise<void> => {
+    replaceDefaultLookup();
     const { Consumer: KafkaConsumer } = await import('@platformatic/kafka'); // needs 60 MB of memory
     const own = new KafkaConsumer({
       groupId: group,

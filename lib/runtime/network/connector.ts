@@ -1,5 +1,4 @@
-import * as dns from 'node:dns';
-import type { LookupAddress } from 'node:dns';
+import type { LookupAddress, LookupAllOptions } from 'node:dns';
 import { once } from 'node:events';
 import { connect, isIP, Socket } from 'node:net';
 import type { LookupFunction, OnReadOpts } from 'node:net';
@@ -18,6 +17,7 @@ import { createAccessTokens } from './access-tokens.ts';
 import { blockedText, unblockedSubnets } from './blocked-addresses.ts';
 import { createCertificates } from './certificates.ts';
 import { createHttpClients } from './http-clients.ts';
+import { lookUpAll } from './names/lookup.ts';
 import { secureOptions } from './secure-options.ts';
 
 type Headers = Readonly<Record<string, string>>;
@@ -34,7 +34,7 @@ const ownHeaders = ({ authorization, http: options }: Access): Headers =>
 /** Resolves a name to all its addresses, as `dns.lookup` does. */
 type Resolve = (
   host: string,
-  options: dns.LookupAllOptions,
+  options: LookupAllOptions,
   done: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void,
 ) => void;
 
@@ -80,22 +80,18 @@ const createConnections = ({ resolve, blockedError, watch, certificates }: Share
     return Object.assign(new Error(text), { code: 'ENETUNREACH' });
   };
   const lookup: LookupFunction = (host, options, done) =>
-    resolve(
-      host,
-      { ...options, ...(family === 0 ? {} : { family, hints: 0 }), all: true },
-      (error, addresses) => {
-        if (error !== null) {
-          done(error, []);
-          return;
-        }
-        const errors = addresses.flatMap(({ address }) => errorOf(host, address) ?? []);
-        const open = addresses.filter(({ address }) => errorOf(host, address) === null);
-        const [first] = open;
-        if (first === undefined) done(errors[0] ?? null, []);
-        else if (options.all === true) done(null, open);
-        else done(null, first.address, first.family);
-      },
-    );
+    resolve(host, { family, all: true }, (error, addresses) => {
+      if (error !== null) {
+        done(error, []);
+        return;
+      }
+      const errors = addresses.flatMap(({ address }) => errorOf(host, address) ?? []);
+      const open = addresses.filter(({ address }) => errorOf(host, address) === null);
+      const [first] = open;
+      if (first === undefined) done(errors[0] ?? null, []);
+      else if (options.all === true) done(null, open);
+      else done(null, first.address, first.family);
+    });
   const http = (options: buildConnector.BuildOptions, access = OPEN_ACCESS): buildConnector.connector => {
     const open = buildConnector({ ...options, ...EVERY_ADDRESS, lookup });
     return (to, done) => {
@@ -235,7 +231,7 @@ export interface Connector extends ReturnType<typeof createConnections> {
  */
 export const createConnector = (
   unblocked: readonly string[] = [],
-  resolve: Resolve = dns.lookup,
+  resolve: Resolve = lookUpAll,
 ): Connector => {
   let allowed = unblockedSubnets(unblocked);
   /** Open connections to blocked addresses that the configuration allows, with the address of each. */

@@ -303,6 +303,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     appender: samples.appender(),
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
     onEvents: incidents.evaluate,
+    onChanged: alerting.stateChanged,
     readMachines: () => scheduler.run('query', machineReadings(samples.selection, clock.wall())),
     readClusters: () => scheduler.run('rules', readSeries(clock.wall())),
     recovered: () => (ready ? recovered : null),

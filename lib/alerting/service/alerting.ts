@@ -77,6 +77,8 @@ export interface Alerting {
   readonly watchdogs: WatchdogsService;
   readonly replica: ReplicaAlerting;
   readonly silences: Silences;
+  /** Called when the series of a node or cluster show a new state. */
+  stateChanged(): void;
   /** Called when a change is stored, or in effect without being stored yet: memory follows it. */
   accepted(change: StateChange): void;
   /** Called when the store refused a change: memory returns to what is stored. */
@@ -352,6 +354,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     watchdogs: whenRestored(watchdogs.service),
     replica: whenRestored(createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs })),
     silences,
+    stateChanged: () => manager.stateChanged(),
     accepted: (change) => {
       repositories.adopt(change);
       silences.adopt(change);

@@ -4,7 +4,7 @@ import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
-import { createInbox } from '#lib/events/service/outbox.ts';
+import { createInbox, DELIVERY_BATCHES } from '#lib/events/service/outbox.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import { refusal } from '#lib/model/refusal.ts';
@@ -28,6 +28,8 @@ export interface WatchLinkOptions {
   readonly appender: Appender;
   /** Called when new events have taken effect, before the series that came with them are added. */
   readonly onEvents: () => Promise<void>;
+  /** Called when the series that belong to new events have been added. */
+  readonly onChanged: () => void;
   readonly readMachines: () => Promise<MachineReading[]>;
   readonly readClusters: () => Promise<SeriesReading[]>;
   /** What was read at the start; null until everything is ready. */
@@ -41,6 +43,8 @@ export interface WatchLinkOptions {
 export const createWatchLink = <Others extends object>(options: WatchLinkOptions) => {
   const { storage, onEvents } = options;
   const seriesCame = Promise.withResolvers<void>();
+  /** Whether the series of delivered events may not have fit into their delivery. */
+  let areSeriesOwed = false;
   let isReported = false;
   const inbox = createInbox((batch, refs) => {
     try {
@@ -59,6 +63,10 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
       await storage.append(delivery.events);
       if (delivery.events.length > 0) await onEvents();
       inbox.take(delivery);
+      if (delivery.events.length > 0 || areSeriesOwed) {
+        areSeriesOwed = delivery.series.lists.length >= DELIVERY_BATCHES;
+        options.onChanged();
+      }
       if (delivery.series.lists.length > 0) seriesCame.resolve();
     },
     putPools: storage.putPools,

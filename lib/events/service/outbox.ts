@@ -23,7 +23,7 @@ const EVENT_BOUND = 50_000;
 /** Two rounds over 10,000 nodes, each of which adds a batch per round. */
 const VALUE_BOUND = 250_000;
 const DELIVERY_EVENTS = 500;
-const DELIVERY_BATCHES = 1000;
+export const DELIVERY_BATCHES = 1000;
 /** A large fleet adds series with every tick, and each delivery wakes two threads. So they are collected for a while. */
 const MANY_BATCHES = 50;
 const COLLECT_MS = 240;

@@ -13,6 +13,7 @@ import { isExternal } from '#lib/alerting/service/external-alerts.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { createWakeable } from '#lib/runtime/wakeable.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/state-store.ts';
 
@@ -170,6 +171,7 @@ export class Notifications {
     (alert) => routedAlertOf(alert, this.#routing).labels,
     (alert) => currentContext(this.#options.projection(), alert),
   );
+  readonly #rest = createWakeable((ms, signal) => this.#options.pause(ms, signal));
   #routing = NOWHERE;
   #dispatcher: TreeDispatchers;
   #isOnCall = createRoster([]);
@@ -280,6 +282,7 @@ export class Notifications {
   accepted(change: StateChange): void {
     this.#outbox.add(change.outbox ?? []);
     this.#outbox.turn();
+    if ((change.alerts?.put.length ?? 0) > 0) this.#rest.wake(); // `group_wait` may be shorter than the rest
   }
 
   /** Called when the store refused a change: its messages aren't sent, and their groups are due again later. */
@@ -343,7 +346,7 @@ export class Notifications {
 
   /** Processes groups and the outbox until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, log, sender, canary, pause } = this.#options;
+    const { clock, log, sender, canary } = this.#options;
     signal.addEventListener('abort', () => this.#stopping.abort(), { once: true });
     while (!signal.aborted) {
       if (this.#joins.isDue()) await this.#store((at) => this.#joinNow(at), signal);
@@ -355,7 +358,7 @@ export class Notifications {
       await canary.route(log);
       this.#outbox.turn();
       const isQuiet = this.#alerts.size === 0 || this.#routing.routes.length === 0;
-      await pause(isQuiet && this.#outbox.isEmpty() ? REST_MS : TURN_MS, signal);
+      await this.#rest.pause(isQuiet && this.#outbox.isEmpty() ? REST_MS : TURN_MS, signal);
     }
     await this.#outbox.idle();
     await sender.close();

@@ -11,6 +11,7 @@ import { createStateLog } from '#lib/storage/state-log.ts';
 import type { Rule, RuleGroup } from '../rule.ts';
 import type { RuleSample } from '../series.ts';
 import { createTemplates } from '../template/alert-template.ts';
+import { nextEvaluation } from './rule-groups.ts';
 import { RuleManager } from './rule-manager.ts';
 
 const tick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -100,8 +101,8 @@ const start = (t: TestContext, first: readonly RuleGroup[]) => {
     heavy,
     written,
     evaluatedAt,
-    advance: (): void => {
-      now += 1000;
+    advance: (ms = 1000): void => {
+      now += ms;
     },
     /**
      * Advances the clock by one interval and waits for the next evaluation of a rule.
@@ -208,4 +209,27 @@ test('stopping ends a running evaluation', async (t) => {
   await eventually('the heavy one runs', () => rules.heavy.begun === 1);
   await rules.stop();
   assert.equal(rules.evaluatedAt('heavy'), null);
+});
+
+test('built-in rules are also evaluated when a state changes, and when `for` ends', async (t) => {
+  const alert: Rule = { ...ruleOf('own'), kind: 'alert', forMs: 2000 };
+  const builtin: RuleGroup = { ...groupOf('b'), source: 'builtin', intervalMs: 60_000, rules: [alert] };
+  const { manager, advance, evaluatedAt } = start(t, [
+    builtin,
+    { ...groupOf('b', 'theirs'), intervalMs: 60_000 },
+  ]);
+  const first = nextEvaluation(builtin, START);
+  advance(first - START);
+  await eventually('it is pending', () => evaluatedAt('own') === first);
+  advance(2000);
+  await eventually('it fires', () =>
+    manager
+      .stateOf('own')
+      .alerts.values()
+      .some(({ firedAt }) => firedAt === first + 2000),
+  );
+  manager.stateChanged();
+  advance(10);
+  await eventually('it is evaluated again', () => evaluatedAt('own') === first + 2010);
+  assert.equal(evaluatedAt('theirs'), first);
 });

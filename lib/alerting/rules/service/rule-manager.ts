@@ -7,6 +7,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { logQuery } from '#lib/query/service/query-stats.ts';
 import type { QueryLogEntry } from '#lib/query/service/query-stats.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
+import { createWakeable } from '#lib/runtime/wakeable.ts';
 
 import { restoreAlert } from '../alerting.ts';
 import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
@@ -47,6 +48,8 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
 /** Prometheus's default for `--query.timeout`. */
 const QUERY_MS = 120_000;
 const QUIET_MS = 100;
+/** The timestamps of a change may be slightly ahead of the clock. */
+const AFTER_CHANGE_MS = 5;
 
 /** Appends the queries of a group to the log. */
 const logged = (
@@ -88,6 +91,7 @@ export class RuleManager {
   readonly #options: RuleManagerOptions;
   readonly #store: ReturnType<typeof createTransitionStore>;
   readonly #schedule: ReturnType<typeof createRuleSchedule>;
+  readonly #rest: ReturnType<typeof createWakeable>;
   readonly #states = new Map<string, RuleState>();
   readonly #rules = new Map<string, Rule>();
   /** Group ids by rule id. */
@@ -101,6 +105,7 @@ export class RuleManager {
   constructor(options: RuleManagerOptions) {
     this.#options = options;
     this.#inheritance = options.duty && createInheritance(options.clock.wall(), () => this.#rules.values());
+    this.#rest = createWakeable(options.pause);
     this.#store = createTransitionStore(options);
     this.#schedule = createRuleSchedule(
       options.clock,
@@ -179,9 +184,17 @@ export class RuleManager {
     return this.#states.get(id.slice(0, id.lastIndexOf('/')))?.alerts.get(id) ?? null;
   }
 
+  /** Evaluates the built-in rules soon, because the series of a node or cluster have changed. */
+  stateChanged(): void {
+    const at = this.#options.clock.wall() + AFTER_CHANGE_MS;
+    for (const group of this.#groups)
+      if (group.source === 'builtin') this.#schedule.request(groupIdOf(group), at);
+    this.#rest.wake();
+  }
+
   /** Resolves when no evaluation is running. Running ones end at their next time slice. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, duty, pause } = this.#options;
+    const { clock, duty } = this.#options;
     let wasQuiet = duty !== undefined;
     while (!signal.aborted) {
       const isQuiet = duty?.isStandby === false && duty.standing() === 'quiet';
@@ -189,7 +202,7 @@ export class RuleManager {
       this.#actsSince = wasQuiet ? clock.wall() : Math.min(this.#actsSince, clock.wall());
       wasQuiet = isQuiet;
       if (!isQuiet) this.#schedule.turn(signal);
-      await pause(isQuiet ? QUIET_MS : this.#schedule.restMs(), signal);
+      await this.#rest.pause(isQuiet ? QUIET_MS : this.#schedule.restMs(), signal);
     }
     await this.#schedule.idle();
   }
@@ -270,8 +283,19 @@ export class RuleManager {
           this.#states.set(id, { ...state, alerts: (before.get(id) ?? unevaluated).alerts });
       throw cause;
     });
+    if (group.source === 'builtin') this.#requestAtEndOfWaits(group, at);
     const next = this.#options.afterEvaluation?.(group, at) ?? null;
     if (next !== null) await scheduler.run('rules', next, () => signal.throwIfAborted());
+  }
+
+  /** Lets `for` and `keep_firing_for` end on time instead of at the next interval. */
+  #requestAtEndOfWaits(group: RuleGroup, at: Ms): void {
+    const groupId = groupIdOf(group);
+    for (const { id, forMs, keepFiringForMs } of group.rules)
+      for (const { state, activeAt, keptSince } of this.stateOf(id).alerts.values()) {
+        const end = state === 'pending' ? activeAt + forMs : (keptSince ?? -Infinity) + keepFiringForMs;
+        if (end > at && end < at + group.intervalMs) this.#schedule.request(groupId, end);
+      }
   }
 
   /** Marks the rules of a group as failed after an unexpected error. The next evaluation runs as scheduled. */

@@ -5,7 +5,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { builtinRules } from '../builtin-rules.ts';
 import type { RuleGroup } from '../rule.ts';
-import { nextEvaluation } from './rule-groups.ts';
+import { groupIdOf, nextEvaluation } from './rule-groups.ts';
 import { createRuleSchedule } from './rule-schedule.ts';
 
 const MINUTE: Ms = 60_000;
@@ -31,6 +31,7 @@ const setUp = (...groups: readonly RuleGroup[]) => {
   return {
     schedule,
     held,
+    request: (ms: Ms): void => schedule.request(groupIdOf(groupOf('g')), first + ms),
     finish: async (name: string): Promise<void> => {
       running.get(name)?.resolve();
       await schedule.idle();
@@ -110,4 +111,31 @@ test('a removed group is not evaluated again, even if it still runs', async () =
     (await at(5 * MINUTE)).filter((each) => each.startsWith('g')),
     [],
   );
+});
+
+test('requests add evaluations between the regular ones, and share one if they come close together', async () => {
+  const { at, request } = setUp(groupOf('g'));
+  request(-1);
+  assert.deepEqual(await at(-1), [], 'not before the first regular one');
+  assert.deepEqual(await at(0), ['g 0s']);
+  assert.deepEqual(await at(0), [], 'not twice for one time');
+  assert.deepEqual(await at(1000), ['g 1s']);
+  for (const ms of [1010, 1020, 9000]) request(ms);
+  assert.deepEqual(await at(1099), []);
+  assert.deepEqual(await at(1200), ['g 1.2s']);
+  assert.deepEqual(await at(30_000), []);
+  assert.deepEqual(await at(MINUTE), ['g 60s']);
+});
+
+test('after their first second, extra evaluations take a tenth of the time', async () => {
+  const { at, request, held, finish } = setUp(groupOf('g'));
+  await at(0);
+  held.add('g');
+  request(1000);
+  assert.deepEqual(await at(1000), ['g 1s']);
+  request(1500);
+  assert.deepEqual(await at(3000), []);
+  await finish('g');
+  assert.deepEqual(await at(10_999), []);
+  assert.deepEqual(await at(11_000), ['g 11s']);
 });

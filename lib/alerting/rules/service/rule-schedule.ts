@@ -15,9 +15,13 @@ const PAUSE_MS = 60_000;
 const MAX_REST_MS = 1000;
 /** A group that is being evaluated may already be due again. */
 const BUSY_REST_MS = 50;
+const EXTRA_GAP_MS = 100;
+/** The share of the time that a group's extra evaluations may take, and how much of it they can save up (a token bucket). */
+const EXTRA_SHARE = 0.1;
+const EXTRA_BURST_MS = 1000;
 
 /**
- * Starts the evaluation of each rule group at its own interval.
+ * Starts the evaluation of each rule group at its own interval, and in between on request.
  * @param evaluate must not reject
  */
 export const createRuleSchedule = (
@@ -29,11 +33,39 @@ export const createRuleSchedule = (
   const running = new Map<string, Promise<void>>();
   let turnedAt = clock.wall();
   let runsSince = turnedAt;
+  /** When extra evaluations are wanted, by group id. */
+  const requests = new Map<string, Ms>();
+  /** By group id, monotonic: the earliest time for an extra evaluation, and when the earlier ones are paid for. */
+  const limits = new Map<string, { readonly notBefore: Ms; readonly paidAt: Ms }>();
+
+  const untilExtraMs = (id: string, now: Ms): Ms =>
+    Math.max((requests.get(id) ?? Infinity) - now, (limits.get(id)?.notBefore ?? Infinity) - clock.mono());
+  const start = (id: string, group: RuleGroup, at: Ms, isExtra: boolean, signal: AbortSignal): void => {
+    const began = clock.mono();
+    if (isExtra) requests.delete(id);
+    const end = (): void => {
+      running.delete(id);
+      if (!schedule.has(id)) return;
+      const ended = clock.mono();
+      const paidAt =
+        Math.max(limits.get(id)?.paidAt ?? began, began) + (isExtra ? (ended - began) / EXTRA_SHARE : 0);
+      const notBefore = Math.max(began + EXTRA_GAP_MS, paidAt - EXTRA_BURST_MS / EXTRA_SHARE);
+      limits.set(id, { notBefore, paidAt });
+    };
+    running.set(id, evaluate(group, at, signal).finally(end));
+  };
 
   return {
     /** When Quorate started, or last continued after a long pause. */
     runsSince: (): Ms => runsSince,
     has: (groupId: string): boolean => schedule.has(groupId),
+    /**
+     * Asks for an extra evaluation at a time or soon after it; the earliest request counts. Extra evaluations take at
+     * most a tenth of the time. None comes before the first regular one, since series may still be missing.
+     */
+    request: (groupId: string, at: Ms): void => {
+      if (schedule.has(groupId)) requests.set(groupId, Math.min(at, requests.get(groupId) ?? at));
+    },
     /**
      * Replaces the groups. Those with the same interval keep their times.
      * @returns the removed groups
@@ -48,7 +80,12 @@ export const createRuleSchedule = (
           return [id, { group, nextAt: isSame ? known.nextAt : nextEvaluation(group, now) }];
         }),
       );
-      return [...before].filter(([id]) => !schedule.has(id)).map(([, { group }]) => group);
+      const removed = [...before].filter(([id]) => !schedule.has(id));
+      for (const [id] of removed) {
+        requests.delete(id);
+        limits.delete(id);
+      }
+      return removed.map(([, { group }]) => group);
     },
     /**
      * Starts evaluations that are due, for the time they were due at. A group that is still running skips its turn.
@@ -61,16 +98,15 @@ export const createRuleSchedule = (
         if (running.has(id)) continue;
         const now = clock.wall();
         const isEarly = nextAt > now;
-        if (isEarly && nextAt - now <= group.intervalMs) continue;
+        if (isEarly && nextAt - now <= group.intervalMs) {
+          if (untilExtraMs(id, now) <= 0) start(id, group, now, true, signal);
+          continue;
+        }
         // After a long sleep, a long evaluation or a clock jump, only the latest evaluation time counts.
         const next = nextEvaluation(group, now);
         const at = !isEarly && now - nextAt <= LATE_MS ? nextAt : next - group.intervalMs;
         schedule.set(id, { group, nextAt: next });
-        if (isEarly) continue;
-        running.set(
-          id,
-          evaluate(group, at, signal).finally(() => running.delete(id)),
-        );
+        if (!isEarly) start(id, group, at, false, signal);
       }
     },
     /** How long nothing has to be started, at most a second, because the clock may be set and groups may be added. */
@@ -79,6 +115,8 @@ export const createRuleSchedule = (
       const now = clock.wall();
       let rest = MAX_REST_MS;
       for (const { nextAt } of schedule.values()) rest = Math.min(rest, nextAt - now);
+      // A pause of a whole second may be stretched by half, so it must not begin shortly before a request.
+      for (const id of requests.keys()) rest = Math.min(rest, untilExtraMs(id, now), MAX_REST_MS / 2);
       return Math.max(1, rest);
     },
     /** Resolves when no evaluation is running. */

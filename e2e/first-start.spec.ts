@@ -54,7 +54,7 @@ test('the form reports unreachable and blocked addresses, even if they are typed
   await field.fill('http://0.0.0.0:1/health'); // leads to loopback if the guard fails
   await expect(page.getByText(/is a blocked address \(unspecified\)/)).toBeVisible();
   await field.fill('two words');
-  await expect(page.getByText(/isn’t a valid address. Use host:port/)).toBeVisible();
+  await expect(page.getByText(/is not an address; write host:port/)).toBeVisible();
 });
 
 test('by keyboard, an address is entered on the start page, detected, monitored, kept after a restart, and removed', async ({

@@ -22,7 +22,7 @@ keys:
   clusters.*.members.*.address: Its `host:port`.
   clusters.*.members.*.zone: Its zone, to recognize nodes that fail together.
   clusters.*.members.*.host: Its machine, for the same purpose.
-  heartbeats: Jobs of plain nodes. Give each at most one of `pull` (the default), `tcp` and `push`.
+  heartbeats: Jobs of plain nodes. Give each at most one of `pull` (the default), `tcp`, `grpc`, `dns` and `push`.
   heartbeats.*.name: Its ID, like that of a cluster. No cluster may have the same.
   heartbeats.*.observers: The [observers](../observers.md) that probe it, too.
   heartbeats.*.via: The observer that probes it instead of this instance.

@@ -7,16 +7,20 @@ import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { testMessage } from '#lib/alerting/receivers/service/receiver-test.ts';
 import { untilAborted } from '#lib/alerting/service/until-aborted.ts';
 import { isLoopbackListen } from '#lib/config/listen.ts';
+import { checkTarget } from '#lib/detection/check-target.ts';
+import type { HeartbeatJob, PullConfig } from '#lib/detection/monitor-config.ts';
 import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/rights/secret.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
+import { probeOnce } from '#lib/systems/service/probe-once.ts';
 
 import { error, ok, unknown, warning } from './finding.ts';
 import type { Finding } from './finding.ts';
@@ -68,6 +72,22 @@ const connect = async (connector: Connector, url: string, access: Access): Promi
   } finally {
     socket.destroy();
   }
+};
+
+/** gRPC and DNS checks change nothing, so they are sent. For the others, a connection must do. */
+const tryCheck = async (
+  connector: Connector,
+  job: HeartbeatJob,
+  pull: PullConfig,
+  address: HostPort,
+): Promise<Finding> => {
+  const own = pull.ipVersion === undefined ? connector : connector.withFamily(pull.ipVersion);
+  if (pull.kind === 'tcp') return connect(own, `http://${address}`, OPEN_ACCESS);
+  if (pull.kind === 'http') return connect(own, `${pull.scheme}://${address}`, pull.access ?? OPEN_ACCESS);
+  const clock = { wall: () => Date.now(), mono: () => performance.now() };
+  const answer = await probeOnce(checkTarget(job, pull, address).target, job.timeoutMs, { clock, connector });
+  if (answer.error !== null) throw new Error(answer.error);
+  return ok('responds');
 };
 
 const scrape = async (
@@ -139,13 +159,13 @@ export const checkTargets = async (
           reach(name, /:\d+$/.test(address) ? 'http' : scheme, access)(address),
         ),
       ),
-      ...config.heartbeats.flatMap(({ name, pull, groups }) =>
-        pull === null
-          ? []
-          : [...groups, ...(groupsOf.get(name) ?? [])]
-              .flatMap(({ targets }) => targets)
-              .map(pull.kind === 'tcp' ? reach(name, 'http') : reach(name, pull.scheme, pull.access)),
-      ),
+      ...config.heartbeats.flatMap((job) => {
+        const { name, pull, groups } = job;
+        if (pull === null) return [];
+        return [...groups, ...(groupsOf.get(name) ?? [])]
+          .flatMap(({ targets }) => targets)
+          .map((address): Check => [`${name}, ${address}`, () => tryCheck(connector, job, pull, address)]);
+      }),
     ])),
   ];
   return findings.length > 0

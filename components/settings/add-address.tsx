@@ -13,11 +13,14 @@ import { isTyping } from '#components/shell/typing.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { suggestedName } from '#lib/model/targets/suggested-name.ts';
+import { takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { AddViaObserver } from './add-via-observer.tsx';
-import { CheckFields } from './check-fields.tsx';
+import { CheckFields, checkFor } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
@@ -45,22 +48,6 @@ const useAddressReport = (address: string, credentials: Credentials) => {
   };
 };
 
-/**
- * Suggests a name from the kind and the address of the target. The first Prometheus only has its kind, because the jobs
- * of its targets follow the name.
- */
-const nameFor = (
-  report: AddressReportDto,
-  kind: string,
-  clusters: readonly { readonly id: string }[],
-): string =>
-  kind === 'prometheus' && !clusters.some(({ id }) => id.startsWith('prometheus/'))
-    ? kind
-    : `${kind}-${report.address}`
-        .toLowerCase()
-        .replace(/[^a-z0-9._-]+/g, '-')
-        .slice(0, 63);
-
 const Choice = ({
   report,
   chosen,
@@ -84,7 +71,7 @@ const Choice = ({
         >
           <input type="radio" name={group} checked={i === chosen} onChange={() => choose(i)} />
           <span className="st">
-            <Glyph name="up" />
+            <Glyph name={finding.failure === undefined ? 'up' : 'suspect'} />
             <TargetKind {...finding} />
           </span>
           <span className="note">
@@ -125,11 +112,13 @@ const WatchForm = ({
   id,
   report,
   credentials,
-  draft: { name: typed, ...check },
+  draft: { name: typed, ...entered },
+  names,
   onChange,
   onAdded,
 }: {
   draft: Draft;
+  names: readonly string[];
   onChange: (change: Draft) => void;
   credentials: Credentials;
   id: string;
@@ -141,11 +130,12 @@ const WatchForm = ({
   const [chosen, setChosen] = useState(0);
   const [isAnother, setAnother] = useState(false);
   const finding = report.found[chosen];
-  const name = finding?.name ?? typed ?? nameFor(report, finding?.kind ?? '', clusters);
+  const { kind = '', path = '/', grpcService, dnsName, dnsType } = finding ?? {};
+  const { address, scheme } = report;
+  const check = checkFor(kind, { grpcService, dnsName, dnsType, ...entered });
+  const taken = [...names, ...clusters.map((cluster) => cluster.id)];
+  const name = finding?.name ?? typed ?? suggestedName({ kind, address, path, ...check }, taken);
   const { error, isBusy, submit } = useSubmit(async () => {
-    if (finding === undefined) return;
-    const { address, scheme } = report;
-    const { kind, path } = finding;
     await request('post /api/targets', {
       body: {
         kind,
@@ -153,15 +143,15 @@ const WatchForm = ({
         address,
         scheme,
         name,
-        ...(kind === 'tcp' ? {} : { credentials }),
-        ...(kind === 'heartbeat' ? check : {}),
+        ...(takesCredentials(kind) ? { credentials } : {}),
+        ...check,
       },
     });
     toast(t('ui.watch.added', { address, name }));
     onAdded();
   });
   if (finding === undefined) return null;
-  if (report.monitoredAs !== undefined && !isAnother)
+  if (report.monitoredAs !== undefined && report.found[0]?.system != null && !isAnother)
     return (
       <div className="flex flex-wrap gap-2">
         <Link className="btn primary" href={clusterHref(report.monitoredAs)}>
@@ -173,6 +163,9 @@ const WatchForm = ({
   return (
     <form id={id} className="grid gap-3" onSubmit={submit}>
       <Choice report={report} chosen={chosen} choose={setChosen} />
+      {kind !== 'heartbeat' && finding.failure !== undefined && (
+        <p className="text-12 wrap-anywhere text-suspect-ink">{finding.failure}</p>
+      )}
       {finding.kind === 'prometheus' && <Scraped members={finding.members} />}
       <Field label={t('ui.watch.name')}>
         <input
@@ -184,7 +177,7 @@ const WatchForm = ({
         />
         {!NAME.test(name) && <span className="text-12 text-suspect-ink">{t('ui.watch.name-rule')}</span>}
       </Field>
-      {finding.kind === 'heartbeat' && <CheckFields value={check} onChange={onChange} />}
+      <CheckFields kind={kind} value={check} onChange={onChange} />
       <Button type="submit" className="primary justify-self-start" disabled={isBusy || !NAME.test(name)}>
         {t('ui.watch.do', { name })}
       </Button>
@@ -210,7 +203,8 @@ const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressRepo
       {seen.report?.status != null &&
         seen.report.status >= 400 &&
         missing === undefined &&
-        seen.report.found[0]?.system == null && (
+        seen.report.found[0]?.system == null &&
+        seen.report.found[0]?.kind !== 'grpc' && (
           <Marked
             glyph="suspect"
             ink="text-suspect-ink"
@@ -248,12 +242,15 @@ export const WatchAddress = ({
   onAdded,
   focus = false,
   only = null,
+  names = [],
 }: {
   onAdded: () => void;
   /** Set on the first start, where entering an address is the only task. */
   focus?: boolean;
   /** Limits which kind of target can be added. */
   only?: 'prometheus' | null;
+  /** The names of added targets, which may be paused or too new to be among the clusters. */
+  names?: readonly string[];
 }) => {
   const t = useTranslations();
   const [address, setAddress] = useState('');
@@ -264,6 +261,8 @@ export const WatchAddress = ({
   const changeAddress = (next: string): void => {
     setAddress(next);
     setEntered(null);
+    // The new address says what to ask for.
+    setDraft(({ grpcService: _service, dnsName: _name, dnsType: _type, ...rest }) => rest);
   };
   const added = (): void => {
     changeAddress('');
@@ -272,6 +271,8 @@ export const WatchAddress = ({
   };
   const seen = useAddressReport(address, credentials);
   const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
+  const parsed = parseTargetUrl(address);
+  const url = parsed.ok ? parsed.url : null;
   const form = useId();
   const field = useRef<HTMLInputElement>(null);
   useEarlyText(field, address, setAddress);
@@ -294,31 +295,33 @@ export const WatchAddress = ({
       </Field>
       <ProbeStatus seen={seen} isEmpty={found.length === 0} />
       {(entered !== null || seen.report?.missing !== undefined) && (
-        <CredentialFields
-          value={credentials}
-          isTls={/^\s*(?:https|tls|rediss):/i.test(address)}
-          onChange={setEntered}
-        />
+        <CredentialFields value={credentials} isTls={url?.scheme === 'https'} onChange={setEntered} />
       )}
       {seen.report !== undefined && found.length > 0 && (
         <WatchForm
           key={seen.report.address}
           id={form}
           draft={draft}
+          names={names}
           onChange={(change) => setDraft({ ...draft, ...change })}
           credentials={credentials}
           report={{ ...seen.report, found }}
           onAdded={added}
         />
       )}
-      {only === null && seen.report?.found.length === 0 && seen.report.missing === undefined && (
-        <AddViaObserver report={seen.report} typed={address} onAdded={added} />
-      )}
-      {only === null && entered === null && found.length > 0 && seen.report?.missing === undefined && (
-        <Button className="ghost justify-self-start" onClick={() => setEntered({})}>
-          {t('ui.watch.enter-credentials')}
-        </Button>
-      )}
+      {only === null &&
+        url !== null &&
+        seen.report?.found.length === 0 &&
+        seen.report.missing === undefined && <AddViaObserver url={url} onAdded={added} />}
+      {only === null &&
+        entered === null &&
+        url?.kind !== 'dns' &&
+        found.length > 0 &&
+        seen.report?.missing === undefined && (
+          <Button className="ghost justify-self-start" onClick={() => setEntered({})}>
+            {t('ui.watch.enter-credentials')}
+          </Button>
+        )}
     </div>
   );
 };

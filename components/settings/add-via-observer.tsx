@@ -6,34 +6,39 @@ import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { AddressReportDto } from '#lib/targets/api/schema.ts';
+import { CHECK_KINDS, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import type { TargetUrl } from '#lib/model/targets/target-url.ts';
 import { address as apiAddress } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { CheckFields, checkFor } from './check-fields.tsx';
+import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 
 /** Adds an address that this instance doesn't reach, so that the user has to say what runs there. */
-export const AddViaObserver = ({
-  report: { address, scheme },
-  typed,
-  onAdded,
-}: {
-  report: AddressReportDto;
-  typed: string;
-  onAdded: () => void;
-}) => {
+export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () => void }) => {
   const t = useTranslations();
   const { observers = [], systems = [] } = useJson(apiAddress('/api/observers')).data ?? {};
   const [chosen, setChosen] = useState<string>();
-  const [kind, setKind] = useState('heartbeat');
+  const [kind, setKind] = useState<string>(url.kind ?? 'heartbeat');
+  const [check, setCheck] = useState<Check>(url.settings);
   const [name, setName] = useState('');
   const [credentials, setCredentials] = useState<Credentials>({});
+  const { address, scheme, path } = url;
   const via = chosen ?? observers[0]?.name;
   const { error, isBusy, submit } = useSubmit(async () => {
-    const path = typed.trim().replace(/^(?:\w+:\/\/)?[^/]*\/?/, '/');
     await request('post /api/targets', {
-      body: { kind, address, scheme, path, name, via, ...(kind === 'tcp' ? {} : { credentials }) },
+      body: {
+        kind,
+        address,
+        scheme,
+        path,
+        name,
+        via,
+        ...checkFor(kind, check),
+        ...(takesCredentials(kind) ? { credentials } : {}),
+      },
     });
     toast(t('ui.watch.added', { address, name }));
     onAdded();
@@ -52,8 +57,11 @@ export const AddViaObserver = ({
       </Field>
       <Field label={t('ui.watch.as')}>
         <select className="field" value={kind} onChange={({ target }) => setKind(target.value)}>
-          <option value="heartbeat">{t('ui.watch.kind.heartbeat')}</option>
-          <option value="tcp">{t('ui.watch.kind.tcp')}</option>
+          {CHECK_KINDS.map((each) => (
+            <option key={each} value={each}>
+              {t(`ui.watch.kind.${each}`)}
+            </option>
+          ))}
           {systems.map(({ id, name: system }) => (
             <option key={id} value={id}>
               {t('ui.watch.kind.system', { system })}
@@ -71,7 +79,8 @@ export const AddViaObserver = ({
           onChange={({ target }) => setName(target.value)}
         />
       </Field>
-      {kind !== 'tcp' && (
+      <CheckFields kind={kind} value={check} onChange={(change) => setCheck({ ...check, ...change })} />
+      {takesCredentials(kind) && (
         <CredentialFields value={credentials} isTls={scheme === 'https'} onChange={setCredentials} />
       )}
       <Button type="submit" className="primary justify-self-start" disabled={isBusy}>

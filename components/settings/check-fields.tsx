@@ -1,70 +1,66 @@
-import { useState } from 'react';
-
 import { Field } from '#components/marks/field.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { isCheck } from '#lib/model/targets/target-kinds.ts';
 import type { WatchRequestDto } from '#lib/targets/api/schema.ts';
 
-import { PairsField } from './pairs-field.tsx';
+import { DnsFields } from './dns-fields.tsx';
+import type { DnsSettings } from './dns-fields.tsx';
+import { HttpFields } from './http-fields.tsx';
+import type { HttpSettings } from './http-fields.tsx';
 
-export type Check = Pick<
-  WatchRequestDto,
-  'method' | 'bodyContains' | 'bodyMatches' | 'bodyJson' | 'maxResponseMs'
->;
+export type Check = HttpSettings & DnsSettings & Pick<WatchRequestDto, 'grpcService' | 'ipVersion'>;
 
-const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'OPTIONS'] as const;
+const IP_VERSIONS = [null, 4, 6] as const;
 
-/** The method of an HTTP check and the conditions on its response, folded away unless there are some. */
-export const CheckFields = ({ value, onChange }: { value: Check; onChange: (change: Check) => void }) => {
+/** Leaves out what the user entered for other kinds of target. */
+export const checkFor = (kind: string, check: Check): Check => {
+  const { ipVersion, grpcService, dnsName, dnsType, dnsRcode, dnsAnswers, ...http } = check;
+  if (kind === 'heartbeat') return { ipVersion, ...http };
+  if (kind === 'grpc') return { ipVersion, grpcService };
+  if (kind === 'dns') return { ipVersion, dnsName, dnsType, dnsRcode, dnsAnswers };
+  return kind === 'tcp' ? { ipVersion } : {};
+};
+
+/** What a check requests and expects; nothing for other kinds of target. */
+export const CheckFields = ({
+  kind,
+  value,
+  onChange,
+}: {
+  kind: string;
+  value: Check;
+  onChange: (change: Check) => void;
+}) => {
   const t = useTranslations();
-  const { method = 'GET', bodyContains = '', bodyMatches = '', bodyJson = {}, maxResponseMs = 0 } = value;
-  const [startsOpen] = useState(
-    [method !== 'GET', bodyContains, bodyMatches, Object.keys(bodyJson).length, maxResponseMs].some(Boolean),
-  );
+  if (!isCheck(kind)) return null;
   return (
-    <details open={startsOpen}>
-      <summary className="cursor-pointer text-ink-2">{t('ui.watch.conditions')}</summary>
-      <div className="mt-3 grid gap-3">
-        <Field label={t('ui.watch.method')}>
-          <select
-            className="field"
-            value={method}
-            onChange={(event) => onChange({ method: METHODS[event.target.selectedIndex] })}
-          >
-            {METHODS.map((each) => (
-              <option key={each}>{each}</option>
-            ))}
-          </select>
-        </Field>
-        <Field label={t('ui.watch.contains')}>
+    <>
+      {kind === 'dns' && <DnsFields value={value} onChange={onChange} />}
+      {kind === 'grpc' && (
+        <Field label={t('ui.watch.grpc-service')}>
           <input
             className="field font-mono"
-            value={bodyContains}
-            onChange={(event) => onChange({ bodyContains: event.target.value })}
+            placeholder={t('ui.watch.whole-server')}
+            spellCheck={false}
+            value={value.grpcService ?? ''}
+            onChange={(event) => onChange({ grpcService: event.target.value })}
           />
         </Field>
-        <Field label={t('ui.watch.matches')}>
-          <input
-            className="field font-mono"
-            value={bodyMatches}
-            onChange={(event) => onChange({ bodyMatches: event.target.value })}
-          />
-        </Field>
-        <PairsField
-          label={t('ui.watch.json')}
-          example="db.status: UP"
-          initial={bodyJson}
-          onChange={(pairs) => onChange({ bodyJson: pairs })}
-        />
-        <Field label={t('ui.watch.within')}>
-          <input
-            className="field"
-            type="number"
-            min={1}
-            value={maxResponseMs || ''}
-            onChange={(event) => onChange({ maxResponseMs: Number(event.target.value) })}
-          />
-        </Field>
-      </div>
-    </details>
+      )}
+      <Field label={t('ui.watch.ip-version')}>
+        <select
+          className="field"
+          value={value.ipVersion ?? ''}
+          onChange={(event) => onChange({ ipVersion: IP_VERSIONS[event.target.selectedIndex] })}
+        >
+          {IP_VERSIONS.map((version) => (
+            <option key={version} value={version ?? ''}>
+              {version === null ? t('ui.watch.any-ip') : `IPv${version}`}
+            </option>
+          ))}
+        </select>
+      </Field>
+      {kind === 'heartbeat' && <HttpFields value={value} onChange={onChange} />}
+    </>
   );
 };

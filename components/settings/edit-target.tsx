@@ -4,6 +4,8 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { isCheck, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { parseTargetUrl, urlSchemeOf } from '#lib/model/targets/target-url.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -23,7 +25,8 @@ export const EditTarget = ({
 }) => {
   const t = useTranslations();
   const [name, setName] = useState(target.name);
-  const [url, setUrl] = useState(`${target.scheme}://${target.address}${target.path}`);
+  const storedUrl = `${urlSchemeOf(target)}://${target.address}${target.path}`;
+  const [url, setUrl] = useState(storedUrl);
   const [check, setCheck] = useState<Check>({});
   const [intervalMs, setIntervalMs] = useState(target.intervalMs);
   const [zone, setZone] = useState(target.zone);
@@ -32,13 +35,26 @@ export const EditTarget = ({
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
   );
-  const [, written = target.scheme, address = '', path = '/'] =
-    /^(?:(\w+):\/\/)?([^/]*)(\/.*)?$/.exec(url.trim()) ?? [];
-  const scheme = /^(?:https|tls|rediss)$/i.test(written) ? 'https' : 'http';
+  const parsed = parseTargetUrl(url, urlSchemeOf(target));
+  const { scheme } = parsed.ok ? parsed.url : target;
+  const changeUrl = (text: string): void => {
+    setUrl(text);
+    const next = parseTargetUrl(text, urlSchemeOf(target));
+    if (next.ok && next.url.kind === target.kind) setCheck({ ...check, ...next.url.settings });
+  };
+  /** Nothing if the address is untouched: parsing normalizes it, which would count as a move. */
+  const changedPlace = () => {
+    if (url.trim() === storedUrl) return {};
+    if (!parsed.ok) throw new Error(parsed.error);
+    const { kind, address, path } = parsed.url;
+    const isMemberPort = kind === 'tcp' && target.system !== null;
+    if (kind !== null && kind !== target.kind && !isMemberPort) throw new Error(t('ui.watch.other-kind'));
+    return { scheme, address, path };
+  };
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, scheme, address, path, intervalMs, zone, ...check, ...vantage, credentials },
+      body: { name, ...changedPlace(), intervalMs, zone, ...check, ...vantage, credentials },
     });
     onSaved();
   });
@@ -48,9 +64,9 @@ export const EditTarget = ({
         <input className="field font-mono" value={name} onChange={(event) => setName(event.target.value)} />
       </Field>
       <Field label={t('ui.watch.address')}>
-        <input className="field font-mono" value={url} onChange={(event) => setUrl(event.target.value)} />
+        <input className="field font-mono" value={url} onChange={(event) => changeUrl(event.target.value)} />
       </Field>
-      {['heartbeat', 'tcp', 'exporter'].includes(target.kind) && (
+      {(isCheck(target.kind) || target.kind === 'exporter') && (
         <div className="grid grid-cols-2 gap-3">
           <Field label={t('ui.watch.interval')}>
             <input
@@ -74,18 +90,17 @@ export const EditTarget = ({
         </div>
       )}
       <VantageField kind={target.kind} value={{ ...target, ...vantage }} onChange={setVantage} />
-      {target.kind === 'heartbeat' && (
-        <CheckFields
-          value={{ ...target, ...check }}
-          onChange={(change) => setCheck({ ...check, ...change })}
-        />
-      )}
+      <CheckFields
+        kind={target.kind}
+        value={{ ...target, ...check }}
+        onChange={(change) => setCheck({ ...check, ...change })}
+      />
       {credentials === undefined ? (
         <Button type="button" className="justify-self-start" onClick={() => setCredentials({})}>
           {t('ui.watch.replace-credentials')}
         </Button>
       ) : (
-        target.kind !== 'tcp' && (
+        takesCredentials(target.kind) && (
           <CredentialFields value={credentials} isTls={scheme === 'https'} onChange={setCredentials} />
         )
       )}

@@ -9,6 +9,7 @@ import { showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { formatTargetUrl } from '#lib/model/targets/target-url.ts';
 import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -52,7 +53,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
       {!isReadOnly && (
         <div>
           <SectionHead title={t('ui.watch.add')} />
-          <WatchAddress onAdded={changed} />
+          <WatchAddress onAdded={changed} names={targets.map(({ name }) => name)} />
         </div>
       )}
       {targets.length > 0 && (
@@ -70,19 +71,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
             />
             <tbody>
               {targets.map((target) => {
-                const {
-                  id,
-                  name,
-                  address,
-                  scheme,
-                  path,
-                  kind,
-                  system,
-                  addedAt,
-                  targetCount,
-                  error,
-                  isPaused,
-                } = target;
+                const { id, name, address, kind, system, addedAt, targetCount, error, isPaused } = target;
                 return (
                   <tr key={id} data-own-target={address}>
                     <td className="wrap wrap-anywhere">
@@ -90,8 +79,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                       {isPaused && <span className="note ml-2">{t('ui.watch.paused')}</span>}
                     </td>
                     <td className="wrap font-mono text-12 wrap-anywhere">
-                      {scheme}://{address}
-                      {path === '/' ? '' : path}
+                      {formatTargetUrl(target)}
                       {error !== null && <p className="text-down-ink">{error}</p>}
                     </td>
                     <td className="max-sm:hidden">

@@ -1,6 +1,7 @@
 import type { Access } from '#lib/model/targets/access.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { HttpCheck } from '#lib/model/targets/http-check.ts';
+import type { DnsTarget, GrpcTarget, IpChoice } from '#lib/model/targets/probe-target.ts';
 import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -52,7 +53,10 @@ export interface ClusterConfig extends Vantage {
   readonly detection?: Partial<Sensitivity> | undefined;
 }
 
-export type PullConfig =
+/** How a job probes each of its targets. */
+export type PullConfig = ProtocolConfig & IpChoice;
+
+type ProtocolConfig =
   | {
       readonly kind: 'http';
       readonly scheme: 'http' | 'https';
@@ -62,7 +66,9 @@ export type PullConfig =
       readonly access?: Access;
       readonly check?: HttpCheck;
     }
-  | { readonly kind: 'tcp' };
+  | { readonly kind: 'tcp' }
+  | Omit<GrpcTarget, 'host' | 'port'>
+  | Omit<DnsTarget, 'host' | 'port'>;
 
 export interface HeartbeatJob extends Vantage {
   readonly name: string;

@@ -8,59 +8,14 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { loadSettings } from '#lib/settings/load.ts';
 import type { Objects } from '#lib/storage/objects.ts';
-import { listsMembers } from '#lib/consensus/adapter.ts';
-import type { Frozen } from '#lib/model/frozen.ts';
-import { systemOf } from '#lib/systems/registry.ts';
 
-import { checkSettings, mergedCheck, pullSettingsOf } from './check-settings.ts';
-import { settingsOf, storedCredentials } from './credentials.ts';
-import { TARGET_KINDS } from './kinds.ts';
-import { prometheusTarget, scrapeConfigs } from './prometheus.ts';
+import { addedTarget, hasCredentials } from './added-target.ts';
+import type { AddedTarget, NewTarget, TargetEdit } from './added-target.ts';
+import { asFile, checkOf, vantageOf } from './as-file.ts';
+import { mergedCheck } from './check-settings.ts';
 import type { PrometheusTarget } from './prometheus.ts';
-
-/** A target that was added in the UI, not in a configuration file. */
-export const addedTarget = z.object({
-  id: z.string(),
-  kind: z.enum(TARGET_KINDS),
-  /** `host:port`. */
-  address: z.string(),
-  scheme: z.enum(['http', 'https']),
-  path: z.string(),
-  /** The cluster or job it belongs to. */
-  name: z.string(),
-  addedAt: z.number(),
-  actor: z.string().nullable(),
-  credentials: storedCredentials.optional(),
-  ...checkSettings.shape,
-  intervalMs: z.number().optional(),
-  zone: z.string().optional(),
-  observers: z.array(z.string()).optional(),
-  via: z.string().optional(),
-  isPaused: z.boolean().optional(),
-  /** For a Prometheus server: its scrape targets, as last reported. */
-  targets: z.array(prometheusTarget).optional(),
-  /** For a Prometheus server: the scrape targets that we can't scrape, each with the reason. */
-  leftOut: z.array(z.string()).optional(),
-});
-export type AddedTarget = Frozen<z.infer<typeof addedTarget>>;
-
-/** Absent fields stay as they are. */
-export type TargetEdit = {
-  readonly [
-    K in
-      | 'name'
-      | 'address'
-      | 'scheme'
-      | 'path'
-      | 'credentials'
-      | 'intervalMs'
-      | 'zone'
-      | 'observers'
-      | 'via'
-      | 'isPaused'
-      | keyof typeof checkSettings.shape
-  ]?: AddedTarget[K] | undefined;
-};
+import { detectionOf, mergedSensitivity } from './sensitivity-settings.ts';
+import { settingsProblem } from './settings-problem.ts';
 
 export interface ListedTarget extends AddedTarget {
   /** Why it isn't monitored, or only in part; null if it is. */
@@ -76,74 +31,6 @@ const UNREAD =
   'its list of targets can’t be read, so the last one is used; check that it runs, and its credentials';
 /** Stands for the file in the problems of a configuration. */
 const SOURCE = 'added targets';
-
-const vantageOf = ({ observers = [], via = '' }: Pick<AddedTarget, 'observers' | 'via'>): object => ({
-  ...(observers.length === 0 ? {} : { observers }),
-  ...(via === '' ? {} : { via }),
-});
-
-/** The targets in the format of `quorate.yml`. */
-const asFile = (targets: readonly AddedTarget[]): object => {
-  const named = (kind: (target: AddedTarget) => boolean) =>
-    Object.entries(Object.groupBy(targets.filter(kind), (target) => target.name)).flatMap(([name, list]) => {
-      const first = list?.[0];
-      return first === undefined
-        ? []
-        : [{ name, first, addresses: (list ?? []).map((each) => each.address) }];
-    });
-  const staticConfigs = (name: string): object[] => {
-    const byZone = Map.groupBy(
-      targets.filter((each) => each.name === name),
-      ({ zone = '' }) => zone,
-    );
-    return [...byZone].map(([zone, list]) => ({
-      targets: list.map(({ address }) => address),
-      labels: zone === '' ? {} : { zone },
-    }));
-  };
-  return {
-    clusters: named(({ kind }) => systemOf(kind) !== null).map(({ name, first, addresses }) => {
-      const system = systemOf(first.kind);
-      return {
-        name,
-        system: first.kind,
-        ...vantageOf(first),
-        ...settingsOf(first.credentials),
-        scheme: first.scheme,
-        ...(system !== null && listsMembers(system)
-          ? { seeds: addresses }
-          : { members: addresses.map((address) => ({ address })) }),
-      };
-    }),
-    scrape_configs: [
-      ...named(({ kind }) => kind === 'exporter').map(({ name, first }) => ({
-        job_name: name,
-        scheme: first.scheme,
-        ...settingsOf(first.credentials),
-        metrics_path: first.path,
-        scrape_interval: `${first.intervalMs ?? 15_000}ms`,
-        static_configs: staticConfigs(name),
-      })),
-      ...targets.flatMap((target) => scrapeConfigs(target.name, target.targets ?? [], target)),
-    ],
-    heartbeats: named(({ kind }) => kind === 'heartbeat' || kind === 'tcp').map(({ name, first }) => ({
-      name,
-      interval: `${first.intervalMs ?? 1000}ms`,
-      ...vantageOf(first),
-      ...(first.kind === 'tcp'
-        ? { tcp: {} }
-        : {
-            pull: {
-              scheme: first.scheme,
-              path: first.path,
-              ...pullSettingsOf(first),
-              ...settingsOf(first.credentials),
-            },
-          }),
-      static_configs: staticConfigs(name),
-    })),
-  };
-};
 
 interface OwnConfig {
   /** Null if none of the targets is valid. */
@@ -181,34 +68,14 @@ const errorOf = ({ id, leftOut = [] }: AddedTarget, { errors }: OwnConfig): stri
   errors.get(id) ?? (leftOut.length === 0 ? null : `left out of its targets: ${leftOut.join('; ')}`);
 
 /** Targets of one name share their settings, so a new address must not get the secrets of another. */
-const sameKindAndPlace = (a: Omit<AddedTarget, 'id' | 'addedAt'>, b: AddedTarget): boolean =>
+const sameKindAndPlace = (a: NewTarget, b: AddedTarget): boolean =>
   a.kind === b.kind &&
   a.scheme === b.scheme &&
   a.path === b.path &&
   isDeepStrictEqual(vantageOf(a), vantageOf(b)) &&
   a.intervalMs === b.intervalMs &&
-  isDeepStrictEqual(pullSettingsOf(a), pullSettingsOf(b)) &&
+  isDeepStrictEqual(checkOf(a), checkOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
-
-const hasCredentials = ({ credentials = {} }: Pick<AddedTarget, 'credentials'>): boolean =>
-  Object.keys(credentials).length > 0;
-
-/** @throws TargetRejected if a setting would have no effect on this target */
-const refuseUnusedSettings = (target: Omit<AddedTarget, 'id' | 'addedAt'>): void => {
-  const { kind, scheme, credentials = {} } = target;
-  if (hasCredentials(target) && kind === 'tcp')
-    throw new TargetRejected('a target of the kind tcp takes no credentials');
-  if (credentials.headers !== undefined && systemOf(kind) !== null)
-    throw new TargetRejected('a cluster takes no headers; give a password or a token');
-  if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
-    throw new TargetRejected('certificates need TLS; begin the address with https://');
-  if ((target.intervalMs ?? target.zone) !== undefined && !['heartbeat', 'tcp', 'exporter'].includes(kind))
-    throw new TargetRejected('only checks and metrics endpoints take an interval and a zone');
-  if (['exporter', 'prometheus'].includes(kind) && Object.keys(vantageOf(target)).length > 0)
-    throw new TargetRejected('observers don’t scrape metrics; only clusters and checks take them');
-  if (kind !== 'heartbeat' && Object.values(pullSettingsOf(target)).some((value) => value !== undefined))
-    throw new TargetRejected('only an HTTP check takes a method and conditions');
-};
 
 /** @throws TargetRejected if a stored secret would go to another address */
 const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
@@ -220,7 +87,11 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
   } = edit;
   const { credentials = known.credentials, isPaused = known.isPaused } = edit;
   const isMoved = address !== known.address || scheme !== known.scheme || given !== maskQuery(known.path);
-  if (isMoved && (given.includes(SECRET) || (hasCredentials(known) && edit.credentials === undefined)))
+  if (
+    isMoved &&
+    ([SECRET, encodeURI(SECRET)].some((mask) => given.includes(mask)) ||
+      (hasCredentials(known) && edit.credentials === undefined))
+  )
     throw new TargetRejected('secrets aren’t sent to a changed address; enter them again');
   return {
     ...known,
@@ -230,6 +101,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     path: isMoved ? given : known.path,
     credentials,
     ...mergedCheck(known, edit),
+    ...mergedSensitivity(known, edit),
     intervalMs: edit.intervalMs ?? known.intervalMs,
     zone: edit.zone ?? known.zone,
     observers: edit.observers ?? known.observers,
@@ -259,16 +131,21 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     if (error !== undefined) throw new TargetRejected(error);
     stored.replace(next);
   };
-  const refuse = (target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config, among = stored.all()): void => {
-    refuseUnusedSettings(target);
+  const refuse = (target: NewTarget, to: Config, among = stored.all()): void => {
+    const problem = settingsProblem(target, to.detection);
+    if (problem !== null) throw new TargetRejected(problem);
     const names = [...to.clusters, ...to.heartbeats, ...to.scrapes].map((each) => each.name);
     const others = among.filter((each) => each.name === target.name);
     if (names.includes(target.name))
       throw new TargetRejected(`the configuration file already has a "${target.name}"; give another name`);
-    if (others.some((each) => each.address === target.address && each.kind === target.kind))
+    if (others.some((each) => each.address === target.address && sameKindAndPlace(target, each)))
       throw new TargetRejected(`${target.address} is already monitored as "${target.name}"`);
     if (others.some((each) => target.kind === 'prometheus' || !sameKindAndPlace(target, each)))
       throw new TargetRejected(`"${target.name}" watches something else; give another name`);
+    if (others.some((each) => !isDeepStrictEqual(detectionOf(each), detectionOf(target))))
+      throw new TargetRejected(
+        `the targets of "${target.name}" share another sensitivity; use theirs, or give another name`,
+      );
   };
   return {
     list: (): readonly ListedTarget[] =>
@@ -278,12 +155,13 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     /** Notes whether a Prometheus server listed its targets when it was last asked. */
     noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
-    add: objects.transaction((target: Omit<AddedTarget, 'id' | 'addedAt'>, to: Config): AddedTarget => {
+    add: objects.transaction((target: NewTarget, to: Config): AddedTarget => {
       const sibling = stored.all().find(({ name }) => name === target.name);
       const { intervalMs = sibling?.intervalMs } = target;
       const added = {
         ...vantageOf(sibling ?? {}),
         ...target,
+        ...(detectionOf(sibling ?? {}) === undefined ? {} : mergedSensitivity(sibling ?? {}, target)),
         ...(intervalMs === undefined ? {} : { intervalMs }),
         id: randomUUID().slice(0, 8),
         addedAt: now(),
@@ -294,7 +172,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       return added;
     }),
     /**
-     * Changes a target. Its credentials, interval, observers and conditions also apply to the others of its name.
+     * Changes a target. Its credentials, interval, observers, conditions and sensitivity also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -304,15 +182,21 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         if (before === undefined) return null;
         const after = edited(before, edit);
         const { name, credentials, intervalMs, observers, via } = after;
-        const next = stored
-          .all()
-          .map((each) =>
-            each === before
-              ? after
-              : each.name === name && name === before.name
-                ? { ...each, credentials, intervalMs, observers, via, ...mergedCheck(each, edit) }
-                : each,
-          );
+        const next = stored.all().map((each) =>
+          each === before
+            ? after
+            : each.name === name && name === before.name
+              ? {
+                  ...each,
+                  credentials,
+                  intervalMs,
+                  observers,
+                  via,
+                  ...mergedCheck(each, edit),
+                  ...mergedSensitivity(each, edit),
+                }
+              : each,
+        );
         refuse(
           after,
           to,

@@ -2,10 +2,11 @@ import { z } from 'zod';
 
 import { pullKeys } from '#lib/detection/config/pull-keys.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
+import { DNS_RCODES, DNS_TYPES, dnsName } from '#lib/model/targets/dns-check.ts';
 
 const text = z.string().max(1000);
 
-/** The method of an HTTP check, and the conditions on its response. An empty value or 0 means none. */
+/** What a check requests, and the conditions on the response. An empty value or 0 means none. */
 export const checkSettings = z.object({
   method: pullKeys.shape.method,
   bodyContains: text.optional(),
@@ -14,6 +15,15 @@ export const checkSettings = z.object({
   /** Values by their path with dots. */
   bodyJson: z.record(text.min(1), text).optional(),
   maxResponseMs: z.int().min(0).max(60_000).optional(),
+  /** Empty: the whole server. */
+  grpcService: text.trim().optional(),
+  dnsName: dnsName.optional(),
+  dnsType: z.enum(DNS_TYPES).optional(),
+  dnsRcode: z.enum(DNS_RCODES).optional(),
+  /** Records that must all be in the response. */
+  dnsAnswers: z.array(text.min(1)).max(100).readonly().optional(),
+  /** Null: any. */
+  ipVersion: z.literal([4, 6]).nullish(),
 });
 type CheckSettings = Frozen<z.infer<typeof checkSettings>>;
 
@@ -24,9 +34,23 @@ export const mergedCheck = (stored: CheckSettings, edit: CheckSettings): CheckSe
   bodyMatches: edit.bodyMatches ?? stored.bodyMatches,
   bodyJson: edit.bodyJson ?? stored.bodyJson,
   maxResponseMs: edit.maxResponseMs ?? stored.maxResponseMs,
+  grpcService: edit.grpcService ?? stored.grpcService,
+  dnsName: edit.dnsName ?? stored.dnsName,
+  dnsType: edit.dnsType ?? stored.dnsType,
+  dnsRcode: edit.dnsRcode ?? stored.dnsRcode,
+  dnsAnswers: edit.dnsAnswers ?? stored.dnsAnswers,
+  ipVersion: edit.ipVersion === null ? undefined : (edit.ipVersion ?? stored.ipVersion),
 });
 
-/** The settings with the keys of `quorate.yml`. Defaults are undefined. */
+/** The settings of a DNS check with the keys of `quorate.yml`. Defaults are undefined. */
+export const dnsSettingsOf = ({ dnsName: name, dnsType, dnsRcode, dnsAnswers = [] }: CheckSettings) => ({
+  name,
+  type: dnsType === 'A' ? undefined : dnsType,
+  rcode: dnsRcode === 'NOERROR' ? undefined : dnsRcode,
+  answers: dnsAnswers.length === 0 ? undefined : dnsAnswers,
+});
+
+/** The settings of an HTTP check with the keys of `quorate.yml`. Defaults are undefined. */
 export const pullSettingsOf = ({
   method,
   bodyContains,

@@ -2,6 +2,7 @@ import { LRUCache } from 'lru-cache';
 
 import { maskQuery } from '#lib/model/rights/secret.ts';
 import { message } from '#lib/messages/message.ts';
+import type { TargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
@@ -12,11 +13,12 @@ import { accessOf } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import { readGrafanaRules } from './grafana-rules.ts';
 import { probeAddress, parseAddress } from './probe-address.ts';
-import type { AddressReport } from './probe-address.ts';
+import type { AddressReport } from './address-report.ts';
 import { readPrometheus } from './prometheus.ts';
 import { readPrometheusRules } from './prometheus-rules.ts';
 import { TargetRejected } from './added-targets.ts';
-import type { ListedTarget, AddedTarget, AddedTargets, TargetEdit } from './added-targets.ts';
+import type { AddedTarget, TargetEdit } from './added-target.ts';
+import type { ListedTarget, AddedTargets } from './added-targets.ts';
 
 export interface TargetOptions {
   readonly added: AddedTargets;
@@ -31,6 +33,11 @@ export interface TargetOptions {
 }
 
 const UNDO_MS: Ms = 600_000;
+
+const httpUrlOf = (text: string): URL | null => {
+  const url = parseAddress(text);
+  return url === null ? null : new URL(`${url.scheme}://${url.address}${url.path}`);
+};
 
 /** API operations on targets that aren't in a configuration file. */
 export const createTargetCommands = (options: TargetOptions) => {
@@ -58,14 +65,11 @@ export const createTargetCommands = (options: TargetOptions) => {
   };
   return {
     list: (): readonly ListedTarget[] => added.list(),
-    /** @returns null if the text isn't an address */
-    probeAddress: async (text: string, credentials?: Credentials): Promise<AddressReport | null> => {
-      const url = parseAddress(text);
-      return url === null ? null : probeAddress(url, connector, now, accessOf(credentials));
-    },
+    probeAddress: (url: TargetUrl, credentials?: Credentials): Promise<AddressReport> =>
+      probeAddress(url, connector, now, accessOf(credentials)),
     /** The rules of a running Prometheus server as a rule file; null: there is none at this address. */
     readRules: async (text: string): Promise<string | null> => {
-      const url = parseAddress(text);
+      const url = httpUrlOf(text);
       if (url === null) return null;
       const followed = added
         .list()
@@ -77,7 +81,7 @@ export const createTargetCommands = (options: TargetOptions) => {
     },
     /** The alert rules of a running Grafana as a provisioning file. */
     readGrafanaRules: async (text: string, token: string): Promise<string> => {
-      const url = parseAddress(text);
+      const url = httpUrlOf(text);
       if (url === null) throw refusal('bad-request', 'url: invalid address. Example: http://grafana:3000');
       return readGrafanaRules(url, token, connector, now);
     },

@@ -4,7 +4,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { readPrometheus } from './prometheus.ts';
-import type { AddedTarget, AddedTargets } from './added-targets.ts';
+import type { AddedTarget } from './added-target.ts';
+import type { AddedTargets } from './added-targets.ts';
 
 const EVERY_MS = 30_000;
 

@@ -12,6 +12,7 @@ const SIGNS = [
     /^(?:NOAUTH|WRONGPASS|NOPERM) .{0,100}|etcdserver: (?:user name|auth|invalid auth|permission).*|^HTTP 40[13]$/,
   ],
   ['login', /Access denied for user .{0,100}/],
+  ['login', /(?<=needs valid credentials \()\w+/],
 ] as const;
 
 const missingIn = (error: string): MissingAccess | undefined =>

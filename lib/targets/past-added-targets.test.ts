@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { removedTargetAt } from './past-added-targets.ts';
-import type { AddedTarget } from './added-targets.ts';
+import type { AddedTarget } from './added-target.ts';
 
 const target = (
   id: string,

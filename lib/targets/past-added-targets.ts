@@ -1,7 +1,7 @@
 import type { Event } from '#lib/model/event.ts';
 
-import { addedTarget } from './added-targets.ts';
-import type { AddedTarget } from './added-targets.ts';
+import { addedTarget } from './added-target.ts';
+import type { AddedTarget } from './added-target.ts';
 
 /**
  * The targets added in the UI that existed at a given time: the current ones, with all later changes undone. The

@@ -6,18 +6,23 @@ import { createServer as createTcpServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 
+import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
+import type { TargetUrl } from '#lib/model/targets/target-url.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
-import { probeAddress, parseAddress } from './probe-address.ts';
-import type { AddressReport } from './probe-address.ts';
+import { probeAddress } from './probe-address.ts';
+import type { AddressReport } from './address-report.ts';
 
 const connector = createConnector();
+const urlOf = (text: string): TargetUrl => {
+  const parsed = parseTargetUrl(text);
+  return parsed.ok ? parsed.url : assert.fail(parsed.error);
+};
 /** Probes a real server that responds by path. */
 const probe = async (answer: RequestListener, path = ''): Promise<AddressReport> => {
   const server = createServer(answer).listen(0, '127.0.0.1');
   await new Promise((resolve) => server.once('listening', resolve));
-  const url = parseAddress(`127.0.0.1:${(server.address() as AddressInfo).port}${path}`);
-  assert.ok(url);
+  const url = urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}${path}`);
   try {
     return await probeAddress(url, connector, () => performance.now());
   } finally {
@@ -80,8 +85,7 @@ test('detects a ZooKeeper member at its client port, which does not speak HTTP',
     ),
   ).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const url = parseAddress(`127.0.0.1:${(server.address() as AddressInfo).port}`);
-  assert.ok(url);
+  const url = urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}`);
   const seen = await probeAddress(url, connector, () => performance.now());
   server.close();
   assert.deepEqual(
@@ -100,8 +104,7 @@ test('ClickHouse Keeper speaks the commands of ZooKeeper, but isn’t taken for 
     socket.once('data', (sent: Buffer) => socket.end(replies[sent.toString()] ?? '')),
   ).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const url = parseAddress(`127.0.0.1:${(server.address() as AddressInfo).port}`);
-  assert.ok(url);
+  const url = urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}`);
   const seen = await probeAddress(url, connector, () => performance.now());
   server.close();
   assert.deepEqual(
@@ -145,22 +148,15 @@ test('reports why an address does not respond or is blocked', async () => {
   await new Promise((resolve) => server.once('listening', resolve));
   const { port } = server.address() as AddressInfo;
   await new Promise((resolve) => server.close(resolve));
-  const closed = await probeAddress(new URL(`http://127.0.0.1:${port}`), connector, () => performance.now());
+  const closed = await probeAddress(urlOf(`http://127.0.0.1:${port}`), connector, () => performance.now());
   assert.match(closed.error ?? '', /ECONNREFUSED/);
   // These lead to the closed port on loopback if the guard fails.
   for (const address of ['[::]', '[::ffff:0.0.0.0]', '0x0', '0.0.0.0']) {
-    const url = parseAddress(`http://${address}:${port}/latest`);
-    assert.ok(url, address);
+    const url = urlOf(`http://${address}:${port}/latest`);
     const seen = await probeAddress(url, connector, () => performance.now());
     assert.match(seen.error ?? '', /is a blocked address/, address);
     assert.deepEqual(seen.found, []);
   }
-});
-
-test('rejects an invalid address before sending any request', () => {
-  for (const text of ['', '   ', 'http://', 'http://user:secret@host/', 'two words'])
-    assert.equal(parseAddress(text), null, text);
-  assert.equal(parseAddress('[::1]:8080')?.host, '[::1]:8080');
 });
 
 test('detects a member that takes longer to answer than monitoring would wait', async (t) => {
@@ -175,6 +171,6 @@ test('detects a member that takes longer to answer than monitoring would wait', 
   ).listen(0, '127.0.0.1');
   t.after(() => server.close());
   await once(server, 'listening');
-  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const url = urlOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   assert.deepEqual(kinds(await probeAddress(url, connector, () => performance.now())), ['zookeeper', 'tcp']);
 });

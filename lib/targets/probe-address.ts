@@ -1,13 +1,16 @@
 import { once } from 'node:events';
 
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
-import { parseHostPort, toHostPort } from '#lib/model/targets/host-port.ts';
+import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
+import type { TargetUrl } from '#lib/model/targets/target-url.ts';
 import { runSync } from '#lib/model/task.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';
 import type { Answer } from '#lib/runtime/network/request-once.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { systemOf } from '#lib/systems/registry.ts';
 
 import { missingAccess } from './missing-access.ts';
 import type { MissingAccess } from './missing-access.ts';
@@ -15,29 +18,8 @@ import { detectPrometheus } from './prometheus.ts';
 import type { SeenPrometheus } from './prometheus.ts';
 import type { DetectedSystem } from './detect-system.ts';
 import { detectSystem } from './detect-system.ts';
-import type { AddedTarget } from './added-targets.ts';
-
-/** A way to monitor an address. */
-export interface Finding {
-  readonly kind: AddedTarget['kind'];
-  /** The name that the cluster must have; absent: any. */
-  readonly name?: string;
-  readonly path: string;
-  /** Facts for the user, such as versions, counts or times. Not a sentence. */
-  readonly what: string;
-  readonly members: readonly { readonly node: string; readonly address: string }[];
-}
-
-export interface AddressReport {
-  readonly address: string;
-  readonly scheme: 'http' | 'https';
-  readonly found: readonly Finding[];
-  /** The HTTP status of the address itself; null if it didn't respond. */
-  readonly status: number | null;
-  readonly error: string | null;
-  readonly missing?: MissingAccess | undefined;
-  readonly elapsedMs: Ms;
-}
+import type { AddressReport, Finding } from './address-report.ts';
+import { detectCheck } from './detect-check.ts';
 
 const TIMEOUT_MS = 5000;
 const MAX_BYTES = 8 * 1024 * 1024;
@@ -45,16 +27,10 @@ const NO_LIMITS = { samples: 0, labels: 0, labelNameBytes: 0, labelValueBytes: 0
 /** Common liveness paths, tried if no path was given. The address itself comes first. */
 const LIVENESS_PATHS = ['/', '/heartbeat', '/healthz', '/health', '/livez', '/-/healthy'] as const;
 
-/** Parses an address such as `10.0.0.1:2379`, `http://host:9100/metrics` or `[::1]:8080`; null if it is invalid. */
-export const parseAddress = (text: string): URL | null => {
-  const trimmed = text
-    .trim()
-    .replace(/^(?:tcp|redis):\/\//i, 'http://')
-    .replace(/^(?:tls|rediss):\/\//i, 'https://');
-  const url = URL.parse(/^https?:\/\//i.test(trimmed) ? trimmed : `http://${trimmed}`);
-  return url === null || !parseHostPort(url.host).ok || url.username !== '' || url.password !== ''
-    ? null
-    : url;
+/** Parses the address of an HTTP server, such as `10.0.0.1:9090` or `https://host/prefix`; null if it isn't one. */
+export const parseAddress = (text: string): TargetUrl | null => {
+  const parsed = parseTargetUrl(text);
+  return parsed.ok && parsed.url.kind !== 'grpc' && parsed.url.kind !== 'dns' ? parsed.url : null;
 };
 
 /** Counts the samples and metrics of an exposition; null if the response isn't one. */
@@ -87,23 +63,46 @@ const portStateOf = (url: URL, connector: Connector): Promise<'open' | 'closed' 
 };
 
 /**
- * Detects how an address can be monitored: as a consensus system, a Prometheus server, an exporter, an HTTP
- * heartbeat, or at least an open port. Sends a handful of small requests, each once.
+ * Detects how an address can be monitored: as a consensus system, a Prometheus server, an exporter, by an HTTP, gRPC
+ * or DNS check, or at least as an open port. Sends a handful of small requests, each once.
  */
 export const probeAddress = async (
-  url: URL,
+  target: TargetUrl,
   connector: Connector,
   now: () => Ms,
   access = OPEN_ACCESS,
 ): Promise<AddressReport> => {
   const began = now();
+  const { kind, address, scheme } = target;
+  const seen =
+    kind === 'grpc' || kind === 'dns'
+      ? { ...(await detectCheck(kind, target, connector, now, access)), status: null }
+      : await detectAny(target, connector, now, access);
+  const found = seen.found.toSorted(
+    (a, b) => rankOf(a, target, seen.status) - rankOf(b, target, seen.status),
+  );
+  return { ...seen, address, scheme, found, elapsedMs: now() - began };
+};
+
+/** What the user asked for by a path or a scheme comes first, and what can't work comes last. */
+const rankOf = ({ kind, path, failure }: Finding, asked: TargetUrl, status: number | null): number => {
+  if (kind === 'grpc' && failure?.includes('(UNIMPLEMENTED)') === true) return 1;
+  // Members of clusters are written with tcp://, too.
+  if (asked.kind === 'tcp') return kind === 'tcp' || systemOf(kind) !== null ? -1 : 0;
+  return path !== '/' && asked.path.startsWith(path) && status !== null && exists(status) ? -1 : 0;
+};
+
+const detectAny = async (
+  target: TargetUrl,
+  connector: Connector,
+  now: () => Ms,
+  access: Access,
+): Promise<Pick<AddressReport, 'found' | 'status' | 'error' | 'missing'>> => {
+  const { scheme, address, path: given } = target;
   const agent = connector.agent({}, access);
   const headers = await connector.headers(access);
-  const scheme = url.protocol === 'https:' ? 'https' : 'http';
-  const address = toHostPort(
-    `${url.hostname}:${url.port === '' ? (scheme === 'https' ? '443' : '80') : url.port}`,
-  );
   const base = `${scheme}://${address}`;
+  const url = new URL(`${base}${given}`);
   const get = (path: string): Promise<Answer> =>
     requestOnce(
       {
@@ -117,7 +116,6 @@ export const probeAddress = async (
       agent,
       now,
     );
-  const given = `${url.pathname}${url.search}`;
   const metricsPath = given === '/' ? '/metrics' : given;
   const livenessPaths = given === '/' ? LIVENESS_PATHS : [given];
   try {
@@ -131,12 +129,17 @@ export const probeAddress = async (
         : [];
     const port: Finding = { kind: 'tcp', path: '/', what: address, members: [] };
     if (!first.ok) {
-      const isListening = portState === 'open';
       const found = (await detecting).map(systemFinding);
-      const error = found.length === 0 ? first.error : null;
-      if (error === null || isListening) found.push(port);
-      const missing = error !== null && isListening ? (missingAccess([error]) ?? wanted) : undefined;
-      return { address, scheme, found, status: null, error, missing, elapsedMs: now() - began };
+      if (found.length > 0) return { found: [...found, port], status: null, error: null };
+      const failed = { status: null, error: first.error };
+      if (portState !== 'open') return { ...failed, found: [] };
+      const missing = missingAccess([first.error]) ?? wanted;
+      if (missing !== undefined) return { ...failed, found: [port], missing };
+      const grpc = await detectCheck('grpc', target, connector, now, access);
+      if (grpc.found.length > 0 || grpc.missing !== undefined)
+        return { ...grpc, found: [...grpc.found, port], status: null };
+      const check = { kind: 'heartbeat', path: given, what: given, failure: first.error, members: [] };
+      return { ...failed, found: given === '/' ? [port] : [check, port] };
     }
     const [systems, prometheus, metrics, ...alive] = await Promise.all([
       detecting,
@@ -144,16 +147,20 @@ export const probeAddress = async (
       given === metricsPath ? first : get(metricsPath),
       ...livenessPaths.map((path) => (path === given ? first : get(path))),
     ]);
+    // A gRPC server that also understands HTTP/1.1, or the proxy before it, rejects a GET.
+    const mayBeGrpc = given === '/' && first.status >= 400 && systems.length === 0;
+    const grpc = mayBeGrpc ? (await detectCheck('grpc', target, connector, now, access)).found : [];
     const found = [
       ...systems.map(systemFinding),
       ...prometheusFinding(prometheus),
       ...exporterFinding(metrics, metricsPath),
       ...livenessFindings(alive, livenessPaths),
+      ...grpc,
       port,
     ];
     const errors = [first, metrics].map((answer) => (answer.ok ? `HTTP ${answer.status}` : answer.error));
     const missing = systems.length > 0 ? undefined : (missingAccess(errors) ?? wanted);
-    return { address, scheme, found, status: first.status, error: null, missing, elapsedMs: now() - began };
+    return { found, status: first.status, error: null, missing };
   } finally {
     void agent.destroy();
   }
@@ -199,16 +206,23 @@ const exporterFinding = (answer: Answer, path: string): Finding[] => {
 /** An endpoint may redirect, want another method, or be failing just now. */
 const exists = (status: number): boolean => status < 400 || status === 405 || status >= 500;
 
-/** Every path that returns 2xx, or exists if it is the only one; if all of them do, only the first, since the server ignores the path. */
+/**
+ * A single path, whatever its status. Of several, those that return 2xx, or else the first if it exists; if all return
+ * 2xx, only the first, since the server ignores the path.
+ */
 const livenessFindings = (responses: readonly Answer[], paths: readonly string[]): Finding[] => {
+  const hasHealthy = responses.some((answer) => answer.ok && answer.status < 300);
+  const isOffered = (status: number, i: number): boolean =>
+    paths.length === 1 || (hasHealthy ? status < 300 : i === 0 && exists(status));
   const found = responses.flatMap((answer, i): Finding[] => {
     const path = paths[i] ?? '/';
-    return answer.ok && (paths.length === 1 ? exists(answer.status) : answer.status < 300)
+    return answer.ok && isOffered(answer.status, i)
       ? [
           {
             kind: 'heartbeat',
             path,
             what: `${path} ${answer.status}, ${Math.max(1, Math.round(answer.rttMs))} ms`,
+            ...(answer.status >= 400 ? { failure: `HTTP ${answer.status}` } : {}),
             members: [],
           },
         ]

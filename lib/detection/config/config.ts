@@ -13,9 +13,9 @@ import { toNodeId } from '#lib/model/clusters/node.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
+import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
-import { pullConfig, pullKeys } from './pull-keys.ts';
 
 export interface NodeBlocks extends Pick<MonitorConfig, 'detection'> {
   readonly clusters: readonly (MonitorConfig['clusters'][number] & {
@@ -144,15 +144,17 @@ const pushConfig = (
 const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =>
   (root.heartbeats ?? []).map((job, index) => {
     const { problems, places } = reading;
-    const ways = [job.pull, job.tcp ?? (job.tcp === null ? {} : undefined), job.push].filter(
-      (way) => way !== undefined,
-    );
+    const ways = [job.pull, job.tcp, job.grpc, job.dns, job.push].filter((way) => way !== undefined);
     if (ways.length > 1)
       problems.push(
         places(
           ['heartbeats', index],
-          `heartbeat job ${job.name}: give one of pull, tcp and push, not several`,
+          `heartbeat job ${job.name}: give one of pull, tcp, grpc, dns and push, not several`,
         ),
+      );
+    if (job.push !== undefined && job.ip_version !== undefined)
+      problems.push(
+        places(['heartbeats', index, 'ip_version'], 'nodes that push aren’t probed; remove ip_version'),
       );
     const { discoveries, relabel, addresses } = sourcesOf(job, ['heartbeats', index], reading);
     if (job.push === undefined && job.static_configs.length + discoveries.length === 0)
@@ -162,6 +164,7 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
           `heartbeat job ${job.name} has no targets; give static_configs or file_sd_configs`,
         ),
       );
+    const probed = relabel.length === 0 ? addresses.flatMap(({ targets }) => targets) : [];
     return {
       name: job.name,
       ...vantageOf(job, ['heartbeats', index], reading),
@@ -171,12 +174,7 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
         job.timeout ?? Math.max(job.interval, DEFAULT_TIMEOUT_MS),
         job.pull?.max_response_time ?? 0,
       ),
-      pull:
-        job.push !== undefined
-          ? null
-          : job.tcp !== undefined
-            ? { kind: 'tcp' as const }
-            : pullConfig(job.pull ?? pullKeys.parse({}), ['heartbeats', index, 'pull'], reading.access),
+      pull: job.push === undefined ? checkConfig(job, probed, ['heartbeats', index], reading.access) : null,
       push: pushConfig(job.push, index, reading),
       // Relabeling also applies to configured targets, which then join the discovered ones.
       groups: relabel.length === 0 ? addresses : [],

@@ -10,7 +10,7 @@ import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
-import { pullKeys } from './pull-keys.ts';
+import { checkKeys } from './check-keys.ts';
 
 const clusterId = z
   .string()
@@ -56,8 +56,7 @@ const heartbeatKeys = z.strictObject({
   name: clusterId,
   interval: positive.default(1000),
   timeout: positive.optional(),
-  pull: pullKeys.optional(),
-  tcp: z.strictObject({}).nullable().optional(),
+  ...checkKeys,
   push: z
     .strictObject({
       interval: positive.default(30_000),

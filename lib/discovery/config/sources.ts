@@ -41,7 +41,7 @@ export const sourcesOf = (
   const addresses = job.static_configs.map(({ targets, labels }, i) => ({
     labels,
     targets: targets.flatMap((target, j) => {
-      const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target);
+      const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target.trim());
       if (parsed.ok) return parsed.address;
       const path = [...at, 'static_configs', i, 'targets', j];
       if (!areAddresses) return [];

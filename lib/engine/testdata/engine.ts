@@ -7,7 +7,7 @@ import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, IncidentStatus } from '#lib/events/projection.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
-import type { AddedTarget } from '#lib/targets/added-targets.ts';
+import type { AddedTarget } from '#lib/targets/added-target.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
 import type { TracesService } from '#lib/traces/service/traces-service.ts';
 import { createTracingApis } from '#lib/traces/service/tracing-apis.ts';
@@ -402,7 +402,7 @@ metricStore: null,
   },
   targets: {
     list: () => [{ ...target, error: null }],
-    probeAddress: async (address) => ({
+    probeAddress: async ({ address }) => ({
       address,
       scheme: 'http',
       found: [],

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { maskQuery } from '../rights/secret.ts';
+import { NO_ICMP } from './target-kinds.ts';
 
 declare const checked: unique symbol;
 /** Created only by `parseHostPort`: `host:port`, or `host` alone for the scheme's default port. */
@@ -21,8 +22,12 @@ const urlOf = (text: string): URL | null => URL.parse(`http://${text}`);
 const isHostPort = (text: string): text is HostPort =>
   !NOT_IN_HOST.test(text) && !text.endsWith(':') && (urlOf(text)?.hostname ?? '') !== '';
 
+/** Whether a text has the scheme of a ping. */
+export const isIcmp = (text: string): boolean => /^\s*(?:icmp|ping)(?:v?[46])?:\//i.test(text);
+
 /** Parses an address. Hosts are names, IPv4 addresses, or IPv6 addresses in brackets. Ports are 1–65535. */
 export const parseHostPort = (text: string): ParsedHostPort => {
+  if (isIcmp(text)) return { ok: false, error: NO_ICMP };
   if (text.includes('@')) return { ok: false, error: 'an address contains credentials; write host:port' };
   const port = /^(?:[^:]*|\[.*\]):(\d+)$/.exec(text)?.[1];
   if (port !== undefined && (Number(port) < 1 || Number(port) > MAX_PORT))
@@ -45,13 +50,16 @@ export const toHostPort = (text: string): HostPort => {
   throw new Error(parsed.error);
 };
 
-/** Schema for an address in external input. */
-export const hostPort = z.string().transform((text, context) => {
-  const parsed = parseHostPort(text);
-  if (parsed.ok) return parsed.address;
-  context.addIssue({ code: 'custom', message: parsed.error });
-  return z.NEVER;
-});
+/** Schema for an address in external input. Spaces around it are ignored. */
+export const hostPort = z
+  .string()
+  .trim()
+  .transform((text, context) => {
+    const parsed = parseHostPort(text);
+    if (parsed.ok) return parsed.address;
+    context.addIssue({ code: 'custom', message: parsed.error });
+    return z.NEVER;
+  });
 
 /** The host as normalized by URLs, without brackets: `0x7f.1` is `127.0.0.1`. */
 export const hostOf = (address: HostPort): string =>

@@ -1,10 +1,18 @@
 import type { Ms } from '../time.ts';
 import type { Access } from './access.ts';
+import type { DnsCheck } from './dns-check.ts';
 import type { HostPort } from './host-port.ts';
 import type { HttpCheck } from './http-check.ts';
 
 /** What a probe sends, and where. */
-export type ProbeTarget =
+export type ProbeTarget = ProtocolTarget & IpChoice;
+
+export interface IpChoice {
+  /** Uses only the addresses of this IP version. Absent: any. */
+  readonly ipVersion?: 4 | 6;
+}
+
+type ProtocolTarget =
   | {
       readonly kind: 'http';
       readonly url: string;
@@ -35,7 +43,29 @@ export type ProbeTarget =
       /** Absent: without TLS. */
       readonly tls?: Access;
     }
+  | GrpcTarget
+  | DnsTarget
   | WireTarget;
+
+/** A call of the standard gRPC health service. */
+export interface GrpcTarget {
+  readonly kind: 'grpc';
+  readonly host: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  /** Empty: the whole server. */
+  readonly service: string;
+  /** Its HTTP headers are the metadata of the call. */
+  readonly access: Access;
+}
+
+/** A query to a DNS server. */
+export interface DnsTarget {
+  readonly kind: 'dns';
+  readonly host: string;
+  readonly port: number;
+  readonly check: DnsCheck;
+}
 
 /** A request over a system's own protocol. Its prober converts the response to JSON. */
 export interface WireTarget<Request extends string = string> {

@@ -1,5 +1,7 @@
 import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
+import { createDnsProber } from '#lib/probes/dns-probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
+import { createGrpcProber } from '#lib/probes/grpc-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
 import { withBackOff, withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';
 import type { TlsPlace } from '#lib/probes/probe-layers.ts';
@@ -33,6 +35,8 @@ const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prob
     const prober = createHttpProber(target, options);
     return check === undefined ? prober : withConditions(prober, url, check);
   }
+  if (target.kind === 'grpc') return createGrpcProber(target, options);
+  if (target.kind === 'dns') return createDnsProber(target, options);
   if (target.kind === 'wire') {
     const create = WIRE_PROBERS[target.protocol];
     if (create === undefined) throw new Error(`there is no prober for the protocol ${target.protocol}`);
@@ -50,7 +54,8 @@ const tlsPlaceOf = (target: ProbeTarget): TlsPlace | null => {
   if (target.kind === 'tcp') return target.tls === undefined ? null : { ...target, access: target.tls };
   // Kafka's other sessions remember how far they have read.
   if (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member') return null;
-  if (target.kind === 'wire') return target.isTls ? target : null;
+  if (target.kind === 'wire' || target.kind === 'grpc') return target.isTls ? target : null;
+  if (target.kind === 'dns') return null;
   if (!target.url.startsWith('https:')) return null;
   const { hostname: host, port } = new URL(target.url);
   return { host, port: Number(port || 443), access: target.access, reconnectMs: target.reconnectMs };
@@ -60,7 +65,10 @@ const mayLogIn = (target: ProbeTarget): boolean =>
   'access' in target ? target.access.authorization !== null : 'send' in target;
 
 /** Creates the prober of an endpoint. The caller handles timeouts: one timer wheel serves all probes. */
-export const createProber = (target: ProbeTarget, options: ProberOptions): Prober => {
+export const createProber = (target: ProbeTarget, given: ProberOptions): Prober => {
+  const { ipVersion } = target;
+  const options =
+    ipVersion === undefined ? given : { ...given, connector: given.connector.withFamily(ipVersion) };
   const prober = mayLogIn(target)
     ? withBackOff((own) => createProtocolProber(target, own), options)
     : createProtocolProber(target, options);

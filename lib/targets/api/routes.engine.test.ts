@@ -212,13 +212,7 @@ test('what is wrong with a target is named, with how to write it', () => {
     ],
     ['POST /api/targets', 400, 'bad-request', /^kind: /, { body: { ...target, kind: 'ftp' } }],
     ['POST /api/targets', 400, 'bad-request', /^name: /, { body: { ...target, name: 'Not Valid' } }],
-    [
-      'POST /api/targets/probe',
-      400,
-      'bad-request',
-      'Use host:port or http://host:port/path',
-      { body: { url: 'two words' } },
-    ],
+    ['POST /api/targets/probe', 400, 'bad-request', 'write host:port', { body: { url: 'two words' } }],
   ]);
 });
 

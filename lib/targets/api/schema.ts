@@ -2,10 +2,12 @@ import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
 import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import { NO_ICMP } from '#lib/model/targets/target-kinds.ts';
 
 import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';
 import { TARGET_KINDS } from '../kinds.ts';
+import { sensitivitySettings } from '../sensitivity-settings.ts';
 
 /** Schemas of `/api/targets…`: targets added without a configuration file. */
 
@@ -31,6 +33,9 @@ export const AddressReportSchema = z.object({
       path: z.string(),
       /** Details that need no translation: `raft, leader, term 417`, `612 samples, 80 metrics`, `200, 3 ms`. */
       what: z.string(),
+      /** Why the check fails just now. */
+      failure: z.string().optional(),
+      ...checkSettings.pick({ grpcService: true, dnsName: true, dnsType: true }).shape,
       /** Members of its cluster. For a Prometheus server, its scrape targets by job. */
       members: z.array(z.object({ node: z.string(), address: z.string() })),
     }),
@@ -48,10 +53,13 @@ export const AddressReportSchema = z.object({
 export type AddressReportDto = z.infer<typeof AddressReportSchema>;
 
 export const WatchRequestSchema = z.object({
-  kind: z.enum(TARGET_KINDS),
+  kind: z.enum(TARGET_KINDS, {
+    error: ({ input }) => (input === 'icmp' || input === 'ping' ? NO_ICMP : undefined),
+  }),
   /** `host:port`. */
   address: z
     .string()
+    .trim()
     .max(500)
     .superRefine((text, context) => {
       const parsed = parseHostPort(text);
@@ -64,6 +72,7 @@ export const WatchRequestSchema = z.object({
   /** Never returned. Certificates and the key are PEM texts. */
   credentials: enteredCredentials.optional(),
   ...checkSettings.shape,
+  ...sensitivitySettings.shape,
   /** These two are for checks and metrics endpoints. An empty zone means none. */
   intervalMs: z.int().min(1000).max(60_000).optional(),
   zone: z.string().trim().max(100).optional(),

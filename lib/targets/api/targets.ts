@@ -7,10 +7,11 @@ import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
+import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
-import type { AddedTarget, TargetEdit } from '../added-targets.ts';
+import type { AddedTarget, TargetEdit } from '../added-target.ts';
 import type { Credentials } from '../credentials.ts';
 import { removedTargetAt } from '../past-added-targets.ts';
 import type { AddedTargetsDto, AddressReportDto, ConfigCheckDto, WatchRequestDto } from './schema.ts';
@@ -34,15 +35,9 @@ const clusterAt = async (addresses: readonly string[]): Promise<string | undefin
 
 /** Detects what is running at an address before monitoring it. */
 export const probeAddress = async (text: string, credentials?: Credentials): Promise<AddressReportDto> => {
-  const seen = await live().targets.probeAddress(text, credentials);
-  if (seen === null)
-    throw new Problem(
-      'bad-request',
-      text.includes('@')
-        ? 'url: a user and a password belong in the credentials, not in the address.'
-        : `url: "${text}" isn’t a valid address. Use host:port or http://host:port/path.`,
-      'url',
-    );
+  const parsed = parseTargetUrl(text);
+  if (!parsed.ok) throw new Problem('bad-request', `url: ${parsed.error}`, 'url');
+  const seen = await live().targets.probeAddress(parsed.url, credentials);
   // A member that serves several clusters, such as a Sentinel, is added once for each name.
   const members = seen.found.find(({ kind, name }) => systemOf(kind) !== null && name === undefined)?.members;
   // The loopback addresses of another host aren't ours.

@@ -1,0 +1,92 @@
+import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
+
+import { WrongAnswer } from './wrong-answer.ts';
+
+/** The messages of `grpc.health.v1.Health/Check` (gRPC documentation, "Health Checking Protocol" and "gRPC over HTTP2"). */
+
+/** A flag for compression, and the length of the message. */
+const PREFIX_BYTES = 5;
+const SERVING_STATUSES = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
+/** The index of each is its number in `grpc-status`. */
+const CODES = [
+  'OK',
+  'CANCELLED',
+  'UNKNOWN',
+  'INVALID_ARGUMENT',
+  'DEADLINE_EXCEEDED',
+  'NOT_FOUND',
+  'ALREADY_EXISTS',
+  'PERMISSION_DENIED',
+  'RESOURCE_EXHAUSTED',
+  'FAILED_PRECONDITION',
+  'ABORTED',
+  'OUT_OF_RANGE',
+  'UNIMPLEMENTED',
+  'INTERNAL',
+  'UNAVAILABLE',
+  'DATA_LOSS',
+  'UNAUTHENTICATED',
+] as const;
+
+export interface GrpcResponse {
+  readonly httpStatus: number;
+  /** The value of `grpc-status`; null: there was none. */
+  readonly code: number | null;
+  readonly body: Buffer;
+}
+
+/** The body of a request. An empty service stands for the whole server. */
+export const healthRequest = (service: string): Buffer => {
+  const message = new BinaryWriter().tag(1, WireType.LengthDelimited).string(service).finish();
+  const prefix = Buffer.alloc(PREFIX_BYTES);
+  prefix.writeUInt32BE(message.length, 1);
+  return Buffer.concat([prefix, message]);
+};
+
+/** Null if the body isn't exactly one uncompressed message. */
+const servingStatusIn = (body: Buffer): string | null => {
+  try {
+    if (body[0] !== 0 || body.readUInt32BE(1) !== body.length - PREFIX_BYTES) return null;
+    const reader = new BinaryReader(body.subarray(PREFIX_BYTES));
+    let status = 0;
+    while (reader.pos < reader.len) {
+      const [field, type] = reader.tag();
+      if (field === 1 && type === WireType.Varint) status = reader.int32();
+      else reader.skip(type, field);
+    }
+    return SERVING_STATUSES[status] ?? `in the status ${status}`;
+  } catch {
+    return null;
+  }
+};
+
+/** Why a response doesn't say that the service is serving; null if it does. It never quotes the server's text. */
+export const healthFailure = (
+  service: string,
+  { httpStatus, code, body }: GrpcResponse,
+): WrongAnswer | null => {
+  if (code === null) return new WrongAnswer(`answered HTTP ${httpStatus} without a gRPC status`);
+  const name = CODES[code];
+  if (name === 'NOT_FOUND')
+    return new WrongAnswer(
+      service === ''
+        ? 'the server has no overall health status (NOT_FOUND); name a service'
+        : `the service "${service}" is unknown to the server (NOT_FOUND)`,
+      404,
+    );
+  if (name === 'UNIMPLEMENTED')
+    return new WrongAnswer(
+      'the server doesn’t offer grpc.health.v1 (UNIMPLEMENTED); add it, or use a TCP check',
+      501,
+    );
+  if (name === 'UNAUTHENTICATED' || name === 'PERMISSION_DENIED')
+    return new WrongAnswer(
+      `the health check needs valid credentials (${name})`,
+      name === 'UNAUTHENTICATED' ? 401 : 403,
+    );
+  if (name !== 'OK') return new WrongAnswer(`the health check failed with ${name ?? `code ${code}`}`, 500);
+  const status = servingStatusIn(body);
+  if (status === null) return new WrongAnswer('its response isn’t a gRPC health status');
+  const subject = service === '' ? 'the server' : `the service "${service}"`;
+  return status === 'SERVING' ? null : new WrongAnswer(`${subject} is ${status}`, 503);
+};

@@ -1,0 +1,29 @@
+import type { UrlSettings } from '#lib/model/targets/target-url.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { AddedTarget } from './added-target.ts';
+import type { MissingAccess } from './missing-access.ts';
+
+/** A way to monitor an address. */
+export interface Finding extends UrlSettings {
+  readonly kind: AddedTarget['kind'];
+  /** The name that the cluster must have; absent: any. */
+  readonly name?: string;
+  readonly path: string;
+  /** Facts for the user, such as versions, counts or times. Not a sentence. */
+  readonly what: string;
+  /** Why the check fails just now. */
+  readonly failure?: string;
+  readonly members: readonly { readonly node: string; readonly address: string }[];
+}
+
+export interface AddressReport {
+  readonly address: string;
+  readonly scheme: 'http' | 'https';
+  readonly found: readonly Finding[];
+  /** The HTTP status of the address itself; null if it didn't respond. */
+  readonly status: number | null;
+  readonly error: string | null;
+  readonly missing?: MissingAccess | undefined;
+  readonly elapsedMs: Ms;
+}

@@ -1,0 +1,53 @@
+import type { DetectionConfig } from '#lib/detection/monitor-config.ts';
+import { isCheck, isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { systemOf } from '#lib/systems/registry.ts';
+
+import { hasCredentials } from './added-target.ts';
+import type { NewTarget } from './added-target.ts';
+import { vantageOf } from './as-file.ts';
+import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
+import { detectionOf } from './sensitivity-settings.ts';
+
+const hasAny = (settings: object): boolean => Object.values(settings).some((value) => value !== undefined);
+
+const checkProblem = (target: NewTarget): string | null => {
+  const { kind, scheme, path } = target;
+  if (kind !== 'heartbeat' && hasAny(pullSettingsOf(target)))
+    return 'only an HTTP check takes a method and conditions';
+  if (kind !== 'grpc' && target.grpcService) return 'only a gRPC check takes a service';
+  if (kind !== 'dns' && hasAny(dnsSettingsOf(target)))
+    return 'only a DNS check takes a query and its answers';
+  if (!isCheck(kind) && target.ipVersion != null) return 'only checks take an IP version';
+  if (kind === 'grpc' && path !== '/') return 'a gRPC check takes no path; give grpcService';
+  if (kind !== 'dns') return null;
+  if (target.dnsName === undefined) return 'a DNS check needs a name to ask for; give dnsName';
+  return path === '/' && scheme === 'http' ? null : 'a DNS check takes neither a path nor TLS; remove them';
+};
+
+const sensitivityProblem = (target: NewTarget, defaults: DetectionConfig): string | null => {
+  if (detectionOf(target) === undefined) return null;
+  if (isScraped(target.kind)) return 'only clusters and checks take a sensitivity';
+  const tolerateMs = target.tolerateMs ?? defaults.tolerateMs;
+  if ((target.maxSilenceMs ?? Infinity) < tolerateMs)
+    return `the maximum silence is shorter than the tolerated silence of ${formatDuration(tolerateMs)}; raise it, or tolerate less`;
+  return target.budget != null && defaults.preset === 'phi-normal'
+    ? 'the preset phi-normal has a fixed limit; remove the budget'
+    : null;
+};
+
+/** Names a setting that would have no effect on a target, or that it lacks; null if there is none. */
+export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): string | null => {
+  const { kind, scheme, credentials = {} } = target;
+  if (hasCredentials(target) && !takesCredentials(kind))
+    return `a target of the kind ${kind} takes no credentials`;
+  if (credentials.headers !== undefined && systemOf(kind) !== null)
+    return 'a cluster takes no headers; give a password or a token';
+  if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
+    return `certificates need TLS; begin the address with ${kind === 'grpc' ? 'grpcs' : 'https'}://`;
+  if ((target.intervalMs ?? target.zone) !== undefined && !isCheck(kind) && kind !== 'exporter')
+    return 'only checks and metrics endpoints take an interval and a zone';
+  if (isScraped(kind) && Object.keys(vantageOf(target)).length > 0)
+    return 'observers don’t scrape metrics; only clusters and checks take them';
+  return checkProblem(target) ?? sensitivityProblem(target, defaults);
+};

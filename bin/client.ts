@@ -95,7 +95,9 @@ const unreachable = (url: string, cause: unknown): Error => {
  * @returns its response, with the body still to be read
  * @throws RequestError if it can't be reached, or responds with an error
  */
-export const send = async (url: string, path: string, init: RequestInit = {}): Promise<Response> => {
+export const send = async (typed: string, path: string, init: RequestInit = {}): Promise<Response> => {
+  const url = typed.trim();
+  if (/^(?!https?:)[\w+.-]+:\//i.test(url)) throw new Error('--url must begin with http:// or https://');
   let response: Response;
   const token = process.env.QUORATE_TOKEN;
   const headers = new Headers(init.headers);

@@ -76,8 +76,9 @@ export const accessIn = (file: string): Access => {
 
 /** @throws Error that names the option that is wrong */
 export const parseImportFlags = (flags: Partial<Options>, now: Ms): ImportOptions => {
-  const { from = '', start, end, match = [], 'http.config.file': file } = flags;
-  const url = URL.parse(/^[./]|:\/\//.test(from) ? from : `http://${from}`);
+  const { start, end, match = [], 'http.config.file': file } = flags;
+  const from = flags.from?.trim() ?? '';
+  const url = URL.parse(/^[./]|:\//.test(from) ? from : `http://${from}`);
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new Error(
       '--from needs the address of a running Prometheus, as in: quorate import --from http://localhost:9090',

@@ -14,6 +14,7 @@ import { Availability } from '#components/node/availability.tsx';
 import { KeyCharts } from '#components/node/key-charts.tsx';
 import { OwnAlerts } from '#components/node/own-alerts.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
+import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -187,6 +188,7 @@ export const Consensus = ({ id }: { id: string }) => {
       ) : (
         <Body cluster={cluster} changed={JSON.stringify(row?.leader)} />
       )}
+      <ClusterSensitivity cluster={cluster.id} />
       {cluster.tried !== null && <p className="note mt-5">{cluster.tried.text}</p>}
     </>
   );

@@ -4,7 +4,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { isCheck, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { isCheck, isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl, urlSchemeOf } from '#lib/model/targets/target-url.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -13,6 +13,8 @@ import { CheckFields } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { SensitivityFields } from './sensitivity-fields.tsx';
+import type { Sensitivity } from './sensitivity-fields.tsx';
 import { VantageField } from './vantage-field.tsx';
 import type { Vantage } from './vantage-field.tsx';
 
@@ -31,6 +33,7 @@ export const EditTarget = ({
   const [intervalMs, setIntervalMs] = useState(target.intervalMs);
   const [zone, setZone] = useState(target.zone);
   const [vantage, setVantage] = useState<Vantage>({});
+  const [sensitivity, setSensitivity] = useState<Sensitivity>({});
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
@@ -54,7 +57,7 @@ export const EditTarget = ({
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, ...changedPlace(), intervalMs, zone, ...check, ...vantage, credentials },
+      body: { name, ...changedPlace(), intervalMs, zone, ...check, ...vantage, ...sensitivity, credentials },
     });
     onSaved();
   });
@@ -95,6 +98,9 @@ export const EditTarget = ({
         value={{ ...target, ...check }}
         onChange={(change) => setCheck({ ...check, ...change })}
       />
+      {!isScraped(target.kind) && (
+        <SensitivityFields target={target} changed={sensitivity} onChange={setSensitivity} />
+      )}
       {credentials === undefined ? (
         <Button type="button" className="justify-self-start" onClick={() => setCredentials({})}>
           {t('ui.watch.replace-credentials')}

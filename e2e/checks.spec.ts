@@ -127,6 +127,7 @@ test('a limit of silence is picked from the recorded gaps, and saved or shown as
     maxSilenceMs: 60_000,
   });
   await becomes(product, address, 'up');
+  await becomes(product, 'strict', 'up');
   const pause = Promise.withResolvers<void>();
   resumed = pause.promise;
   await becomes(product, 'strict', 'down');
@@ -161,6 +162,7 @@ test('a limit of silence is picked from the recorded gaps, and saved or shown as
   await save(page);
   await expect(page.getByText(/^Down after 12\ss/)).toBeVisible();
   await pickOn('filed');
+  await expect(page.getByText('That happened once')).toBeVisible();
   await expect(page.getByText('detection: { tolerate: 12s, max_silence: 12s }')).toBeVisible();
   await expectSound(page, 'job');
 });

@@ -12,7 +12,7 @@ const WARM_UP_MS = 60_000;
 /** As a multiple of bare sockets in the same run. */
 const GOAL = 1.5;
 
-/** The share of a core that Node.js takes for the same requests without anything else, which depends on the machine. */
+/** The share of a core that Node.js takes for the same requests and connections without anything else, which depends on the machine. */
 const bareShare = async (ports: readonly number[]): Promise<number> => {
   const bare = await serve('bare-probes.ts', NODES / 2, ...ports);
   try {

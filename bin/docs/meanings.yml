@@ -44,11 +44,11 @@ keys:
   heartbeats.*.push.interval: How often they send one.
   heartbeats.*.push.closed: Accept only the job’s targets. Otherwise a node is added with its first heartbeat.
   heartbeats.*.push.token_file: A file with the bearer token that senders need.
-  detection: When a silent node is [suspect or down](../concepts.md#nodes).
-  detection.budget: The false verdicts of down to accept per node in 30 days. The limit for φ follows from it.
+  detection: When a silent node is [suspect or down](../detection.md).
+  detection.budget: The false verdicts of down per node in 30 days that the learned limit of silence aims for.
   detection.suspect_at: The φ from which a node is suspect.
-  detection.max_silence: A node that is silent for this long is down whatever its φ, but never before two intervals.
-  detection.tolerate: Silence or failed checks that are shorter than this never make a node down.
+  detection.max_silence: A node that is silent for this long is down whatever its φ, but never before `tolerate` or two intervals (2.5 if it pushes).
+  detection.tolerate: Silence or failed checks that are shorter than this never make a node down, even after a crash.
   detection.preset: The detector. `q-phi` learns how late heartbeats get; `phi-normal` assumes a normal distribution and has a fixed limit instead of `budget`.
   storage: Where data is kept, and for how long.
   storage.path: The data folder, unless `--data` names one; by default `data` in the working directory.
@@ -215,6 +215,9 @@ series:
   quorate_node_silent_seconds: How long it has been silent, by `monitor`.
   quorate_node_time_to_down_seconds: The time until silence makes it down.
   quorate_node_withheld: 1 while it is on hold.
+  quorate_node_degraded: 1 while it is [degraded](../detection.md#degraded-nodes), and otherwise absent.
+  quorate_node_unstable: 1 while it is [unstable](../detection.md#crash-loops-and-flapping), and otherwise absent.
+  quorate_node_flapping: 1 while it is unstable because it keeps going down, and otherwise absent.
   quorate_node_unobserved: Only with `via`. 1 while its [alerts wait for the observer](../observers.md#alerts-without-an-observer). `cluster` is its cluster or job.
   quorate_probe_success: 1 if the last probe succeeded, by `monitor`.
   quorate_probe_duration_seconds: The round trip of the last probe, by `monitor`.

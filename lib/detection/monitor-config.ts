@@ -74,6 +74,8 @@ export interface HeartbeatJob extends Vantage {
   readonly name: string;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;
+  /** How long the user allows a response to take. Absent: no limit was set. */
+  readonly allowedMs?: Ms | undefined;
   readonly pull: PullConfig | null;
   /** For nodes that send heartbeats themselves. */
   readonly push: {

@@ -41,7 +41,7 @@ const targetsOf = (job: HeartbeatJob, { discovered }: Circumstances): Target[] =
   return [...targets.values()];
 };
 
-const settingsOf = ({ via, detection, allowedMs }: HeartbeatJob & { allowedMs?: Ms }): Partial<NodePlan> => ({
+const settingsOf = ({ via, detection, allowedMs }: HeartbeatJob): Partial<NodePlan> => ({
   ...(via === undefined ? {} : { via }),
   ...(detection === undefined ? {} : { detection }),
   ...(allowedMs === undefined ? {} : { allowedMs }),

@@ -6,7 +6,7 @@ import { shellWord } from '#lib/model/strings/shell-word.ts';
  */
 const HOST = /^(?:\w[\w.-]{0,253}|\[[\da-f:.]+\])$/i;
 
-const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'https:': '443' };
+const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'https:': '443', 'grpcs:': '443', 'dns:': '53' };
 
 interface Place {
   readonly host: string;

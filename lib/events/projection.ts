@@ -26,6 +26,8 @@ export interface NodeStatus {
   readonly since: Ms;
   /** Its last heartbeat, while it is down; null: there was none. Absent in older checkpoints. */
   readonly lastHeardAt?: Ms | null;
+  /** Whether its host accepted connections when it went down by silence. Absent: unknown. */
+  readonly accepts?: boolean;
   readonly certainty: { readonly kind: 'certain' | 'inferred'; readonly confidence: number };
   readonly incarnation: { readonly id: string | null; readonly startedAt: Ms | null };
 }

@@ -48,6 +48,7 @@ const detail = z.object({
   incarnation: incarnation.optional(),
   /** `node.down`: how long the node was silent before; 0: it was never heard from. */
   silentMs: z.number().optional().catch(undefined),
+  accepts: z.boolean().optional().catch(undefined),
   degraded: z.boolean().optional(),
   reasons: z.array(StoredTextSchema).optional(),
   isolatedSince: z.number().nullable().optional(),
@@ -115,6 +116,7 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
   const state = change.state ?? before?.state ?? 'unknown';
   const lastHeardAt = state === 'down' ? lastHeardOf(before, event, change) : undefined;
   const { failure, conditions } = change.state === undefined ? (before ?? {}) : change;
+  const { accepts } = event.kind === 'node.down' ? change : (before ?? {});
   const { address, job } = event.kind === 'node.added' ? change : (before ?? {});
   return {
     id,
@@ -128,6 +130,7 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
     flags: change.flags ?? before?.flags ?? [],
     since: before === undefined || state !== before.state ? event.at : before.since,
     ...(lastHeardAt === undefined ? {} : { lastHeardAt }),
+    ...(state !== 'down' || accepts === undefined ? {} : { accepts }),
     certainty: change.certainty ?? before?.certainty ?? { kind: 'certain', confidence: 1 },
     incarnation: change.incarnation ?? before?.incarnation ?? { id: null, startedAt: null },
   };

@@ -41,12 +41,13 @@ export const assignmentOf = (
         })),
       heartbeats: heartbeats
         .filter(isOwn)
-        .map(({ name, intervalMs, timeoutMs, pull, groups, detection: own }) => ({
+        .map(({ name, intervalMs, timeoutMs, allowedMs, pull, groups, detection: own }) => ({
           name,
           intervalMs,
           timeoutMs,
           pull,
           push: null,
+          ...(allowedMs === undefined ? {} : { allowedMs }),
           ...(own === undefined ? {} : { detection: own }),
           groups: [...groups, ...(discovered.get(name) ?? [])].map(({ targets, labels }) => ({
             targets,

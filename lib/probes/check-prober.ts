@@ -83,6 +83,8 @@ export class CheckProber implements Prober {
   #answeredAt: Ms = -Infinity;
   #lastRttMs: Ms = 0;
   #isOk = false;
+  /** The error of the last request, if its name or route failed. That takes seconds, so the next ones are overdue first. */
+  #unreachable: string | null = null;
   #previous: Previous | null = null;
   #isPreviousWorking = false;
   #serialUntil: Ms = -Infinity;
@@ -126,7 +128,8 @@ export class CheckProber implements Prober {
     this.#current = null;
     this.#overdue = [...this.#overdue, request];
     const error = `no answer from ${url} after ${(elapsedMs / 1000).toFixed(1)} s`;
-    done(this.#explained(provisionalTimeout(this.#clock, error)));
+    const overdue = provisionalTimeout(this.#clock, this.#unreachable ?? error);
+    done(this.#explained(this.#unreachable === null ? overdue : { ...overdue, outcome: 'unreachable' }));
   }
 
   close(): void {
@@ -155,6 +158,7 @@ export class CheckProber implements Prober {
     const report = request.done ?? this.#options.onLate;
     if (request.sentAt < this.#answeredAt)
       return report(answer.outcome === 'ok' ? answer : { ...answer, isOvertaken: true });
+    this.#unreachable = answer.outcome === 'unreachable' ? answer.error : null;
     if (answer.outcome !== 'ok' && answer.outcome !== 'http-status') return report(this.#explained(answer));
     this.#answeredAt = request.sentAt;
     this.#lastRttMs = answer.rttMs ?? 0;

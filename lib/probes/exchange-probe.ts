@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Access } from '#lib/model/targets/access.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
+import { classify, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** What is sent over a new connection, and where its reply ends. */
@@ -35,7 +35,6 @@ export const createExchangeProber = (
   { clock, connector, onReset }: ProberOptions,
 ): Prober => {
   const where = `${host}:${port}`;
-  const confirmation = createConfirmation(() => connector.tcp(host, port));
   const open = new Set<Socket>();
   let ahead: Line | null = null;
   let closed = false;
@@ -70,7 +69,6 @@ export const createExchangeProber = (
       ahead = null;
       const landing = new Landing(clock, (answer) => {
         socket.destroy();
-        if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
         if (answer.outcome === 'ok' && !closed) connectAhead();
       });
@@ -98,13 +96,12 @@ export const createExchangeProber = (
         expire: () => {
           if (landing.hasLanded) return;
           const error = `no answer from ${where} after ${landing.elapsedText()}`;
-          landing.land('timeout', error, { accepted: confirmation.request() });
+          landing.land('timeout', error);
         },
       };
     },
     close: () => {
       closed = true;
-      confirmation.end();
       for (const socket of open) socket.destroy();
     },
   };

@@ -9,7 +9,7 @@ import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/n
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 
-import { classify, createConfirmation, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
+import { classify, Landing, MAX_BODY_BYTES, messageOf } from './probe-result.ts';
 import type { Flight, Prober, ProberOptions } from './probe-result.ts';
 
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
@@ -149,8 +149,6 @@ class Exchange extends Landing implements Flight {
  */
 class PlainProber extends PlainConnection implements Prober {
   #current: Exchange | null = null;
-  /** Null: the last probe didn't time out. */
-  #confirmation: ReturnType<typeof createConfirmation> | null = null;
   #isClosed = false;
   /** Takes over once the endpoint has redirected us. */
   #following: Prober | null = null;
@@ -182,7 +180,6 @@ class PlainProber extends PlainConnection implements Prober {
   close(): void {
     this.#isClosed = true;
     this.#following?.close();
-    this.#endConfirmation();
     this.drop();
   }
 
@@ -215,7 +212,6 @@ class PlainProber extends PlainConnection implements Prober {
 
   #finish(exchange: Exchange, response: Response): void {
     this.#current = null;
-    this.#endConfirmation();
     if (isExpected(this.#expected, response.status)) exchange.land('ok', null, response);
     else if (Math.floor(response.status / 100) === 3 && this.#target.access.http?.followRedirects === true) {
       this.drop();
@@ -230,7 +226,6 @@ class PlainProber extends PlainConnection implements Prober {
     const { reader } = exchange;
     this.#current = null;
     this.drop();
-    if (classify(cause) !== 'timeout') this.#endConfirmation();
     if (cause instanceof LargeResponse && reader !== null)
       landLarge(this.#target, exchange, reader.status, dateIn(reader));
     else
@@ -246,14 +241,8 @@ class PlainProber extends PlainConnection implements Prober {
       this.#current = null;
       this.drop();
     }
-    this.#confirmation ??= createConfirmation(() => this.connector.tcp(this.host, this.port));
     const late = `no answer from ${maskQuery(this.#target.url)} after ${exchange.elapsedText()}`;
-    exchange.land('timeout', late, { accepted: this.#confirmation.request() });
-  }
-
-  #endConfirmation(): void {
-    this.#confirmation?.end();
-    this.#confirmation = null;
+    exchange.land('timeout', late);
   }
 }
 
@@ -265,7 +254,6 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
   const request = { url, method, headers: headersOf(target), body, maxBytes: MAX_BODY_BYTES };
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const where = `${url.hostname}:${port}`;
-  const confirmation = createConfirmation(() => options.connector.tcp(url.hostname, port));
   let inFlight = 0;
   let closed = false;
   const connection = new FallbackConnection({
@@ -284,7 +272,6 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
       inFlight += 1;
       const landing = new Landing(options.clock, (answer) => {
         inFlight -= 1;
-        if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
       });
       const transfer = connection.send(request, (outcome, { status, headers }) => {
@@ -298,14 +285,13 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
         expire: () => {
           if (landing.hasLanded) return;
           const text = `no answer from ${maskQuery(target.url)} after ${landing.elapsedText()}`;
-          landing.land('timeout', text, { accepted: confirmation.request() });
+          landing.land('timeout', text);
           connection.abort(transfer);
         },
       };
     },
     close: () => {
       closed = true;
-      confirmation.end();
       connection.drop();
     },
   };

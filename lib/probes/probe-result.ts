@@ -1,5 +1,3 @@
-import type { Socket } from 'node:net';
-
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -32,8 +30,6 @@ export interface ProberOptions {
 /** The metrics of a CockroachDB node are the longest. */
 export const MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-/** How soon the operating system checks whether a held connection is still alive. */
-const KEEP_ALIVE_MS = 1000;
 const UNREACHABLE = new Set([
   'EHOSTUNREACH',
   'ENETUNREACH',
@@ -75,36 +71,6 @@ export const messageOf = (error: unknown): string => {
     /; if the root CA is installed locally.*$/,
     '; does ca_file name the authority that signed it?',
   );
-};
-
-/**
- * A plain connection, opened when a request times out: the operating system of a frozen process accepts it, a host
- * that is down doesn't. It is kept open, because every new one that a frozen process never accepts fills its
- * backlog.
- */
-export const createConfirmation = (connect: () => Socket) => {
-  let socket: Socket | null = null;
-  const end = (): void => {
-    socket?.destroy();
-    socket = null;
-  };
-  return {
-    /**
-     * Whether the connection opened by the previous call was accepted. Opens a new one unless it is still up.
-     * Undefined: there was none, or it closed.
-     */
-    request: (): boolean | undefined => {
-      const accepted = socket === null || socket.destroyed ? undefined : !socket.connecting;
-      if (accepted === true) return true;
-      end();
-      socket = connect()
-        .setKeepAlive(true, KEEP_ALIVE_MS)
-        .on('error', () => undefined) // the next probe reports the error
-        .resume();
-      return accepted;
-    },
-    end,
-  };
 };
 
 /** Reading the wall clock takes long, and it only counts whole milliseconds. */

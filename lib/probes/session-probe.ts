@@ -1,6 +1,6 @@
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { createConfirmation, Landing } from './probe-result.ts';
+import { Landing } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** An open connection of a library that speaks the server's own protocol. */
@@ -35,10 +35,9 @@ const toJson = (value: object): Uint8Array =>
 export const createSessionProber = (
   { host, port }: { readonly host: string; readonly port: number },
   { open: openSession, describe, onTimeout }: SessionKind,
-  { clock, connector, onReset }: ProberOptions,
+  { clock, onReset }: ProberOptions,
 ): Prober => {
   const where = `${host}:${port}`;
-  const confirmation = createConfirmation(() => connector.tcp(host, port));
   let held: { readonly session: Promise<Session>; readonly stop: AbortController } | null = null;
   let inFlight = 0;
   /** A session may return the same object again, which can be large. */
@@ -70,7 +69,6 @@ export const createSessionProber = (
       inFlight += 1;
       const landing = new Landing(clock, (answer) => {
         inFlight -= 1;
-        if (answer.outcome !== 'timeout') confirmation.end();
         done(answer);
       });
       let isOpen = false;
@@ -93,7 +91,7 @@ export const createSessionProber = (
         expire: () => {
           if (landing.hasLanded) return;
           const text = `no answer from ${where} after ${landing.elapsedText()}`;
-          landing.land('timeout', text, { accepted: confirmation.request() });
+          landing.land('timeout', text);
           onTimeout?.();
           if (held === used) drop();
           else used.stop.abort();
@@ -101,7 +99,6 @@ export const createSessionProber = (
       };
     },
     close: () => {
-      confirmation.end();
       drop();
     },
   };

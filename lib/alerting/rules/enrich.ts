@@ -33,16 +33,16 @@ const causeOf = (node: NodeStatus, clusters: readonly ClusterStatus[]): (Text | 
   const diagnosis = clusters.find((cluster) => cluster.diagnosis?.nodes.includes(id))?.diagnosis;
   if (failure !== undefined)
     return [message('check.reason', { ...failure }), diagnosis?.nodes.length === 1 ? diagnosis.next : null];
-  if (diagnosis !== undefined) return [...diagnosis.news, diagnosis.next];
+  // The diagnosis of a job may be about several unrelated nodes.
+  const isOwn = diagnosis?.nodes.length === 1 || clusters.some(({ quorum }) => quorum !== null);
+  if (diagnosis !== undefined && isOwn) return [...diagnosis.news, diagnosis.next];
   if (state !== 'down') return [];
-  if (certainty.kind === 'certain') return [message('suspicion.crashed')];
-  return [
-    message('incident.nodes.silent', {
-      nodes: name,
-      count: 1,
-      sinceAt: new Date(lastHeardAt ?? node.since).toISOString(),
-    }),
-  ];
+  const params = { nodes: name, count: 1, sinceAt: new Date(lastHeardAt ?? node.since).toISOString() };
+  if (certainty.kind === 'certain') return [message('suspicion.crashed'), message('next.restart', params)];
+  if (node.accepts === undefined) return [message('incident.nodes.silent', params)];
+  return node.accepts
+    ? [message('cause.frozen', params), message('next.restart', params)]
+    : [message('cause.unreachable', params), message('next.host', params)];
 };
 
 const headlineOf = ({ sentence, why, diagnosis }: ClusterStatus): (Text | null)[] => [

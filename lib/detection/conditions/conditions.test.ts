@@ -109,3 +109,9 @@ test('restarts that are too quick for an outage make a node unstable, but not in
     );
   }
 });
+
+test('a response within the user’s own limit is neither slow nor a silence', () => {
+  const job = playJob(jobWith('pull: { max_response_time: 15s }'));
+  assert.equal(job.run(60, taking(1300)).conditions, undefined);
+  assert.equal(job.secondsUntilDown(FROZEN), 16);
+});

@@ -141,6 +141,16 @@ const pushConfig = (
   return { intervalMs: push.interval, closed: push.closed, tokenHash };
 };
 
+const timeLimitsOf = ({
+  timeout,
+  interval,
+  pull,
+}: NonNullable<Root['heartbeats']>[number]): Pick<HeartbeatJob, 'timeoutMs' | 'allowedMs'> => {
+  const allowedMs = pull?.max_response_time ?? timeout;
+  const timeoutMs = Math.max(timeout ?? Math.max(interval, DEFAULT_TIMEOUT_MS), allowedMs ?? 0);
+  return allowedMs === undefined ? { timeoutMs } : { timeoutMs, allowedMs };
+};
+
 const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =>
   (root.heartbeats ?? []).map((job, index) => {
     const { problems, places } = reading;
@@ -170,10 +180,7 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
       ...vantageOf(job, ['heartbeats', index], reading),
       ...sensitivityOf(job, root, ['heartbeats', index], reading),
       intervalMs: job.interval,
-      timeoutMs: Math.max(
-        job.timeout ?? Math.max(job.interval, DEFAULT_TIMEOUT_MS),
-        job.pull?.max_response_time ?? 0,
-      ),
+      ...timeLimitsOf(job),
       pull: job.push === undefined ? checkConfig(job, probed, ['heartbeats', index], reading.access) : null,
       push: pushConfig(job.push, index, reading),
       // Relabeling also applies to configured targets, which then join the discovered ones.

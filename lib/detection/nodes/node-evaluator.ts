@@ -224,6 +224,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       silentMs: Math.round(unwitnessedMs(entry, at) ?? runtime.silenceMs(at) ?? 0),
       phi: level,
       downLimit: runtime.downLimit(),
+      accepts: runtime.last()?.accepted,
     });
     if (transition === null) return;
     output.emit([transition]);

@@ -14,6 +14,8 @@ export interface Moment {
   readonly silentMs: Ms;
   readonly phi: number | null;
   readonly downLimit: number;
+  /** Whether its host accepts connections, if its last probe timed out. Absent: unknown. */
+  readonly accepts?: boolean | undefined;
 }
 
 const EVENT: Readonly<Record<NodeState, readonly [EventKind, Severity]>> = {
@@ -108,6 +110,7 @@ export const nodeTransition = (
     detail: {
       ...title.params,
       ...(kind === 'node.down' ? { silentMs: moment.silentMs } : {}),
+      ...(kind === 'node.down' && moment.accepts !== undefined ? { accepts: moment.accepts } : {}),
       ...decisionDetail(after),
       phi: moment.phi === null ? null : Number(moment.phi.toFixed(2)),
       downLimit: Number(moment.downLimit.toFixed(2)),

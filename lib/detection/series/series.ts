@@ -66,8 +66,14 @@ const NODE_SERIES: readonly NodeSeries[] = [
   })),
   { name: 'quorate_node_withheld', value: ({ node }) => Number(node.status.flags.includes('withheld')) },
   // Few nodes have these flags, so the others have no series.
-  ...(['degraded', 'unstable', 'flapping'] as const).map((flag): NodeSeries => ({
-    name: `quorate_node_${flag}`,
+  ...(
+    [
+      ['quorate_node_degraded', 'degraded'],
+      ['quorate_node_unstable', 'unstable'],
+      ['quorate_node_flapping', 'flapping'],
+    ] as const
+  ).map(([name, flag]): NodeSeries => ({
+    name,
     value: ({ node, isSecondary }) => (isSecondary !== true && node.status.flags.includes(flag) ? 1 : null),
   })),
   { name: 'quorate_node_time_to_down_seconds', value: ({ timeToDownMs }) => seconds(timeToDownMs) },

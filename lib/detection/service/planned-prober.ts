@@ -19,6 +19,7 @@ const PHASES = 5;
 
 /** Where probes connect to; null: not directly, or not by TCP. */
 const socketOf = (target: ProbeTarget): { readonly host: string; readonly port: number } | null => {
+  if (target.kind === 'dns') return null;
   if (target.kind !== 'http') return target;
   if (target.access.http?.proxy != null) return null;
   const { hostname, port, protocol } = new URL(target.url);
@@ -34,7 +35,11 @@ const confirmationOf = (
   if (to === null) return null;
   const error = `${to.host}:${to.port} answers no attempt to connect`;
   return new HostConfirmation(
-    () => connector.tcp(to.host, to.port),
+    () =>
+      (target.ipVersion === undefined ? connector : connector.withFamily(target.ipVersion)).tcp(
+        to.host,
+        to.port,
+      ),
     () => onLost({ ...provisionalTimeout(clock, error), accepted: false, isHostLost: true }),
   );
 };
@@ -49,7 +54,10 @@ export const createPlannedProber = (target: ProbeTarget, options: PlannedProberO
       confirm: (onLost) => confirmationOf(target, options, onLost),
       url: maskQuery(spec.url),
       deadlineMs: spec.deadlineMs,
-      firstRenewalMs: target.kind === 'tcp' ? Infinity : (RENEW_MS * ((index % PHASES) + 0.5)) / PHASES,
+      firstRenewalMs:
+        target.kind === 'tcp' || target.kind === 'dns'
+          ? Infinity
+          : (RENEW_MS * ((index % PHASES) + 0.5)) / PHASES,
       onLate,
     });
   const prober = createProber(target, options);

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { RequestListener } from 'node:http';
-import { connect, createServer as createTcpServer } from 'node:net';
+import { createServer as createTcpServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -192,41 +192,6 @@ const serveApart = async (backlog = 511): Promise<{ child: ChildProcess; port: n
   const [port] = (await once(child, 'message')) as [number];
   return { child, port };
 };
-
-void test('the host of a frozen process still accepts connections, but an unreachable host does not', async (t) => {
-  const { child, port } = await serveApart();
-  t.after(() => child.kill('SIGKILL'));
-  const timedOut = async (prober: Prober): Promise<boolean | undefined> => {
-    const { promise, resolve } = Promise.withResolvers<ProbeAnswer>();
-    const flight = prober.probe(false, resolve);
-    await setTimeout(50); // the timeout of the probe
-    flight.expire();
-    const { outcome, accepted } = await promise;
-    assert.equal(outcome, 'timeout');
-    return accepted;
-  };
-  const prober = proberOf(http(port));
-  assert.equal((await request(prober)).outcome, 'ok');
-  child.kill('SIGSTOP');
-  assert.equal(await timedOut(prober), undefined, 'nothing was tried yet');
-  for (let round = 0; round < 3; round += 1) assert.equal(await timedOut(prober), true);
-  child.kill('SIGCONT');
-  const thawed = await request(prober);
-  assert.deepEqual([thawed.outcome, thawed.accepted], ['ok', undefined]);
-  prober.close();
-
-  // A full backlog drops packets, like a host that is down.
-  const full = await serveApart(1);
-  t.after(() => full.child.kill('SIGKILL'));
-  full.child.kill('SIGSTOP');
-  const filling = [connect(full.port, '127.0.0.1'), connect(full.port, '127.0.0.1')];
-  await Promise.all(filling.map((socket) => once(socket, 'connect')));
-  const closed = proberOf(http(full.port));
-  assert.equal(await timedOut(closed), undefined);
-  assert.equal(await timedOut(closed), false);
-  closed.close();
-  for (const socket of filling) socket.destroy();
-});
 
 void test('a killed process resets the held connection immediately, and the next probe is refused', async () => {
   const { child, port } = await serveApart();

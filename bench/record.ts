@@ -2,11 +2,11 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { requestTo } from '#lib/consensus/adapter.ts';
-import type { Endpoint, MemberAccess } from '#lib/consensus/adapter.ts';
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll, familiesOf } from '#lib/consensus/rules.ts';
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import { requestTo } from '#lib/consensus/readings/adapter.ts';
+import type { Endpoint, MemberAccess } from '#lib/consensus/readings/adapter.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll, familiesOf } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { createProber } from '#lib/systems/service/probers.ts';
 import { onlyNames } from '#lib/metrics/exposition/families.ts';
 import type { Access } from '#lib/model/targets/access.ts';

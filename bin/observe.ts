@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { decodeText } from '#lib/model/strings/decode-text.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
-import { consequenceOf } from '#lib/consensus/consequence.ts';
+import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
 import { LANGS } from '#lib/messages/lang.ts';

@@ -75,7 +75,7 @@ for (const [place, { folder: own, isPure }] of LAYERS.filter(({ folder }) => fol
 
 test('reports domain imports in components, engine imports in pages, import cycles and explicit any', () => {
   const report = lint({
-    'components/bad.tsx': "import '#lib/consensus/view.ts';\n",
+    'components/bad.tsx': "import '#lib/consensus/view/view.ts';\n",
     'app/page.tsx': "import '#lib/engine/boot.ts';\n",
     'lib/model/a.ts': "import { b } from './b.ts';\nexport const a = () => b;\n",
     'lib/model/b.ts': "import { a } from './a.ts';\nexport const b = () => a;\n",

@@ -37,7 +37,7 @@ const NODE_ALLOWED: Readonly<Record<string, readonly string[]>> = {
 const BROWSER = ['{model,messages,view}/**', '**/api/schema.ts', '{http,status}/*schema.ts'];
 /** What components may import besides. */
 const DRAWN = [
-  'consensus/{role-history,successions}.ts',
+  'consensus/history/{role-history,successions}.ts',
   'dashboards/*.ts',
   'diagnosis/{places,incident-events}.ts',
 ];

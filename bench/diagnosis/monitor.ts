@@ -1,5 +1,5 @@
 import type { Random } from '#bench/random.ts';
-import { LAG_LIMIT } from '#lib/consensus/member-numbers.ts';
+import { LAG_LIMIT } from '#lib/consensus/view/log/member-numbers.ts';
 import type { NodeSnapshot, ProbeSeen, Snapshot } from '#lib/diagnosis/snapshot.ts';
 
 import { isPaused, works } from './cluster.ts';

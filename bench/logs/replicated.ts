@@ -2,7 +2,7 @@ import { Random } from '#bench/random.ts';
 import type { Process } from '#bench/world/process.ts';
 import { World } from '#bench/world/world.ts';
 import { parseRecord } from '#demo/raft/messages.ts';
-import type { Truncation } from '#lib/consensus/truncation.ts';
+import type { Truncation } from '#lib/consensus/view/log/truncation.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 

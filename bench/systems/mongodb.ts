@@ -3,7 +3,7 @@ import path from 'node:path';
 
 import type { Document } from 'bson';
 
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectMongo } from '#lib/systems/mongodb/network/connection.ts';

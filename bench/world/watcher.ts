@@ -1,6 +1,6 @@
 import type { Config } from '#lib/settings/config.ts';
-import { requestTo } from '#lib/consensus/adapter.ts';
-import type { MemberIndexes } from '#lib/consensus/member-numbers.ts';
+import { requestTo } from '#lib/consensus/readings/adapter.ts';
+import type { MemberIndexes } from '#lib/consensus/view/log/member-numbers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import { createStartup } from '#lib/detection/service/startup.ts';

@@ -1,6 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import type { TimeScale } from '#components/charts/time-scale.ts';
-import type { Agreement } from '#lib/consensus/role-history.ts';
+import type { Agreement } from '#lib/consensus/history/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { agreementAt } from './lane-ends.tsx';

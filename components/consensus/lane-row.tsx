@@ -1,5 +1,5 @@
 import type { ClusterDto } from '#lib/status/schema.ts';
-import type { Agreement, MemberHistory } from '#lib/consensus/role-history.ts';
+import type { Agreement, MemberHistory } from '#lib/consensus/history/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LaneEnd } from './lane-ends.tsx';

@@ -1,8 +1,13 @@
 import { textWidth } from '#components/charts/text-width.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { Agreement, ClaimSpan, MemberHistory, RoleSegment } from '#lib/consensus/role-history.ts';
-import { claimSpans } from '#lib/consensus/role-history.ts';
+import type {
+  Agreement,
+  ClaimSpan,
+  MemberHistory,
+  RoleSegment,
+} from '#lib/consensus/history/role-history.ts';
+import { claimSpans } from '#lib/consensus/history/role-history.ts';
 
 const LEADER_HEIGHT = 20;
 const CANDIDATE_HEIGHT = 19;

@@ -5,7 +5,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import type { Succession } from '#lib/consensus/successions.ts';
+import type { Succession } from '#lib/consensus/history/successions.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { grouped } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';

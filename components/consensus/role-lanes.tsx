@@ -9,8 +9,8 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/role-history.ts';
-import type { Agreement } from '#lib/consensus/role-history.ts';
+import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/history/role-history.ts';
+import type { Agreement } from '#lib/consensus/history/role-history.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { AgreeLane } from './agree-lane.tsx';

@@ -3,7 +3,7 @@ import type { TimeScale } from '#components/charts/time-scale.ts';
 import { GlyphAt } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { Succession } from '#lib/consensus/successions.ts';
+import type { Succession } from '#lib/consensus/history/successions.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const Y = 40;

@@ -1,6 +1,6 @@
 import { textWidth } from '#components/charts/text-width.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
-import type { TermSpan } from '#lib/consensus/role-history.ts';
+import type { TermSpan } from '#lib/consensus/history/role-history.ts';
 
 const LABEL_GAP = 14;
 

@@ -4,7 +4,7 @@ import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { sharedTerm } from '#lib/consensus/role-history.ts';
+import { sharedTerm } from '#lib/consensus/history/role-history.ts';
 import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 

@@ -7,7 +7,7 @@ import { renderText } from '#lib/messages/render.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { plainGroup } from './plain-group.ts';
-import { transitions } from './transitions.ts';
+import { transitions } from './history/transitions.ts';
 
 const members = (state: (i: number) => NodeState) =>
   Array.from({ length: 100 }, (_, i) => ({

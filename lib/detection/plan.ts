@@ -1,6 +1,6 @@
-import { requestTo, statementEndpoint } from '#lib/consensus/adapter.ts';
-import type { Adapter } from '#lib/consensus/adapter.ts';
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { requestTo, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import type { ClusterPlan } from '#lib/consensus/group.ts';
 import { MEMBER_RECONNECT_MS } from '#lib/model/targets/certificate.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';

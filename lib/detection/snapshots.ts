@@ -1,5 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
+import type { GroupsPage, GroupsQuery } from '#lib/consensus/view/partitions/replication-groups.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createClusterView } from '#lib/consensus/view.ts';
+import { createClusterView } from '#lib/consensus/view/view.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 

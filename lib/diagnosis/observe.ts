@@ -1,5 +1,5 @@
-import { JOINING } from '#lib/consensus/view.ts';
-import type { ClusterSnapshot } from '#lib/consensus/view.ts';
+import { JOINING } from '#lib/consensus/view/view.ts';
+import type { ClusterSnapshot } from '#lib/consensus/view/view.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';

@@ -1,5 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { Outlook } from '#lib/consensus/outlook.ts';
+import type { Outlook } from '#lib/consensus/view/outlook.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';

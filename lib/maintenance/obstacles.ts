@@ -1,6 +1,6 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { Outlook } from '#lib/consensus/outlook.ts';
-import type { Statement } from '#lib/consensus/statement.ts';
+import type { Outlook } from '#lib/consensus/view/outlook.ts';
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';

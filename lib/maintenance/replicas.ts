@@ -1,7 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { Outlook } from '#lib/consensus/outlook.ts';
-import type { Placement } from '#lib/consensus/placements.ts';
-import { majorityOf } from '#lib/consensus/quorum.ts';
+import type { Outlook } from '#lib/consensus/view/outlook.ts';
+import type { Placement } from '#lib/consensus/view/partitions/placements.ts';
+import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import { message } from '#lib/messages/message.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 

@@ -1,6 +1,6 @@
 import { inflateSync } from 'node:zlib';
 
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import { observersOf } from '#lib/detection/monitor-config.ts';
 import type { Decision } from '#lib/detection/nodes/verdict.ts';

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
-import { credentialsOf } from '#lib/consensus/login.ts';
+import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,7 +1,7 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
-import { consequenceOf, detailOf } from '#lib/consensus/consequence.ts';
-import { reachOf } from '#lib/consensus/reach.ts';
-import type { ReplicationGroup } from '#lib/consensus/replication-groups.ts';
+import { consequenceOf, detailOf } from '#lib/consensus/verdict/consequence.ts';
+import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
+import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';

@@ -1,4 +1,4 @@
-import type { MetricSample, Rule, Rules } from '#lib/consensus/rules.ts';
+import type { MetricSample, Rule, Rules } from '#lib/consensus/readings/rules.ts';
 
 import type { System } from './system.ts';
 

@@ -1,4 +1,4 @@
-import type { Adapter } from '#lib/consensus/adapter.ts';
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 
 import type { KeyChart } from './key-charts.ts';

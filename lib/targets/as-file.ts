@@ -1,4 +1,4 @@
-import { listsMembers } from '#lib/consensus/adapter.ts';
+import { listsMembers } from '#lib/consensus/readings/adapter.ts';
 import { isCheck } from '#lib/model/targets/target-kinds.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 

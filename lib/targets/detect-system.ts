@@ -1,6 +1,6 @@
-import { respondsToText, statementEndpoint } from '#lib/consensus/adapter.ts';
-import type { MemberAccess } from '#lib/consensus/adapter.ts';
-import { clientAddress } from '#lib/consensus/addresses.ts';
+import { respondsToText, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
+import type { MemberAccess } from '#lib/consensus/readings/adapter.ts';
+import { clientAddress } from '#lib/consensus/readings/addresses.ts';
 import { querySeed, requestByProbe } from '#lib/detection/service/query-seed.ts';
 import type { RequestEndpoint } from '#lib/detection/service/query-seed.ts';
 import type { Ms } from '#lib/model/time.ts';

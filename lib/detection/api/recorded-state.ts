@@ -1,7 +1,7 @@
 import 'server-only';
 
-import { headingsOf } from '#lib/consensus/headings.ts';
-import type { PeerLiveness } from '#lib/consensus/member-numbers.ts';
+import { headingsOf } from '#lib/consensus/view/headings.ts';
+import type { PeerLiveness } from '#lib/consensus/view/log/member-numbers.ts';
 import { projectionFromJson } from '#lib/events/projection.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import type { PastNumbers } from '#lib/metrics/service/past-numbers.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { z } from 'zod';
 
 import type { Reading } from '#lib/config/reading.ts';
-import { listsMembers } from '#lib/consensus/adapter.ts';
+import { listsMembers } from '#lib/consensus/readings/adapter.ts';
 import { discoveriesOf } from '#lib/discovery/config/keys.ts';
 import { sourcesOf } from '#lib/discovery/config/sources.ts';
 import type { TargetSources } from '#lib/discovery/config/sources.ts';

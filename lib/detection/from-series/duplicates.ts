@@ -1,6 +1,6 @@
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import type { ClusterPlan, Group } from '#lib/consensus/group.ts';
-import { sameSet } from '#lib/consensus/statement.ts';
+import { sameSet } from '#lib/consensus/readings/statement.ts';
 
 import { instancesOf, sourceOf } from './remembered.ts';
 import type { Remembered } from './remembered.ts';

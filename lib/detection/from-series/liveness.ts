@@ -1,5 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { NodeLiveness } from '#lib/consensus/liveness.ts';
+import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 

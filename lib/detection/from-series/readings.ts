@@ -1,6 +1,6 @@
-import { isLocal } from '#lib/consensus/addresses.ts';
-import { evaluateAll, familiesOf } from '#lib/consensus/rules.ts';
-import { text } from '#lib/consensus/statement.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
+import { evaluateAll, familiesOf } from '#lib/consensus/readings/rules.ts';
+import { text } from '#lib/consensus/readings/statement.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { MAX_LISTED } from '#lib/consensus/rules.ts';
+import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
 import type { SeriesSource } from '#lib/systems/series-source.ts';
 import { SERIES_SOURCES } from '#lib/systems/series-sources.ts';
 

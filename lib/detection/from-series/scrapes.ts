@@ -1,4 +1,4 @@
-import type { MetricSample } from '#lib/consensus/rules.ts';
+import type { MetricSample } from '#lib/consensus/readings/rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { SINCE_RISE } from '#lib/systems/series-source.ts';
 

@@ -1,5 +1,5 @@
 import type { Expiries } from '#lib/model/targets/certificate.ts';
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeStatus, Projection } from '#lib/events/projection.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';

@@ -1,4 +1,4 @@
-import { STILL_LISTED_MS } from '#lib/consensus/expected-size.ts';
+import { STILL_LISTED_MS } from '#lib/consensus/view/members/expected-size.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';

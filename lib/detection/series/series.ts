@@ -1,5 +1,5 @@
-import type { ConsumerGroup } from '#lib/consensus/consumer-groups.ts';
-import type { MemberMetrics } from '#lib/consensus/member-metrics.ts';
+import type { ConsumerGroup } from '#lib/consensus/view/partitions/consumer-groups.ts';
+import type { MemberMetrics } from '#lib/consensus/readings/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import type { Expiries } from '#lib/model/targets/certificate.ts';

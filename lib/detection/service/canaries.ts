@@ -2,7 +2,7 @@ import { getServers } from 'node:dns';
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { parseHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 

@@ -1,4 +1,4 @@
-import { clientAddress, isLocal, peerHost } from '#lib/consensus/addresses.ts';
+import { clientAddress, isLocal, peerHost } from '#lib/consensus/readings/addresses.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';

@@ -1,10 +1,10 @@
-import { isDependent, requestTo, sourcesOf, statementEndpoint } from '#lib/consensus/adapter.ts';
-import type { Adapter, Endpoint, MemberAccess } from '#lib/consensus/adapter.ts';
-import { isLocal } from '#lib/consensus/addresses.ts';
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll, listError } from '#lib/consensus/rules.ts';
-import type { Rules } from '#lib/consensus/rules.ts';
-import { isStrings, text } from '#lib/consensus/statement.ts';
+import { isDependent, requestTo, sourcesOf, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
+import type { Adapter, Endpoint, MemberAccess } from '#lib/consensus/readings/adapter.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll, listError } from '#lib/consensus/readings/rules.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';

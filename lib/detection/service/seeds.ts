@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-import { knowsContacts, listsMembers } from '#lib/consensus/adapter.ts';
-import type { Adapter } from '#lib/consensus/adapter.ts';
-import { groupMeant } from '#lib/consensus/eligible-statements.ts';
-import { MAX_LISTED } from '#lib/consensus/rules.ts';
+import { knowsContacts, listsMembers } from '#lib/consensus/readings/adapter.ts';
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import { groupMeant } from '#lib/consensus/readings/eligible-statements.ts';
+import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';

@@ -1,4 +1,4 @@
-import type { GroupsPage, GroupsQuery } from '#lib/consensus/replication-groups.ts';
+import type { GroupsPage, GroupsQuery } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/live.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';

@@ -1,4 +1,4 @@
-import { consequenceOf } from '#lib/consensus/consequence.ts';
+import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';

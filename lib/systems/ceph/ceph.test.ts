@@ -5,9 +5,9 @@ import { describe, test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { clientAddress } from '#lib/consensus/addresses.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import { clientAddress } from '#lib/consensus/readings/addresses.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';

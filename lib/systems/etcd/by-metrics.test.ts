@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { evaluateAll } from '#lib/consensus/rules.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 
 import { etcdByMetrics } from './by-metrics.ts';
 

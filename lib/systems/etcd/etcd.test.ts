@@ -8,11 +8,11 @@ import fc from 'fast-check';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 
-import { bodyOf } from '#lib/consensus/body.ts';
-import { growthOf, quantileOf } from '#lib/consensus/performance.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
-import { transitions } from '#lib/consensus/transitions.ts';
-import { createClusterView } from '#lib/consensus/view.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { growthOf, quantileOf } from '#lib/consensus/view/log/performance.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import { transitions } from '#lib/consensus/history/transitions.ts';
+import { createClusterView } from '#lib/consensus/view/view.ts';
 
 import { etcd } from './etcd.ts';
 

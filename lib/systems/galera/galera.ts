@@ -1,4 +1,4 @@
-import type { Rules } from '#lib/consensus/rules.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { COMMITS, UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';

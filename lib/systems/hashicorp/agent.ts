@@ -1,4 +1,4 @@
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Where the agents of one product have the parts that both report. */

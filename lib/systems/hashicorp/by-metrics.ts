@@ -1,4 +1,4 @@
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { sinceRise } from '../series-source.ts';

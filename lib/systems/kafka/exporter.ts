@@ -1,4 +1,4 @@
-import type { JsonValue, MetricSample, Rules } from '#lib/consensus/rules.ts';
+import type { JsonValue, MetricSample, Rules } from '#lib/consensus/readings/rules.ts';
 
 import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';

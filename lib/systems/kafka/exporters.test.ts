@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { bodyOf } from '#lib/consensus/body.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 

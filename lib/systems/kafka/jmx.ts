@@ -1,4 +1,4 @@
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 
 import { LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';

@@ -1,6 +1,6 @@
 import type { API } from '@platformatic/kafka';
 
-import { createRepeatedBodies } from '#lib/consensus/repeated-bodies.ts';
+import { createRepeatedBodies } from '#lib/consensus/readings/repeated-bodies.ts';
 
 export type Library = typeof import('@platformatic/kafka');
 /** Sends a request to one node. */

@@ -17,10 +17,10 @@ import {
 } from '@platformatic/kafka';
 
 import { loadConfig } from '#lib/settings/load.ts';
-import { bodyOf } from '#lib/consensus/body.ts';
-import { createConsumerGroups } from '#lib/consensus/consumer-groups.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
-import { createUncleanElections } from '#lib/consensus/unclean-elections.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { createConsumerGroups } from '#lib/consensus/view/partitions/consumer-groups.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import { createUncleanElections } from '#lib/consensus/history/unclean-elections.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';

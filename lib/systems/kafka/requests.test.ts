@@ -6,8 +6,8 @@ import { after, test } from 'node:test';
 
 import { Writer } from '@platformatic/kafka';
 
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';

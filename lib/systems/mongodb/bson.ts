@@ -1,6 +1,6 @@
 import { Binary, deserialize, ObjectId, Timestamp } from 'bson';
 
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 
 type JsonObject = Readonly<Record<string, JsonValue>>;
 

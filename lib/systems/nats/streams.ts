@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-import { majorityOf } from '#lib/consensus/quorum.ts';
-import type { Body } from '#lib/consensus/rules.ts';
+import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
+import type { Body } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
 /** Followers respond to the leader every second, and elect another after four to nine without it. */

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, test } from 'node:test';
 
-import { evaluateAll } from '#lib/consensus/rules.ts';
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';

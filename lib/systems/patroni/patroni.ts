@@ -1,5 +1,5 @@
-import type { Rules } from '#lib/consensus/rules.ts';
-import { isStrings } from '#lib/consensus/statement.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';

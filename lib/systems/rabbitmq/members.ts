@@ -1,5 +1,5 @@
-import type { Scope } from '#lib/consensus/rules.ts';
-import { isStrings } from '#lib/consensus/statement.ts';
+import type { Scope } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, test } from 'node:test';
 
-import { clientAddress } from '#lib/consensus/addresses.ts';
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
+import { clientAddress } from '#lib/consensus/readings/addresses.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { pollAt, quiet, replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';

@@ -1,6 +1,6 @@
-import { MAX_LISTED } from '#lib/consensus/rules.ts';
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
-import { isStrings } from '#lib/consensus/statement.ts';
+import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';

@@ -7,8 +7,8 @@ import path from 'node:path';
 import { describe, test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';

@@ -1,4 +1,4 @@
-import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/rules.ts';
+import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/readings/rules.ts';
 
 import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';

@@ -1,4 +1,4 @@
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 

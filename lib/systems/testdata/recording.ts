@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
-import { requestTo } from '#lib/consensus/adapter.ts';
-import { bodyOf } from '#lib/consensus/body.ts';
-import { evaluateAll } from '#lib/consensus/rules.ts';
+import { requestTo } from '#lib/consensus/readings/adapter.ts';
+import { bodyOf } from '#lib/consensus/readings/body.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';

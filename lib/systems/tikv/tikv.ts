@@ -1,4 +1,4 @@
-import type { Rules } from '#lib/consensus/rules.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { metrics as etcdMetrics } from '../etcd/etcd.ts';
 import { MARGIN, UNHEARD } from '../key-charts.ts';

@@ -1,4 +1,4 @@
-import type { Rules } from '#lib/consensus/rules.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { ifPresent, votersIn } from '../series-source.ts';
 import type { SeriesSource } from '../series-source.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { clientAddress } from '#lib/consensus/addresses.ts';
+import { clientAddress } from '#lib/consensus/readings/addresses.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 
 import { fieldsIn } from '../testdata/recording.ts';

@@ -1,5 +1,5 @@
-import type { Rule, Rules } from '#lib/consensus/rules.ts';
-import { isStrings } from '#lib/consensus/statement.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 
 import { gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';

@@ -1,7 +1,7 @@
 import 'server-only';
 
 import { NO_FILE } from '#lib/config/reading.ts';
-import { isLocal } from '#lib/consensus/addresses.ts';
+import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';

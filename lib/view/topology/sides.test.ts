@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { quorumOf } from '#lib/consensus/quorum.ts';
+import { quorumOf } from '#lib/consensus/view/quorum/quorum.ts';
 
 import { groupsOf, notableOf } from './groups.ts';
 import { linksOf } from './links.ts';

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { serialize } from 'bson';
 import type { Document } from 'bson';
 
-import type { JsonValue } from '#lib/consensus/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 

@@ -1,0 +1,235 @@
+import type { LogUnit, Protocol } from '#lib/model/clusters/node.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { LeadershipPolicy } from '../view/leader/leadership-policy.ts';
+import { loginText } from './login.ts';
+import type { Login } from './login.ts';
+import { fillIn, placeholdersIn } from './rules.ts';
+import type { JsonValue, MetricSample, Rules } from './rules.ts';
+
+/** How to read one kind of system: plain data that a single interpreter evaluates. */
+export interface Adapter {
+  /** Its name in configuration files and in the API. */
+  readonly id: string;
+  readonly protocol: Protocol;
+  readonly endpoints: Readonly<Record<string, Endpoint>>;
+  /** HTTP statuses with which members reject credentials, besides 401 and 403. */
+  readonly deniedStatus?: readonly number[];
+  /** The endpoint whose responses count as heartbeats. It shows that a process is alive, not that it's healthy. */
+  readonly liveness: string;
+  /**
+   * Rules by endpoint, which fill the common fields that `statementOf` reads. Role, leader and term all come from
+   * the first endpoint that has a role or term; any other field comes from the first endpoint that has it.
+   */
+  readonly fields: Readonly<Record<string, Rules>>;
+  readonly termKind: Term['kind'];
+  readonly leadership: LeadershipPolicy;
+  /** Members disappear from the member list while they are down, so every member that was ever listed stays. */
+  readonly forgets?: true;
+  /** Members list only the peers that they are connected to. So messages from any other member don't reach them. */
+  readonly listsConnected?: true;
+  readonly electionTimeoutMs: Ms;
+  /** Peers also hear a member that doesn't serve clients, because it is joining or paused. It refuses our connections. */
+  readonly joinsClosed?: true;
+  /** How long a member may keep reporting a stopped peer as up, or following a stopped leader that it doesn't name. */
+  readonly peerSilenceMs: Ms;
+  /** What it calls its replication groups; absent: it has none. */
+  readonly groups?: GroupUnit;
+  /** Each group needs its own majority, which limits the margin. `held`: a member reports only those that it holds. */
+  readonly groupMajorities?: 'listed' | 'held';
+  /** Absent: entries. */
+  readonly logUnit?: LogUnit;
+  /** Log indexes begin again in every term. */
+  readonly indexPerTerm?: true;
+}
+
+export interface HttpRequest {
+  readonly path: string;
+  /** JSON body of a POST request; absent: GET. */
+  readonly body?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly okStatus: readonly number[];
+  /** Where a user and a password are exchanged for the token that this request needs. */
+  readonly tokenPath?: string;
+}
+
+/** A text sent over TCP, with TLS if the scheme is `https`. The reply ends when the member closes the connection. */
+export interface TextRequest {
+  /** `{name}` stands for a field that the member has reported at another endpoint. Nothing is sent before. */
+  readonly send: string;
+  /**
+   * A text to send before, over a connection of its own: the member closes each one after its reply. Both replies are one
+   * response, of which this one is the older.
+   */
+  readonly first?: string;
+  /** Sent first if there are credentials. */
+  readonly login?: Login;
+  /** The member waits for more requests, so we close our side of the connection. */
+  readonly isLast?: true;
+}
+
+/** A request over the system's own protocol, by the names that its prober knows. */
+export type WireCall = Pick<WireTarget, 'protocol' | 'request'>;
+
+/** Converts metrics to JSON, if they list thousands of things that belong together by several labels. */
+export interface MetricsReader {
+  readonly families: readonly string[];
+  readonly toJson: (samples: readonly MetricSample[]) => JsonValue;
+}
+
+export type Endpoint = (HttpRequest | TextRequest | WireCall) & {
+  /** Absent: the port of the member's address. */
+  readonly port?: number;
+  /** Replaces `port` if the member's address has one of these ports. */
+  readonly portBy?: Readonly<Record<number, number>>;
+  /** `resp`: replies of Redis; `properties`: lines of `key=value`. */
+  readonly parse: 'json' | 'metrics' | 'text' | 'resp' | 'properties' | 'none' | MetricsReader;
+  readonly intervalMs: Ms;
+  readonly timeoutMs: Ms;
+  /** Its responses may take more than a second, even if the member was never suspended. */
+  readonly isSlow?: true;
+  /** Requested only if there are credentials. */
+  readonly needsLogin?: true;
+  /** Used only for members that don't have that other endpoint. */
+  readonly insteadOf?: string;
+  /** Requested from the leader only; other members reject it. */
+  readonly ofLeader?: true;
+  /** Any member can respond for the whole cluster, so one is asked at a time. It counts as a report of the leader. */
+  readonly ofCluster?: true;
+  /** Many members don't offer it, and another service may respond in its place. So a rejection isn't worth reporting. */
+  readonly optional?: true;
+  /** Requested only if the members were found by their list: its ids aren't those of configured members. False: only if they weren't. */
+  readonly ofSeeds?: boolean;
+};
+
+/** Where a member responds, and how to connect to it. */
+export interface MemberAccess {
+  readonly scheme: 'http' | 'https';
+  readonly address: HostPort;
+  readonly access: Access;
+  /** Other addresses of the cluster. */
+  readonly others?: readonly HostPort[];
+}
+
+type Fields = Readonly<Record<string, FieldValue>>;
+
+/** The names of the fields that a member must have reported before an endpoint is requested. */
+const neededBy = (endpoint: Endpoint): readonly string[] =>
+  'send' in endpoint ? placeholdersIn(endpoint.send) : [];
+
+/** The names of all fields that some endpoint needs. */
+export const neededFields = (adapter: Adapter): readonly string[] =>
+  Object.values(adapter.endpoints).flatMap(neededBy);
+
+/** Whether an endpoint needs fields of another one. */
+export const isDependent = (adapter: Adapter, endpoint: string): boolean => {
+  const found = adapter.endpoints[endpoint];
+  return found !== undefined && neededBy(found).length > 0;
+};
+
+/** A name that can be part of a command. Anything else could add another one. */
+const wordOf = (value: FieldValue | undefined): string | null =>
+  typeof value === 'string' && /^[\w.:-]+$/.test(value) ? value : null;
+
+/**
+ * The request of an endpoint to one member; null if the member has yet to report a field that it needs.
+ * @param known what the member has reported at its other endpoints
+ */
+export const requestTo = (
+  { scheme, address, access, others = [] }: MemberAccess,
+  endpoint: Endpoint,
+  known: Fields = {},
+): { readonly url: string; readonly target: ProbeTarget } | null => {
+  const host = hostOf(address);
+  const own = portOf(address, scheme === 'https' ? 443 : 80);
+  const port = endpoint.portBy?.[own] ?? endpoint.port ?? own;
+  const place = endpoint.port === undefined ? address : `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  if ('send' in endpoint) {
+    const text = fillIn(endpoint.send, (name) => wordOf(known[name]));
+    if (text === null) return null;
+    const send = `${loginText(endpoint.login, access)}${text}`;
+    const target: ProbeTarget = {
+      kind: 'tcp',
+      host,
+      port,
+      send,
+      ...(endpoint.first === undefined ? {} : { first: endpoint.first }),
+      ...(scheme === 'https' ? { tls: access } : {}),
+    };
+    return {
+      url: `${scheme === 'https' ? 'tls' : 'tcp'}://${place}`,
+      target: endpoint.isLast === true ? { ...target, isLast: true } : target,
+    };
+  }
+  if ('protocol' in endpoint) {
+    const { protocol, request, ofCluster } = endpoint;
+    return {
+      // In a MySQL URL, a path would name a database.
+      url: `${protocol}://${place}${request === 'ping' || protocol === 'mysql' ? '' : `/${request}`}`,
+      target: {
+        kind: 'wire',
+        protocol,
+        request,
+        host,
+        port,
+        isTls: scheme === 'https',
+        others: ofCluster === true ? others : [],
+        access,
+      },
+    };
+  }
+  const url = `${scheme}://${place}${endpoint.path}`;
+  const { okStatus: status, body = null, headers, tokenPath } = endpoint;
+  const target: ProbeTarget = {
+    kind: 'http',
+    url,
+    status,
+    body,
+    access,
+    ...(tokenPath === undefined ? {} : { tokenPath }),
+  };
+  return { url, target: headers === undefined ? target : { ...target, headers } };
+};
+
+/** The endpoint that reports a member's own status: the first one with rules. */
+export const statementEndpoint = (adapter: Adapter): string | undefined => Object.keys(adapter.fields)[0];
+
+/** The other endpoints that fill fields which the rules of an endpoint refer to. */
+export const sourcesOf = (adapter: Adapter, endpoint: string): readonly string[] => {
+  const rules = adapter.fields[endpoint] ?? {};
+  const needed = [...JSON.stringify(rules).matchAll(/"field":"(\w+)"/g)].flatMap(([, name = '']) =>
+    name in rules ? [] : name,
+  );
+  return Object.entries(adapter.fields).flatMap(([other, filled]) =>
+    other !== endpoint && needed.some((name) => name in filled) ? other : [],
+  );
+};
+
+/** Whether members report their status over TCP, not by HTTP, and a few bytes are enough to ask for it. */
+export const respondsToText = (adapter: Adapter): boolean => {
+  const endpoint = adapter.endpoints[statementEndpoint(adapter) ?? ''];
+  if (endpoint === undefined) return false;
+  return 'protocol' in endpoint
+    ? !['kafka', 'mongodb', 'mysql'].includes(endpoint.protocol)
+    : 'send' in endpoint;
+};
+
+/** Whether members of this system list the whole group. */
+export const listsMembers = (adapter: Adapter): boolean =>
+  Object.values(adapter.fields).some((rules) => 'members' in rules);
+
+/** Whether members report who belongs to the group now. Otherwise, all configured members do. */
+export const reportsMembers = (adapter: Adapter): boolean =>
+  adapter.forgets !== true &&
+  Object.values(adapter.fields).some((rules) => 'members' in rules || 'voters' in rules);
+
+/** Whether the members' hosts come from their connections, which a stopped member lacks. */
+export const knowsContacts = (adapter: Adapter): boolean =>
+  Object.values(adapter.fields).some((rules) => 'contacts' in rules);

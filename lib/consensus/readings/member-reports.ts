@@ -1,0 +1,158 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { createAliases } from './aliases.ts';
+import { NO_STATEMENTS, eligibleStatements } from './eligible-statements.ts';
+import { POLICIES } from '../view/leader/leadership-policy.ts';
+import { createReadings } from './readings.ts';
+import { claimOf, statementOf, text } from './statement.ts';
+import type { Statement } from './statement.ts';
+import type { ViewOptions } from '../view/view.ts';
+
+/** Everything that the members of a group have reported about themselves and each other. */
+export interface MemberReports {
+  /** Returns false if a later reading of the same endpoint has already been taken. */
+  take(reading: Reading): boolean;
+  /** The latest values from a member's endpoints. */
+  known(node: NodeId): Readonly<Record<string, FieldValue>>;
+  /** The current statements of the members that count. */
+  fresh(now: Ms, counts: (node: NodeId) => boolean): readonly Statement[];
+  /** The statements that `fresh` last left out for their group id. */
+  foreign(): readonly Statement[];
+  /** Whether a member's statements are ignored, because it belongs to another group for example. */
+  isRejected(node: NodeId): boolean;
+  /** Why there is no current statement of a member. */
+  readError(node: NodeId): string | null;
+  /** What a member refuses to report, although it reports its status. */
+  denial(node: NodeId): string | null;
+  hasReported(node: NodeId): boolean;
+  /** When a member last reported its status. */
+  reportedAt(node: NodeId): Ms | null;
+  /** The member that an id or name used by another member refers to. */
+  resolve(name: string): NodeId;
+  aliasesOf(node: NodeId): readonly string[];
+}
+
+interface Said {
+  readonly leader: string | null;
+  readonly term: Term | null;
+  readonly isRepeated: boolean;
+  readonly at: Ms;
+  readonly role: FieldValue | undefined;
+  readonly roleSince: Ms;
+}
+
+/** Adds how much of the log a member has, if only its peers know. */
+const withIndexes = (statements: readonly Statement[]): readonly Statement[] => {
+  const known = new Map(statements.flatMap(({ peers }) => peers.map(({ id, index }) => [id, index ?? null])));
+  return statements.map((statement) =>
+    statement.appliedIndex === null && statement.commitIndex === null && known.get(statement.node) != null
+      ? { ...statement, appliedIndex: known.get(statement.node) ?? null }
+      : statement,
+  );
+};
+
+/** @param leader the last known leader */
+export const createMemberReports = (
+  {
+    staleMs,
+    slowestMs,
+    ofCluster,
+    members,
+    termKind,
+    leadership,
+    indexPerTerm = false,
+    restored,
+  }: Pick<
+    ViewOptions,
+    | 'staleMs'
+    | 'slowestMs'
+    | 'ofCluster'
+    | 'members'
+    | 'termKind'
+    | 'leadership'
+    | 'indexPerTerm'
+    | 'restored'
+  >,
+  leader: () => { readonly node: NodeId; readonly term: Term | null } | null,
+): MemberReports => {
+  const readings = createReadings(staleMs, slowestMs, ofCluster);
+  const aliases = createAliases(members);
+  let eligible = { ...NO_STATEMENTS, groupId: restored?.lineage?.groupId ?? null };
+  /** What each member last reported, whether it had named the same leader before, and since when it has its role. */
+  const said = new Map<NodeId, Said>();
+
+  const statementAt = (node: NodeId, now: Ms): Statement | null => {
+    const stated = statementOf(readings.fresh(node, now), termKind, aliases.resolve);
+    if (stated === null) return null;
+    const isRepeated = said.get(node)?.isRepeated ?? false;
+    const known = leader();
+    const isOther = known !== null && stated.leader !== null && stated.leader !== known.node;
+    const isTorn = !isRepeated && isOther && stated.term !== null && sameTerm(known.term, stated.term);
+    return { ...stated, isRepeated, isTorn, followsUnknown: false };
+  };
+
+  const reportedAt = (node: NodeId): Ms | null => said.get(node)?.at ?? null;
+
+  const learnNames = ({ node, fields }: Reading): void => {
+    if (eligible.rejected.has(node)) return;
+    aliases.learn(
+      node,
+      [text(fields.memberId), text(fields.otherId)].filter((id) => id !== null),
+    );
+    if (isMembers(fields.members)) aliases.meet(fields.members);
+  };
+
+  /** Behind a load balancer, or after addresses were reassigned, another listed member may answer. */
+  const checked = (reading: Reading): Reading => {
+    const id = text(reading.fields.memberId);
+    const owners =
+      id === null ? [] : members.filter(({ names }) => names.includes(id)).map(({ node }) => node);
+    return owners.length === 0 || owners.includes(reading.node)
+      ? reading
+      : { ...reading, error: 'another member answers at its address', fields: {} };
+  };
+
+  return {
+    take: (reading) => {
+      if (!readings.take(checked(reading))) return false;
+      learnNames(reading);
+      const { node, fields } = reading;
+      if (fields.role == null && fields.term == null) return true;
+      const claim = claimOf(reading, termKind);
+      const before = said.get(node);
+      const isRepeated =
+        before !== undefined && before.leader === claim.leader && sameTerm(before.term, claim.term);
+      const { observedAt: at } = reading;
+      const roleSince = before !== undefined && before.role === fields.role ? before.roleSince : at;
+      said.set(node, { ...claim, role: fields.role, isRepeated, at, roleSince });
+      return true;
+    },
+    known: readings.known,
+    fresh: (now, counts) => {
+      eligible = eligibleStatements(
+        readings.nodes().flatMap((node) => statementAt(node, now) ?? []),
+        eligible,
+      );
+      const counted = eligible.counted.filter(({ node }) => counts(node));
+      return POLICIES[leadership].follow(withIndexes(counted), {
+        last: leader(),
+        roleSince: (node) => said.get(node)?.roleSince ?? 0,
+        reportedAt,
+        indexPerTerm,
+      });
+    },
+    foreign: () => eligible.foreign,
+    isRejected: (node) => eligible.rejected.has(node),
+    readError: (node) => eligible.rejected.get(node) ?? readings.error(node),
+    denial: readings.denial,
+    hasReported: (node) => said.has(node),
+    reportedAt,
+    resolve: aliases.resolve,
+    aliasesOf: aliases.of,
+  };
+};

@@ -1,0 +1,40 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+
+import { majorityOf } from '../quorum/quorum.ts';
+import type { Statement } from '../../readings/statement.ts';
+
+/** The ids of another group may not have been resolved to nodes. */
+const isCalled = ({ node, memberId }: Statement, name: string | null): boolean =>
+  name !== null && (name === node || name === memberId);
+
+/** Whether a majority of the voters that a leader itself lists follows it, so that it can commit. */
+const hasOwnQuorum = (leader: Statement, all: readonly Statement[]): boolean => {
+  const voters = leader.voters ?? [];
+  const backers = all.filter(
+    (each) =>
+      each.groupId === leader.groupId &&
+      voters.some((voter) => isCalled(each, voter)) &&
+      (each === leader || (each.role !== 'leader' && isCalled(leader, each.leader))),
+  );
+  return backers.length >= majorityOf(voters.length);
+};
+
+/**
+ * The members that lead a cluster of their own beside `leader`. A deposed leader isn't one: it has no quorum.
+ * @param own current statements of the group
+ * @param foreign those with another group id
+ * @param isElected whether leaders need a majority of the voters that they list
+ */
+export const rivalsOf = (
+  leader: NodeId | null,
+  own: readonly Statement[],
+  foreign: readonly Statement[],
+  isElected: boolean,
+): NodeId[] => {
+  if (leader === null) return [];
+  const all = [...own, ...foreign];
+  return all
+    .filter(({ node, role }) => role === 'leader' && node !== leader)
+    .filter((each) => (isElected ? hasOwnQuorum(each, all) : foreign.includes(each)))
+    .map(({ node }) => node);
+};

@@ -1,0 +1,57 @@
+import type { ClusterSize } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { majorityOf } from '../quorum/quorum.ts';
+import type { Roster, Statement } from '../../readings/statement.ts';
+
+/** A member stops when it is removed. If it is still listed this long after it stopped, it had failed. */
+export const STILL_LISTED_MS: Ms = 1500;
+/** After this long it had failed, even if no list could be read meanwhile. */
+const LONG_GONE_MS: Ms = 15_000;
+
+/** Tells members that were removed after a failure from those that worked until then. Times are monotonic. */
+export const createAttendance = () => {
+  const seen = new Map<NodeId, { workedAt: Ms; listedAt: Ms }>();
+  return {
+    note: (working: readonly NodeId[], fresh: readonly Statement[], now: Ms): void => {
+      for (const node of working) seen.set(node, { workedAt: now, listedAt: now });
+      for (const [node, times] of seen) {
+        for (const { voters, listedAt = -Infinity } of fresh)
+          if (listedAt > times.listedAt && voters?.includes(node) === true) times.listedAt = listedAt;
+        if (now - times.workedAt >= LONG_GONE_MS) seen.delete(node);
+      }
+    },
+    /** Also true if we didn't see it work lately, as after our own restart. */
+    hasFailed: (node: NodeId): boolean => {
+      const times = seen.get(node);
+      return times === undefined || times.listedAt - times.workedAt >= STILL_LISTED_MS;
+    },
+  };
+};
+
+/**
+ * Follows the size that a cluster should have. A voter counts once it has worked, so one that was only announced neither
+ * replaces another one nor is missed.
+ * @param working the voters that take part now
+ */
+export const nextSize = (
+  before: ClusterSize,
+  roster: Roster,
+  working: readonly NodeId[],
+  hasFailed: (node: NodeId) => boolean,
+): ClusterSize => {
+  const voters = roster.voters
+    .filter((node) => before.voters.includes(node) || working.includes(node))
+    .sort();
+  const removed = before.voters.filter((node) => !voters.includes(node));
+  // No vote removes a majority at once.
+  const isForced = removed.length >= majorityOf(before.voters.length);
+  const absent = [
+    ...before.missing.filter((node) => !voters.includes(node)),
+    ...removed.filter((node) => hasFailed(node) || (isForced && !roster.learners.includes(node))),
+  ];
+  const expected = Math.max(working.length, Math.min(before.expected, voters.length + absent.length));
+  const vacant = Math.max(0, expected - voters.length);
+  return { expected, voters, missing: absent.slice(absent.length - vacant) };
+};

@@ -1,0 +1,67 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+
+import { isStrings, text } from '../../readings/statement.ts';
+
+/** A member that takes writes, and those that replicate them. */
+export interface Shard {
+  readonly writer: NodeId;
+  readonly replicas: readonly NodeId[];
+}
+
+/** What the members' own settings and states say about writes and failovers. `lib/systems/DESIGN.md` lists the fields. */
+export interface WriteRules {
+  /** Stand-ins for voters that are configured in the system, but not monitored. */
+  readonly unlisted: readonly NodeId[];
+  /** How many votes a failover needs, if that is more than a majority. */
+  readonly votesNeeded: number;
+  /** Whether a cluster without a leader needs a majority all the same. */
+  readonly needsMajority: boolean;
+  /** Null: the data isn't divided among several writers. */
+  readonly shards: readonly Shard[] | null;
+  /** What couldn't be read, as a case of the message `why.assumes`. */
+  readonly assumes: string | null;
+  /** How many replicas a member needs to accept writes. */
+  replicasNeeded(node: NodeId): number;
+  /** Whether a replica may be one of those. */
+  confirmsWrites(node: NodeId): boolean;
+  /** How many voters follow a leader, by its own count; null: it doesn't say. */
+  followersOf(node: NodeId): number | null;
+  refusalOf(node: NodeId): RefusalReason | null;
+}
+
+interface Reports {
+  known(node: NodeId): Reading['fields'];
+  resolve(name: string): NodeId;
+}
+
+/** @param fresh the members that have just reported. Without any, the last known settings still hold. */
+export const writeRulesOf = (
+  { known, resolve }: Reports,
+  fresh: readonly { readonly node: NodeId }[],
+  voters: readonly NodeId[],
+): WriteRules => {
+  const all = (fresh.length === 0 ? voters : fresh.map(({ node }) => node)).map(known);
+  const numberOf = (value: unknown): number => (typeof value === 'number' ? value : 0);
+  const largest = (name: string): number => Math.max(0, ...all.map((fields) => numberOf(fields[name])));
+  const epoch = largest('shardsEpoch');
+  const shards = all.find(({ shardsEpoch }) => shardsEpoch === epoch)?.shards;
+  return {
+    unlisted: Array.from({ length: largest('voterCount') - voters.length }, (_, i) => `unlisted ${i}`),
+    votesNeeded: largest('votesNeeded'),
+    needsMajority: all.some(({ needsMajority }) => needsMajority === true),
+    shards: isStrings(shards)
+      ? shards.map((ids) => {
+          const [writer = '', ...replicas] = ids.split(' ').map(resolve);
+          return { writer, replicas };
+        })
+      : null,
+    assumes: all.map(({ assumes }) => text(assumes)).find((each) => each !== null) ?? null,
+    replicasNeeded: (node) => numberOf(known(node).replicasNeeded),
+    confirmsWrites: (node) => known(node).confirmsWrites !== false,
+    followersOf: (node) => [known(node).followerCount].find((count) => typeof count === 'number') ?? null,
+    refusalOf: (node) => [known(node).refusal].flat().find(isRefusalReason) ?? null,
+  };
+};

@@ -1,0 +1,455 @@
+import type { BrokenLink, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
+import { isByView } from '#lib/model/clusters/node.ts';
+import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
+import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Adapter } from '../readings/adapter.ts';
+import type { Leadership } from './leader/claims.ts';
+import { joiningIn, mutualLinks } from './quorum/component.ts';
+import { headingsOf } from './headings.ts';
+import type { Headings } from './headings.ts';
+import type { IdentityEvidence } from './members/identity.ts';
+import { POLICIES } from './leader/leadership-policy.ts';
+import type { LeadershipPolicy } from './leader/leadership-policy.ts';
+import { createLinkMemory } from './links.ts';
+import { correctLiveness } from './liveness.ts';
+import type { NodeLiveness } from './liveness.ts';
+import { createMemberNumbers } from './log/member-numbers.ts';
+import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
+import { createMemberReports } from '../readings/member-reports.ts';
+import type { MemberReports } from '../readings/member-reports.ts';
+import { createMembership } from './members/membership.ts';
+import { marginWith } from './outlook.ts';
+import type { Outlook } from './outlook.ts';
+import type { Commit } from './log/progress.ts';
+import { createGroupQuorum } from './quorum/group-quorum.ts';
+import type { GroupQuorumInput, Writes } from './quorum/group-quorum.ts';
+import { quorumSizeOf } from './quorum/quorum.ts';
+import { createReplicaSets } from './partitions/replica-sets.ts';
+import { createReplicationGroups } from './partitions/replication-groups.ts';
+import type {
+  GroupsPage,
+  GroupsQuery,
+  GroupsSummary,
+  ReplicationGroups,
+} from './partitions/replication-groups.ts';
+import { membershipOf } from '../readings/statement.ts';
+import type { Statement } from '../readings/statement.ts';
+import { createTenure } from './leader/tenure.ts';
+import { judge } from '../verdict/verdict.ts';
+import { stoppedWriters } from './quorum/write-limits.ts';
+import { writeRulesOf } from './quorum/write-rules.ts';
+
+export interface ViewMember {
+  readonly node: NodeId;
+  readonly zone: string | null;
+  /** `host:port`; null if unknown. */
+  readonly address: string | null;
+  /** Names that other members may use for it. */
+  readonly names: readonly string[];
+}
+
+export interface ViewOptions {
+  readonly id: string;
+  readonly name: string;
+  readonly system: string;
+  readonly protocol: Protocol;
+  readonly termKind: Term['kind'];
+  readonly leadership: LeadershipPolicy;
+  readonly electionTimeoutMs: Ms;
+  /** How long a response counts as current, by endpoint in the adapter's order: polling interval plus timeout. */
+  readonly staleMs: Readonly<Record<string, Ms>>;
+  /** The longest that a member's status takes unless it was suspended. Absent: a second. */
+  readonly slowestMs?: Ms | undefined;
+  /** How long a member may keep reporting a stopped peer as up. */
+  readonly peerSilenceMs: Ms;
+  readonly groups?: GroupUnit | undefined;
+  readonly groupMajorities?: Adapter['groupMajorities'] | undefined;
+  /** Whether each member counts the replication groups of the whole cluster. */
+  readonly areGroupsWhole?: boolean;
+  /** How long reports about replication groups count as current. */
+  readonly groupsMs?: Ms;
+  /** Endpoints at which one member is asked at a time. */
+  readonly ofCluster?: readonly string[];
+  /** Whether members report which replicas are in sync. */
+  readonly hasReplicaSets?: boolean;
+  /** Absent: entries. */
+  readonly logUnit?: LogUnit;
+  /** Whether log indexes begin again in every term. */
+  readonly indexPerTerm?: boolean;
+  /** Whether members list only the peers that they are connected to. */
+  readonly listsConnected?: boolean;
+  readonly members: readonly ViewMember[];
+  /** Whether members report who belongs to the group. Absent: they may. */
+  readonly isListed?: boolean;
+  /** The status before this monitor restarted. */
+  readonly restored: ClusterStatus | null;
+}
+
+export interface ClusterSnapshot {
+  readonly status: ClusterStatus;
+  readonly evidence: IdentityEvidence;
+  readonly observedAt: Ms | null;
+  readonly commit: Commit | null;
+  readonly stalled: boolean;
+  readonly writes: Writes;
+  readonly outlook: Outlook;
+  /** There has been no leader for two election timeouts. */
+  readonly leaderless: boolean;
+  /** At least how many members aren't monitored. */
+  readonly unmonitored: number;
+  /** Alarms that members report. */
+  readonly alarms: readonly string[];
+  readonly members: readonly MemberIndexes[];
+  readonly peers: readonly PeerLiveness[];
+  readonly headings: Headings;
+  /** The cluster's replication groups; null: it has none, or none were reported yet. */
+  readonly groups: GroupsSummary | null;
+}
+
+/** The view of one group: takes readings of its members and returns snapshots. Doesn't read the clock itself. */
+export interface ClusterView {
+  read(reading: Reading): void;
+  /** The latest values from a member's endpoints. The rules of one endpoint may need those of another. */
+  known(node: NodeId): Readonly<Record<string, FieldValue>>;
+  /**
+   * Whether any voter still hears a node that we don't. A single voter is enough, but its report
+   * counts only if it had time to notice a failure.
+   */
+  peersHear(node: NodeId, now: Ms, silentMs: Ms): boolean;
+  /** The member list that a majority of its voters agrees on; null if there is none. */
+  listed(): readonly MemberSeen[] | null;
+  groups(query: GroupsQuery): GroupsPage | null;
+  /** Whether a member's reports don't count, because it belongs to another group for example. */
+  isRejected(node: NodeId): boolean;
+  /** @param wall the current wall-clock time, for display only; `now` and the readings use the monotonic clock */
+  evaluate(now: Ms, liveness: (node: NodeId) => NodeLiveness, wall?: Ms): ClusterSnapshot;
+}
+
+const joiningNow = (reports: MemberReports, options: ViewOptions, now: Ms): ReadonlySet<NodeId> =>
+  isByView(POLICIES[options.leadership].rule)
+    ? joiningIn(
+        reports.fresh(now, () => true),
+        options.members.flatMap(({ node }) => (reports.readError(node) === 'refused' ? node : [])),
+        (statement, node) => provesLife(statement, node, reports.reportedAt(node) ?? -Infinity, options),
+      )
+    : new Set();
+
+const hiddenFromUs = (node: NodeId): BrokenLink => ({ from: node, to: 'monitor', by: 'monitor' });
+
+/** How long a member may follow a leader that has stopped. Without elections, it may do so for ever. */
+const followsSilentMs = ({ leadership, electionTimeoutMs, peerSilenceMs }: ViewOptions): Ms =>
+  leadership === 'named'
+    ? 2 * electionTimeoutMs
+    : leadership === 'newest-term' || leadership === 'monitors'
+      ? peerSilenceMs
+      : Infinity;
+
+/** Whether a member's report about another one proves that it was alive after we last heard from it. */
+const provesLife = (
+  { peers, leader, observedAt }: Statement,
+  node: NodeId,
+  heardAt: Ms,
+  options: ViewOptions,
+): boolean =>
+  peers.some(
+    (peer) => peer.id === node && peer.up === true && peer.observedAt >= heardAt + options.peerSilenceMs,
+  ) ||
+  (leader === node && observedAt >= heardAt + followsSilentMs(options));
+
+/**
+ * Whether a member follows the leader in its term, or is in the same component; null: it doesn't report whom it follows.
+ * Candidates follow nobody.
+ */
+const agreesOn = (
+  { followsUnknown, leader, role, term }: Statement,
+  found: Leadership,
+  rule: QuorumRule,
+): boolean | null => {
+  if (isByView(rule)) return role !== 'candidate' && sameTerm(term, found.term);
+  return followsUnknown || (leader === null && term === null && role !== 'candidate')
+    ? null
+    : leader === found.node && sameTerm(term, found.term);
+};
+
+/**
+ * Adds the members that aren't in the same component. If it contains one that we don't know, any of the others may be
+ * that one.
+ */
+const withAbsent = (
+  reading: Reading,
+  members: readonly ViewMember[],
+  resolve: (id: string) => NodeId,
+): Reading => {
+  const { peers } = reading.fields;
+  if (!isPeers(peers)) return reading;
+  const heard = new Set(peers.map(({ id }) => resolve(id)));
+  const isKnown = [...heard].every((node) => members.some((member) => member.node === node));
+  const absent = members.filter(({ node }) => isKnown && node !== reading.node && !heard.has(node));
+  return {
+    ...reading,
+    fields: {
+      ...reading.fields,
+      peers: [
+        ...peers.filter(({ id }) => resolve(id) !== reading.node),
+        ...absent.map(({ node }) => ({ id: node, up: false, lastHeardMs: null, rttMs: null, rtts: null })),
+      ],
+    },
+  };
+};
+
+/** Whether no member leads even if all is well. Without a quorum they don't report that, but one may have led before. */
+const hasNoLeader = (
+  { state, node }: Leadership,
+  fresh: readonly Statement[],
+  last: object | null,
+  { leadership }: ViewOptions,
+): boolean =>
+  leadership === 'component' ||
+  leadership === 'none' ||
+  (POLICIES[leadership].rule === 'view' &&
+    node === null &&
+    (state === 'one' || (last === null && fresh.every(({ role }) => role !== 'follower'))));
+
+/** What is shown of a member that is joining, as its role in its own system. */
+export const JOINING = 'joining';
+
+const memberStatus = (
+  node: NodeId,
+  stated: Statement | undefined,
+  found: Leadership,
+  isJoining: boolean,
+  rule: QuorumRule,
+): Omit<MemberStatus, 'membership' | 'readError'> => ({
+  node,
+  role: stated?.role ?? (isJoining ? 'learner' : 'unknown'),
+  nativeRole: stated?.nativeRole ?? (isJoining ? JOINING : null),
+  term: stated?.term ?? null,
+  leader: stated?.leader ?? null,
+  agrees: stated === undefined || found.state !== 'one' ? null : agreesOn(stated, found, rule),
+});
+
+const replicationOf = ({ groups, areGroupsWhole, staleMs }: ViewOptions, resolve: (id: string) => NodeId) =>
+  groups === undefined
+    ? null
+    : createReplicationGroups(groups, Math.max(...Object.values(staleMs)), resolve, areGroupsWhole);
+
+const replicaSetsOf = (
+  { leadership, groups, members, groupsMs = Infinity, hasReplicaSets = false }: ViewOptions,
+  resolve: (id: string) => NodeId,
+) =>
+  leadership === 'controllers' && groups === 'partition'
+    ? createReplicaSets(resolve, new Set(members.map(({ node }) => node)), groupsMs, hasReplicaSets)
+    : null;
+
+/** Older reports say nothing about what has happened since. */
+const currentGroups = (
+  summary: GroupsSummary | null,
+  now: Ms,
+  { groupsMs = Infinity }: ViewOptions,
+): GroupsSummary | null => (summary !== null && now - summary.observedAt <= groupsMs ? summary : null);
+
+const groupsOutlook = (
+  replication: ReplicationGroups | null,
+  now: Ms,
+  { groups: unit, groupsMs = Infinity, areGroupsWhole, groupMajorities }: ViewOptions,
+): Outlook['groups'] => {
+  if (replication === null || unit === undefined) return null;
+  const at = replication.reportedAt();
+  const isDivided = areGroupsWhole !== true && groupMajorities !== 'listed';
+  return {
+    unit,
+    reportedAt: now - at < groupsMs ? at : null,
+    placements: replication.placements,
+    lacksReportOf: (node) => isDivided && now - replication.reportedBy(node) >= groupsMs,
+  };
+};
+
+const latestOf = (statements: readonly Statement[]): Ms | null =>
+  statements.length === 0 ? null : Math.max(...statements.map(({ observedAt }) => observedAt));
+
+const laterBy =
+  (ms: Ms) =>
+  <T extends { readonly observedAt: Ms | null }>(seen: T): T =>
+    seen.observedAt === null ? seen : { ...seen, observedAt: seen.observedAt + ms };
+
+export const createClusterView = (options: ViewOptions): ClusterView => {
+  const { resolve, rule } = POLICIES[options.leadership];
+  const tenure = createTenure(options.restored?.leader ?? null);
+  const reports = createMemberReports(options, tenure.leader);
+  const numbers = createMemberNumbers(reports, options);
+  const links = createLinkMemory(options.listsConnected);
+  const replication = replicationOf(options, reports.resolve);
+  const membership = createMembership(
+    reports,
+    options.members.map(({ node }) => node),
+    options.restored,
+    rule,
+    options.isListed ?? true,
+  );
+  const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
+  const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
+  const replicaSets = replicaSetsOf(options, reports.resolve);
+  let level: { readonly level: ClusterStatus['level']; readonly since: Ms } | null =
+    options.restored === null ? null : { level: options.restored.level, since: options.restored.since };
+
+  return {
+    known: reports.known,
+    listed: membership.listed,
+    read: (raw) => {
+      const reading = isByView(rule) ? withAbsent(raw, options.members, reports.resolve) : raw;
+      if (!reports.take(reading)) return;
+      numbers.take(reading);
+      replication?.take(reading);
+      replicaSets?.take(reading);
+      links.read(reading, reports.resolve);
+    },
+    peersHear: (node, now, silentMs) =>
+      reports
+        .fresh(now, (id) => id !== node && membership.roster().voters.includes(id))
+        .some((statement) => provesLife(statement, node, now - silentMs, options)),
+    groups: (query) => replication?.page(query) ?? null,
+    isRejected: reports.isRejected,
+    evaluate: (now, detected, wall = now) => {
+      const shown = laterBy(wall - now);
+      const joining = joiningNow(reports, options, now);
+      const liveness = (node: NodeId): NodeLiveness =>
+        joining.has(node) ? { ...detected(node), state: 'recovering' } : detected(node);
+      const reportedAt = new Map(
+        reports.fresh(now, () => true).map(({ node, observedAt }) => [node, observedAt + wall - now]),
+      );
+      const { isAlive, stateOf } = correctLiveness(liveness, reportedAt);
+      const fresh = reports.fresh(now, isAlive);
+      const dissent = membership.follow(fresh, now);
+      const [roster, unstarted] = [membership.roster(), membership.unstarted()];
+      const ids = [...new Set([...roster.voters, ...roster.learners])];
+      const statedBy = new Map(fresh.map((statement) => [statement.node, statement]));
+      const { broken: reported, unconfirmed } = links.at(
+        now,
+        (node) => isAlive(node) && ids.includes(node) && !reports.isRejected(node),
+        (node) => ['suspect', 'down'].includes(detected(node).state),
+      );
+      const broken = isByView(rule) ? mutualLinks(reported) : reported;
+      const rules = writeRulesOf(reports, fresh, roster.voters);
+      const voters = [...roster.voters, ...rules.unlisted];
+      const found = resolve({
+        fresh,
+        voters,
+        quorumSize: quorumSizeOf(voters.length, membership.voterGroups()),
+        isAlive,
+        last: tenure.leader(),
+      });
+      if (options.groupMajorities === 'held') replication?.lose((node) => stateOf(node) === 'down');
+      const groups = currentGroups(replication?.summary() ?? null, now, options);
+      const input: GroupQuorumInput = {
+        groupsSpare:
+          groups === null || options.groupMajorities === undefined ? undefined : replication?.spare(),
+        rules,
+        roster,
+        dissent,
+        statedBy,
+        leader: found,
+        broken,
+        unconfirmed,
+        stateOf: (node) =>
+          unstarted.includes(node) ? 'down' : reports.isRejected(node) ? 'unknown' : stateOf(node),
+      };
+      const votes = quorumOf(input);
+      const writes = replicaSets?.limit(votes, stateOf, now) ?? votes;
+      const { quorum } = writes;
+      const leading = tenure.follow(found, now, wall);
+      const { commit, stalled } = numbers.commit(fresh, now);
+      const indexes = numbers.of(ids, statedBy, found.node).map(shown);
+      const members = ids.map((node): MemberStatus => ({
+        ...memberStatus(node, statedBy.get(node), found, joining.has(node), rule),
+        membership: membershipOf(roster, node, rule),
+        readError: statedBy.has(node) ? reports.denial(node) : reports.readError(node),
+      }));
+      const withheld = ids.filter((node) => liveness(node).withheld);
+      const brokenLinks = [...broken, ...withheld.map(hiddenFromUs)];
+      const alarms = [...new Set(fresh.flatMap((statement) => statement.alarms))].sort();
+      const unmonitored = Math.max(0, ...fresh.map(({ size }) => (size ?? 0) - ids.length));
+      const leaderless = tenure.isLeaderlessFor(2 * options.electionTimeoutMs, now);
+      const verdict = judge({
+        name: options.name,
+        leader: found,
+        quorum,
+        members: members.map((member) => ({
+          ...member,
+          state: liveness(member.node).state,
+          withheld: withheld.includes(member.node),
+          condition: liveness(member.node).condition,
+        })),
+        dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
+        unmonitored,
+        unstarted,
+        everRead: voters.filter((node) => reports.hasReported(node)).length,
+        leaderless,
+        lagging: indexes.filter(({ isLagging }) => isLagging === true).map(({ node }) => node),
+        stalled,
+        broken,
+        alarms,
+        groups,
+      });
+      if (level === null || level.level !== verdict.level) level = { level: verdict.level, since: wall };
+      const peers = numbers.peers(fresh, ids).map(shown);
+      return {
+        status: {
+          id: options.id,
+          name: options.name,
+          system: options.system,
+          protocol: options.protocol,
+          level: verdict.level,
+          sentence: verdict.sentence,
+          why: verdict.why,
+          since: level.since,
+          leader: hasNoLeader(found, fresh, tenure.leader(), options) ? null : leading,
+          quorum,
+          members,
+          brokenLinks,
+        },
+        evidence: {
+          fresh,
+          foreign: reports.foreign().filter(({ node }) => isAlive(node)),
+          roster: membership.confirmed(),
+        },
+        ...shown({ observedAt: latestOf(fresh) }),
+        commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
+        stalled,
+        writes,
+        outlook: {
+          at: now,
+          statedBy,
+          isStalled: stalled,
+          assumes: rules.assumes,
+          marginWith: (takesPart) => marginWith(quorumOf, input, takesPart),
+          stoppedWriters: (takesPart) => stoppedWriters(quorum, input, takesPart),
+          groups: groupsOutlook(replication, now, options),
+        },
+        leaderless,
+        unmonitored,
+        alarms,
+        groups: groups === null ? null : shown(groups),
+        members: indexes,
+        peers,
+        headings: headingsOf({
+          members,
+          leader: found,
+          margin: quorum.margin,
+          voters: voters.length,
+          rule,
+          alive: quorum.alive.pessimistic,
+          logUnit: options.logUnit,
+          lag: Math.max(0, ...indexes.map((member) => member.lag ?? 0)),
+          rttsMs: peers.flatMap((peer) => peer.rttMs ?? []),
+          fsyncsMs: indexes.flatMap((member) => member.performance?.fsyncP99Ms ?? []),
+        }),
+      };
+    },
+  };
+};

@@ -5,7 +5,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
+import { refusalIn } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { MissingMembers } from './missing-members.tsx';
@@ -118,7 +118,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
   const said = sentence(cluster);
   const isOfLeader = verdict.level === 'healthy' && said !== verdict.sentence.text;
   const headline = isOfLeader ? said : verdict.headline.text;
-  const refusal = refusalIn(cluster.verdict.sentence);
+  const refusal = refusalIn(verdict);
   return (
     <Lead
       glyph={LEVEL_GLYPH[cluster.verdict.level]}

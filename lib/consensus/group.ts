@@ -1,59 +1,58 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
-import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
-import type { FieldValue, MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
-import { message } from '#lib/messages/message.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import { isDependent, neededFields, reportsMembers, statementEndpoint } from './readings/adapter.ts';
-import type { Adapter, Endpoint } from './readings/adapter.ts';
+import type { PlainMember } from './findings/facts.ts';
+import { createHistory } from './history/history.ts';
+import { createLeaderChanges } from './history/leader-changes.ts';
+import type { LeaderChanges } from './history/leader-changes.ts';
+import { transitions } from './history/transitions.ts';
+import { createUncleanElections } from './history/unclean-elections.ts';
+import type { UncleanElections } from './history/unclean-elections.ts';
+import { plainGroup } from './plain-group.ts';
+import { isDependent, neededFields, statementEndpoint } from './readings/adapter.ts';
+import type { Adapter } from './readings/adapter.ts';
+import {
+  currentMs,
+  dataEndpoints,
+  endpointsWith,
+  fieldCurrentMs,
+  sharedEndpoints,
+} from './readings/endpoints.ts';
+import { createMemberMetrics } from './readings/member-metrics.ts';
+import type { MemberMetrics, MemberMetricsLog } from './readings/member-metrics.ts';
+import { readingOf, reportOf } from './readings/reading-of.ts';
+import type { Read } from './readings/reading-of.ts';
+import { createRepeatedBodies } from './readings/repeated-bodies.ts';
+import { judge } from './verdict/verdict.ts';
 import { createBlindSpots } from './view/blind-spots.ts';
-import { bodyOf } from './readings/body.ts';
+import type { Headings } from './view/headings.ts';
+import type { NodeLiveness } from './view/liveness.ts';
+import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
+import { createDepartures } from './view/members/departures.ts';
+import type { Departures } from './view/members/departures.ts';
+import { withDropped } from './view/members/dropped.ts';
+import { createIdentity } from './view/members/identity.ts';
+import type { Identity } from './view/members/identity.ts';
+import type { Outlook } from './view/outlook.ts';
 import { createConsumerGroups } from './view/partitions/consumer-groups.ts';
 import type {
   ConsumerGroup,
   ConsumerGroups,
   ConsumerGroupsSummary,
 } from './view/partitions/consumer-groups.ts';
-import { createDepartures } from './view/members/departures.ts';
-import type { Departures } from './view/members/departures.ts';
-import { withDropped } from './view/members/dropped.ts';
-import { createFormerLeaders } from './history/former-leaders.ts';
-import type { MemberLog } from './history/former-leaders.ts';
-import type { Headings } from './view/headings.ts';
-import { createIdentity } from './view/members/identity.ts';
-import type { Identity } from './view/members/identity.ts';
-import { createLeaderChanges } from './history/leader-changes.ts';
-import type { LeaderChanges } from './history/leader-changes.ts';
-import { leaderlessStatus } from './verdict/leaderless.ts';
-import { POLICIES } from './view/leader/leadership-policy.ts';
-import type { NodeLiveness } from './view/liveness.ts';
-import { withMaintenance } from './verdict/maintained.ts';
-import { createMemberMetrics } from './readings/member-metrics.ts';
-import type { MemberMetrics, MemberMetricsLog } from './readings/member-metrics.ts';
-import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
-import type { Outlook } from './view/outlook.ts';
-import { plainGroup } from './plain-group.ts';
-import type { PlainMember } from './plain-group.ts';
-import { withReach } from './view/quorum/reach.ts';
-import { unreadableIn, withReasons } from './view/readability.ts';
+import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
+import { createView } from './view/planned-view.ts';
+import { unreadableIn } from './view/readability.ts';
 import { createRecovery } from './view/recovery.ts';
 import type { Recovery } from './view/recovery.ts';
-import { groupEvents } from './view/partitions/replication-groups.ts';
-import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
-import { createRepeatedBodies } from './readings/repeated-bodies.ts';
-import type { RepeatedBodies } from './readings/repeated-bodies.ts';
-import { evaluateAll, listError } from './readings/rules.ts';
-import type { Rules } from './readings/rules.ts';
-import { knownLeadership, transitions } from './history/transitions.ts';
-import { createUncleanElections } from './history/unclean-elections.ts';
-import type { UncleanElections } from './history/unclean-elections.ts';
-import { createClusterView } from './view/view.ts';
-import type { ClusterSnapshot, ClusterView, ViewMember } from './view/view.ts';
-import { withWrites } from './verdict/write-verdict.ts';
+import { shownCluster } from './view/shown-cluster.ts';
+import type { ClusterSnapshot, ViewMember } from './view/view.ts';
 
 /** How to monitor a cluster. */
 export interface ClusterPlan {
@@ -166,70 +165,6 @@ const NO_NUMBERS = {
   consumers: null,
 } as const;
 
-/** Outcomes with a constant error text, which can be part of the status. Other texts contain elapsed times. */
-const VERBATIM: readonly ProbeAnswer['outcome'][] = ['http-status', 'tls'];
-const DENIED: readonly number[] = [401, 403];
-
-type Read = Pick<Reading, 'error' | 'isDenied' | 'fields'>;
-
-/** Reads a response body, using the adapter's rules. */
-const readBody = (
-  endpoint: Endpoint | undefined,
-  rules: Rules,
-  bytes: Uint8Array,
-  { node, known }: { readonly node: NodeId; readonly known: Reading['fields'] },
-): Read => {
-  const body = bodyOf(endpoint?.parse ?? 'json', bytes, rules);
-  if (body === null) return { error: 'unreadable', isDenied: false, fields: {} };
-  const error = listError(rules, body);
-  if (error !== null) return { error, isDenied: true, fields: {} };
-  const fields = evaluateAll(rules, body, node, known);
-  return typeof fields.denial === 'string'
-    ? { error: fields.denial, isDenied: true, fields: {} }
-    : { error, isDenied: false, fields };
-};
-
-/** Converts a probe result to a reading. */
-const readingOf = (
-  adapter: Adapter,
-  endpoint: string,
-  spec: ProbeSpec,
-  answer: ProbeAnswer,
-  { reported, bodies }: { readonly reported: Reading['fields']; readonly bodies: RepeatedBodies<Read> },
-): Reading => {
-  const { monoAt: observedAt, rttMs } = answer;
-  const base = { node: spec.node, endpoint, sentAt: observedAt - (rttMs ?? 0), observedAt, fields: {} };
-  const rules = adapter.fields[endpoint];
-  const isOptional = adapter.endpoints[endpoint]?.optional === true;
-  if (answer.outcome !== 'ok' || answer.body === null || rules === undefined)
-    return {
-      ...base,
-      error: VERBATIM.includes(answer.outcome) ? (answer.error ?? answer.outcome) : answer.outcome,
-      isDenied:
-        !isOptional &&
-        (answer.outcome === 'tls' ||
-          (answer.status !== null &&
-            [...DENIED, ...(adapter.deniedStatus ?? [])].includes(answer.status) &&
-            adapter.endpoints[endpoint]?.ofLeader !== true)),
-    };
-  const { body } = answer;
-  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url };
-  const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
-  // A refusal also depends on earlier responses.
-  const isRepeatable = 'groups' in rules && !('refusal' in rules);
-  return { ...base, ...(isRepeatable ? bodies.of(endpoint, body, read) : read()) };
-};
-
-const reportOf = ({ observedAt, fields }: Reading): SelfReport => {
-  const { machineUptimeMs, longestPauseMs, storageError } = fields;
-  return {
-    at: observedAt,
-    machineUptimeMs: typeof machineUptimeMs === 'number' ? machineUptimeMs : null,
-    longestPauseMs: typeof longestPauseMs === 'number' ? longestPauseMs : null,
-    storageError: typeof storageError === 'string' ? storageError : null,
-  };
-};
-
 const plainMembers = (
   { members }: ClusterPlan,
   liveness: (node: NodeId) => NodeLiveness,
@@ -238,20 +173,6 @@ const plainMembers = (
     const { state, withheld, silentSince = null, isMaintained, condition } = liveness(node);
     return { node, labels, state: withheld ? 'up' : state, silentSince, readError, isMaintained, condition };
   });
-
-/** How long a report about the whole cluster counts as current, even if the next one fails. */
-const currentMs = (endpoint: Endpoint | undefined): Ms =>
-  endpoint === undefined ? 0 : 2 * endpoint.intervalMs + endpoint.timeoutMs;
-
-/** The endpoints that report a field, besides the members' own status. */
-const endpointsWith = (adapter: Adapter, field: string): string[] =>
-  Object.keys(adapter.fields).filter(
-    (endpoint) => endpoint !== statementEndpoint(adapter) && field in (adapter.fields[endpoint] ?? {}),
-  );
-
-/** How long the reports with a field count as current. */
-const fieldCurrentMs = (adapter: Adapter, field: string): Ms =>
-  Math.max(0, ...endpointsWith(adapter, field).map((endpoint) => currentMs(adapter.endpoints[endpoint])));
 
 const createMemory = (
   cluster: string,
@@ -292,13 +213,9 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     peersHear: () => false,
     isReady: () => true,
     evaluate: ({ wall }, liveness) => {
-      const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall);
-      const unread = unreadableIn(judged, liveness);
-      unreadable = unread.length;
-      const next = {
-        ...withReasons(judged, unread, liveness, status, wall),
-        members: (members ??= judged.members),
-      };
+      const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall, liveness);
+      unreadable = unreadableIn(judged, liveness).length;
+      const next = { ...judged, members: (members ??= judged.members) };
       const drafts = transitions(status, next);
       status = next;
       return drafts;
@@ -317,102 +234,10 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
   };
 };
 
-/** Adds where the new leader's term began in the log. */
-const withCommitIndex =
-  (commitIndex: string | null) =>
-  (draft: EventDraft): EventDraft =>
-    draft.kind === 'leader.elected' ? { ...draft, detail: { ...draft.detail, commitIndex } } : draft;
-
-const commitEvent = (cluster: string, isResumed: boolean, index: string | null): EventDraft => {
-  const kind = isResumed ? 'commit.resumed' : 'commit.stalled';
-  return {
-    kind,
-    severity: isResumed ? 'info' : 'warning',
-    cluster,
-    node: null,
-    title: message(kind, { cluster }),
-    detail: { index },
-  };
-};
-
-const leaderOf = ({ leader }: ClusterStatus): NodeId | null => (leader?.state === 'one' ? leader.node : null);
-
-/** @param ahead how far the wall clock, on which a snapshot shows its times, is ahead of the monotonic one */
-const logsOf = ({ status, members }: ClusterSnapshot, ahead: Ms): MemberLog[] => {
-  const roles = new Map(status.members.map(({ node, role }) => [node, role]));
-  return members.map((member) => ({
-    ...member,
-    role: roles.get(member.node) ?? 'unknown',
-    observedAt: member.observedAt === null ? null : member.observedAt - ahead,
-  }));
-};
-
-/** The endpoints that report replication groups. */
-const groupEndpoints = (adapter: Adapter): readonly Endpoint[] =>
-  Object.entries(adapter.fields).flatMap(([name, rules]) =>
-    'groups' in rules || 'groupsTotal' in rules || 'groupsInCluster' in rules
-      ? (adapter.endpoints[name] ?? [])
-      : [],
-  );
-
-/** The endpoints that alone report on the data of the whole cluster, and how long their readings are current. */
-const dataEndpoints = (adapter: Adapter): ReadonlyMap<string, Ms> =>
-  new Map(
-    Object.entries(adapter.endpoints)
-      .filter(([, { ofCluster, optional }]) => ofCluster === true && optional !== true)
-      .filter(
-        ([name, endpoint]) =>
-          groupEndpoints(adapter).includes(endpoint) || endpointsWith(adapter, 'alarms').includes(name),
-      )
-      .map(([name, endpoint]) => [name, currentMs(endpoint)]),
-  );
-
-/** The endpoints at which any member reports on the data. */
-const sharedEndpoints = (adapter: Adapter): readonly string[] =>
-  adapter.groupMajorities === undefined ? [] : endpointsWith(adapter, 'groups');
-
 /** What a member is called in a plan. Before it had a name, it went by its id. */
 export const nameIn = ({ members }: ClusterPlan, node: NodeId): NodeId =>
   (members.find((member) => member.node === node) ?? members.find(({ names }) => names.includes(node)))
     ?.node ?? node;
-
-const createView = (plan: ClusterPlan, adapter: Adapter, restored: ClusterStatus | null): ClusterView => {
-  // Consumers aren't members.
-  const ofConsumers = endpointsWith(adapter, 'consumerGroups');
-  const staleMs = Object.fromEntries(
-    Object.keys(adapter.fields)
-      .filter((endpoint) => !ofConsumers.includes(endpoint))
-      .map((endpoint) => {
-        const { intervalMs = 0, timeoutMs = 0 } = adapter.endpoints[endpoint] ?? {};
-        return [endpoint, intervalMs + timeoutMs];
-      }),
-  );
-  const status = adapter.endpoints[statementEndpoint(adapter) ?? ''];
-  return createClusterView({
-    id: plan.id,
-    name: plan.id,
-    system: plan.system,
-    protocol: adapter.protocol,
-    termKind: adapter.termKind,
-    leadership: adapter.leadership,
-    electionTimeoutMs: plan.electionTimeoutMs,
-    staleMs,
-    slowestMs: status?.isSlow === true ? status.timeoutMs : undefined,
-    peerSilenceMs: adapter.peerSilenceMs,
-    groups: adapter.groups,
-    groupMajorities: adapter.groupMajorities,
-    areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
-    ofCluster: Object.keys(adapter.endpoints).filter((name) => adapter.endpoints[name]?.ofCluster === true),
-    hasReplicaSets: endpointsWith(adapter, 'replicaSets').length > 0,
-    groupsMs: Math.max(0, ...groupEndpoints(adapter).map(currentMs)),
-    logUnit: adapter.logUnit ?? 'entry',
-    indexPerTerm: adapter.indexPerTerm ?? false,
-    listsConnected: adapter.listsConnected ?? false,
-    members: plan.members,
-    isListed: reportsMembers(adapter),
-    restored,
-  });
-};
 
 /**
  * @param restored the status before this monitor restarted
@@ -444,24 +269,11 @@ export const createGroup = (
   /** What each endpoint last returned about the leader, by probe. */
   const claims = new Map<string, string>();
   const reports = new Map<NodeId, SelfReport>();
-  const formerLeaders = createFormerLeaders({
-    cluster: plan.id,
-    rule: POLICIES[adapter.leadership].rule,
-    logUnit: adapter.logUnit ?? 'entry',
-    indexPerTerm: adapter.indexPerTerm ?? false,
-    electionTimeoutMs: plan.electionTimeoutMs,
-  });
   let status = restored;
   let snapshot: ClusterSnapshot | null = null;
   let evaluatedAt: Instant = { mono: madeAt, wall: madeAt };
-  /** The last known summary of its replication groups. */
-  let lastGroups: GroupsSummary | null = null;
-  let leadership = restored?.leader ?? null;
   let unreadable = 0;
-  /** The commit index at which writes got stuck; null: they aren't. */
-  let stuckAt: string | null = null;
-  /** Whether the cluster has a quorum, and we know which members it needs. */
-  const hasQuorum = adapter.leadership !== 'none' && adapter.leadership !== 'coordinator';
+  const history = createHistory(plan, adapter, restored, leaderChanges, (node) => nameIn(plan, node));
   return {
     plan,
     memory,
@@ -513,43 +325,31 @@ export const createGroup = (
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness) => {
       snapshot = view.evaluate(mono, liveness, wall);
-      if (!hasQuorum)
-        snapshot = {
-          ...snapshot,
-          status: leaderlessStatus(snapshot, plainMembers(plan, liveness), status, wall),
-        };
-      const stateOf = (node: NodeId): NodeState => liveness(node).state;
-      for (const { node } of plan.members) if (stateOf(node) === 'down') recovery.noteAbsence(node, mono);
-      const corrected = withWrites(snapshot.status, snapshot.writes, snapshot.groups);
-      snapshot = { ...snapshot, status: withMaintenance(withReach(corrected, stateOf), liveness) };
-      if (adapter.forgets === true)
-        snapshot = {
-          ...snapshot,
-          status: withDropped(snapshot.status, plan.members, snapshot.evidence.fresh, view.known, liveness),
-        };
-      const unread = unreadableIn(snapshot.status, liveness);
+      for (const { node } of plan.members)
+        if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);
+      const shown = shownCluster(snapshot);
+      const { status: cluster = shown, events = [] } =
+        identity?.follow(shown, snapshot.evidence, liveness, mono) ?? {};
+      const unread = unreadableIn(cluster, liveness);
       unreadable = unread.length;
-      const known = identity?.follow(snapshot.status, snapshot.evidence, liveness, mono);
-      const judged = blindSpots.follow(known?.status ?? snapshot.status, mono);
-      snapshot = { ...snapshot, status: withReasons(judged, unread, liveness, status, wall) };
-      const index = snapshot.commit?.index ?? null;
-      const changes = transitions(status, snapshot.status, stateOf, leadership, (node) => nameIn(plan, node));
-      const drafts = leaderChanges.follow(changes, snapshot.status, mono).map(withCommitIndex(index));
-      leadership = knownLeadership(leadership, snapshot.status, stateOf);
-      // Writes that failed, or members that don't respond, don't show that the cluster is committing again.
-      const isResumed = stuckAt !== null && !snapshot.stalled && index !== null && index !== stuckAt;
-      if (status !== null && (isResumed || (snapshot.stalled && stuckAt === null))) {
-        stuckAt = isResumed ? null : index;
-        drafts.unshift(commitEvent(plan.id, isResumed, index));
-      }
-      drafts.unshift(
-        ...formerLeaders.follow(leaderOf(snapshot.status), logsOf(snapshot, wall - mono), mono),
-        ...groupEvents(plan.id, lastGroups, snapshot.groups),
-        ...elections.events(),
-        ...(known?.events ?? []),
-      );
-      lastGroups = snapshot.groups ?? lastGroups;
-      status = snapshot.status;
+      const judged = judge({
+        cluster,
+        nodes: plainMembers(plan, liveness),
+        liveness,
+        unreadable: unread,
+        view: snapshot,
+        dataError: blindSpots.error(cluster, mono),
+        before: status,
+        now: wall,
+      });
+      status =
+        adapter.forgets === true
+          ? withDropped(judged, plan.members, snapshot.evidence.fresh, view.known, liveness)
+          : judged;
+      const drafts = history.follow(status, snapshot, liveness, [...elections.events(), ...events], {
+        mono,
+        wall,
+      });
       evaluatedAt = { mono, wall };
       return drafts;
     },
@@ -563,7 +363,7 @@ export const createGroup = (
         : {
             observedAt: snapshot.observedAt,
             commit: snapshot.commit,
-            headings: hasQuorum && adapter.leadership !== 'component' ? snapshot.headings : null,
+            headings: snapshot.hasQuorum && adapter.leadership !== 'component' ? snapshot.headings : null,
             members: snapshot.members,
             peers: snapshot.peers,
             groups: snapshot.groups,
@@ -576,8 +376,8 @@ export const createGroup = (
     uncleanElections: elections.total,
     isElecting: () =>
       snapshot !== null &&
-      snapshot.status.leader !== null &&
-      snapshot.status.leader.state !== 'one' &&
-      (snapshot.status.quorum?.margin.optimistic ?? -1) >= 0,
+      status?.leader != null &&
+      status.leader.state !== 'one' &&
+      (status.quorum?.margin.optimistic ?? -1) >= 0,
   };
 };

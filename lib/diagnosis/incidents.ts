@@ -5,7 +5,7 @@ import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
-import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
+import { findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -45,8 +45,7 @@ const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatu
 /** Whether maintenance explains why a cluster isn't healthy. */
 const isPlanned = ({ nodes }: Projection, cluster: ClusterStatus, at: Ms): boolean =>
   cluster.members.some(({ node }) => isMaintained(nodes.get(node))) &&
-  refusalIn(cluster.sentence) === null &&
-  cluster.sentence.code !== 'verdict.groups-leaderless' &&
+  cluster.findings?.some(({ effect }) => effect === 'stops-some-writes') !== true &&
   (cluster.quorum?.margin.optimistic ?? 0) >= 0 &&
   hasOnlyMaintenance(cluster, nodes, (node) => isMaintained(nodes.get(node)), at);
 
@@ -122,12 +121,18 @@ const nodesText = (nodes: readonly NodeStatus[]): Text => {
 };
 
 /** Like the verdict of their group, names a rack or zone that is offline, whichever other nodes have failed. */
-const groupNews = ({ sentence }: ClusterStatus, nodes: readonly NodeStatus[]): Text[] => {
-  const { place, down } = sentence.params;
-  const others = nodes.filter(({ labels }) =>
-    Object.entries(labels).every((label) => label.join(' ') !== place),
-  );
-  if (sentence.code !== 'verdict.place-gone' || nodes.length - others.length !== down)
+const groupNews = (cluster: ClusterStatus, nodes: readonly NodeStatus[], projection: Projection): Text[] => {
+  const { sentence } = cluster;
+  const place = findingIn(cluster, 'place-silent')?.place;
+  const isThere = ({ labels }: NodeStatus): boolean =>
+    Object.entries(labels).some((label) => label.join(' ') === place);
+  const there = place === undefined ? [] : membersOf(projection, cluster).filter(isThere);
+  const others = nodes.filter((node) => !isThere(node));
+  if (
+    there.length === 0 ||
+    nodes.length - others.length !== there.length ||
+    there.some(({ state }) => state !== 'down')
+  )
     return [nodesText(nodes)];
   return others.length === 0 ? [sentence] : [sentence, nodesText(others)];
 };
@@ -137,7 +142,7 @@ interface Summary {
   readonly next: Text | null;
 }
 
-const summaryOf = (troubles: readonly Trouble[]): Summary => {
+const summaryOf = (troubles: readonly Trouble[], projection: Projection): Summary => {
   const clusters = [...new Set(troubles.flatMap(({ cluster }) => cluster ?? []))];
   if (clusters.length === 0) {
     const [since = 0] = troubles.map((trouble) => trouble.since);
@@ -148,7 +153,7 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
       .filter((trouble) => trouble.cluster === cluster)
       .flatMap((trouble) => trouble.nodes);
     const { diagnosis, level, sentence, why, quorum } = cluster;
-    const refusal = refusalIn(sentence);
+    const refusal = refusalIn(cluster);
     if (refusal !== null)
       return {
         news: [sentence, ...(diagnosis?.news ?? [])],
@@ -167,7 +172,10 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
         worst === undefined ? [] : conditionText(name, worst),
       );
       return {
-        news: [...(silent.length === 0 ? [] : groupNews(cluster, silent)), ...conditions.slice(0, MAX_NAMED)],
+        news: [
+          ...(silent.length === 0 ? [] : groupNews(cluster, silent, projection)),
+          ...conditions.slice(0, MAX_NAMED),
+        ],
         next: null,
       };
     }
@@ -186,7 +194,7 @@ const summaryOf = (troubles: readonly Trouble[]): Summary => {
 /** How informative a summary is: refused writes count most, a cause more than a state, and many nodes more than one. */
 const weightOf = ({ news }: Summary): number =>
   news.reduce((sum, { code, params }) => {
-    if (refusalIn({ code, params })?.writes === 'all') return sum + 10_000;
+    if (refusalIn({ sentence: { code, params } })?.writes === 'all') return sum + 10_000;
     const count = Number((code === 'verdict.place-gone' ? params.down : params.count) ?? 0);
     return sum + count + (code.startsWith('cause.') ? 1000 : 0);
   }, 0);
@@ -210,7 +218,7 @@ const continued = (
     return incident.endedAt === null
       ? { ...incident, endedAt: at, isUnmonitored: isUnmonitored(incident, projection) || undefined }
       : incident;
-  const summary = summaryOf(troubles);
+  const summary = summaryOf(troubles, projection);
   const isFuller = weightOf(summary) >= weightOf(incident);
   const isGrave = troubles.some(({ cluster }) => cluster === null || cluster.level === 'lost');
   return {

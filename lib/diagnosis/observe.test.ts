@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createClusterView } from '#lib/consensus/view/view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 
@@ -64,7 +64,7 @@ const play = (
   scenario: Scenario,
   seconds: number,
 ): { readonly causes: string[]; readonly headline: string } => {
-  const view = createClusterView({
+  const view = createJudgedView({
     id: 'kv',
     name: 'kv',
     system: 'raft',

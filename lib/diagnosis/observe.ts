@@ -1,5 +1,6 @@
 import { JOINING } from '#lib/consensus/view/view.ts';
 import type { ClusterSnapshot } from '#lib/consensus/view/view.ts';
+import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
@@ -25,7 +26,9 @@ export interface Observation {
   readonly id: string;
   readonly nodes: readonly ObservedNode[];
   /** Consensus state as the members report it; null if there is none or the monitor is offline. */
-  readonly snapshot: Pick<ClusterSnapshot, 'status' | 'stalled' | 'members' | 'peers'> | null;
+  readonly snapshot:
+    | (Pick<ClusterSnapshot, 'stalled' | 'members' | 'peers'> & { readonly status: ClusterStatus })
+    | null;
   readonly electionTimeoutMs: Ms;
   readonly peerSilenceMs: Ms;
   /** Alarms raised by the monitored system itself. */

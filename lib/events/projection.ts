@@ -72,6 +72,15 @@ export const DiagnosisStatusSchema = z.object({
 });
 export type DiagnosisStatus = Frozen<z.infer<typeof DiagnosisStatusSchema>>;
 
+export const FindingSchema = z.object({
+  kind: z.string(),
+  effect: z.string(),
+  subjects: z.array(z.string()),
+  since: z.number(),
+  reason: z.string().optional(),
+  place: z.string().optional(),
+});
+
 export const ClusterStatusSchema = z.object({
   id: z.string(),
   name: z.string(),
@@ -127,6 +136,8 @@ export const ClusterStatusSchema = z.object({
   failedShare: z.number().optional(),
   /** The leaders of its parts, while several accept writes. */
   splitLeaders: z.array(z.string()).optional(),
+  /** What level and sentences follow from, the deciding one first. Absent in older logs. */
+  findings: z.array(FindingSchema).optional(),
 });
 
 /** The status of a cluster. */
@@ -134,6 +145,8 @@ export interface ClusterStatus extends Frozen<z.infer<typeof ClusterStatusSchema
   /** Absent if nothing is known to be wrong. */
   readonly diagnosis?: DiagnosisStatus | undefined;
 }
+/** What is known of a cluster before it is judged. */
+export type ClusterState = Omit<ClusterStatus, 'level' | 'sentence' | 'why' | 'since' | 'findings'>;
 export type ClusterLineage = NonNullable<ClusterStatus['lineage']>;
 export type ClusterSize = NonNullable<ClusterStatus['size']>;
 export type MemberStatus = ClusterStatus['members'][number];

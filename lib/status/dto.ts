@@ -154,6 +154,15 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
       why: textOrNull(status.why, lang),
       since: iso(status.since),
       diagnosis: diagnosisDto(status, lang),
+      ...(status.findings === undefined
+        ? {}
+        : {
+            findings: status.findings.map((each) => ({
+              ...each,
+              subjects: [...each.subjects],
+              since: iso(each.since),
+            })),
+          }),
     },
     leader:
       status.leader === null

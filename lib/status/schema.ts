@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { QuorumSchema, TermSchema } from '#lib/events/projection.ts';
+import { FindingSchema, QuorumSchema, TermSchema } from '#lib/events/projection.ts';
 import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
@@ -122,6 +122,8 @@ export const ClusterRowSchema = z.object({
         isQuiet: z.boolean(),
       })
       .nullable(),
+    /** What the verdict follows from, the deciding one first. Absent for times that an earlier release recorded. */
+    findings: z.array(FindingSchema.extend({ since: instant })).optional(),
   }),
   leader: z
     .object({

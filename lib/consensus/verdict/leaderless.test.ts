@@ -4,14 +4,13 @@ import { test } from 'node:test';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
-import { leaderlessStatus } from './leaderless.ts';
-import { createClusterView } from '../view/view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 const NODES = ['a', 'b', 'c'];
 
 /** The status of three equal nodes, of which `a` reports these fields. */
 const statusOf = (fields: Readonly<Record<string, FieldValue>>, states: readonly NodeState[]) => {
-  const view = createClusterView({
+  const view = createJudgedView({
     id: 'work',
     name: 'work',
     system: 'rabbitmq',
@@ -38,8 +37,7 @@ const statusOf = (fields: Readonly<Record<string, FieldValue>>, states: readonly
         fields: { role: 'peer', ...(node === 'a' ? fields : {}) },
       });
   const liveness = (node: string) => ({ state: states[NODES.indexOf(node)] ?? 'up', withheld: false });
-  const nodes = NODES.map((node) => ({ node, labels: {}, readError: null, ...liveness(node) }));
-  const status = leaderlessStatus(view.evaluate(5100, liveness), nodes, null, 0);
+  const { status } = view.evaluate(5100, liveness);
   assert.deepEqual([status.leader, status.quorum], [null, null]);
   return [status.level, status.sentence.code, status.why?.code];
 };
@@ -65,7 +63,7 @@ test('a cluster without a leader is as healthy as its nodes, their connections a
     [{ alarms: ['memory'] }, UP, ['degraded', 'verdict.nodes-up', 'why.alarm']],
     [queue('a', 2), UP, ['degraded', 'verdict.nodes-up', 'why.groups-behind']],
     [{}, ONE_UP, ['degraded', 'verdict.nodes-down', 'why.down']],
-    [queue('a', 1), ONE_UP, ['at-risk', 'verdict.nodes-down', 'why.groups-below-min']],
+    [queue('a', 1), ONE_UP, ['at-risk', 'verdict.refuses', 'why.groups-below-min']],
     [queue(null, 1), ONE_UP, ['lost', 'verdict.groups-leaderless', 'why.down']],
     [queue(null, 0), ['down', 'down', 'down'], ['lost', 'verdict.nodes-none', 'why.down']],
   ] as const;

@@ -1,55 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { renderText } from '#lib/messages/render.ts';
-import type { NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
+import { judged } from '../testdata/judged.ts';
+import type { Case } from '../testdata/judged.ts';
 
-import { judge } from './verdict.ts';
-import type { VerdictInput } from './verdict.ts';
-
-/** Members as letters: u(p), s(uspect), d(own), r(ecovering), ? (never heard). */
-const membersOf = (states: string): VerdictInput['members'] =>
-  [...states].map((letter, i) => {
-    const names: Readonly<Record<string, NodeState>> = { u: 'up', s: 'suspect', d: 'down', r: 'recovering' };
-    return {
-      ...{ node: `n${i + 1}`, membership: 'voter', nativeRole: null, term: null, leader: 'n1' },
-      ...{ role: letter === 'd' ? 'unknown' : 'follower', agrees: null, readError: null, withheld: false },
-      state: names[letter] ?? 'unknown',
-    };
-  });
-
-interface Case extends Partial<Omit<VerdictInput, 'members' | 'quorum' | 'leader'>> {
-  readonly states: string;
-  readonly rule?: QuorumRule;
-  readonly leader?: VerdictInput['leader']['state'];
-  /** The least and the most failures that it tolerates. */
-  readonly margin?: readonly [number, number];
-}
-
-/** The level and the sentences of a cluster that was read completely. */
-const judged = ({ states, rule = 'majority', leader = 'one', margin, ...more }: Case): string => {
-  const voters = states.length;
-  const quorumSize = Math.floor(voters / 2) + 1;
-  const up = [...states].filter((letter) => letter === 'u' || letter === 'r').length;
-  const [pessimistic, optimistic] = margin ?? [up - quorumSize, up - quorumSize];
-  const { level, sentence, why } = judge({
-    name: 'kv',
-    leader: { state: leader, node: leader === 'one' ? 'n1' : null, term: null, claims: [] },
-    quorum: {
-      ...{ voters, quorumSize, rule, zones: [] },
-      alive: { optimistic: quorumSize + optimistic, pessimistic: quorumSize + pessimistic },
-      margin: { optimistic, pessimistic },
-    },
-    members: membersOf(states),
-    ...{ dissenters: [], unmonitored: 0, everRead: voters, leaderless: false, lagging: [], stalled: false },
-    ...{ broken: [], alarms: [], groups: null },
-    ...more,
-  });
-  const texts = [sentence, ...(why === null ? [] : [why])].map((text) => renderText(text, 'en'));
-  return [`${level}:`, ...texts].join(' ');
-};
-
-const partitions = (withoutLeader: number, belowMinIsr = 0): VerdictInput['groups'] => ({
+const partitions = (withoutLeader: number, belowMinIsr = 0): NonNullable<Case['groups']> => ({
   ...{ unit: 'partition', observedAt: 0, worst: [], total: 9 },
   ...{ withoutLeader, belowMinIsr, underReplicated: belowMinIsr },
 });
@@ -74,6 +29,17 @@ const CASES: readonly (readonly [Case, string])[] = [
   [
     { states: 'udd', leader: 'none', rule: 'controllers' },
     'at-risk: kv still works, but can’t fail over: 1 of 3 controllers is up, 2 required. Down: n2, n3.',
+  ],
+  [
+    {
+      states: 'uuu',
+      margin: [0, 0],
+      broken: [
+        { from: 'n1', to: 'n3' },
+        { from: 'n2', to: 'n3' },
+      ],
+    },
+    'at-risk: kv can’t tolerate another failure: 2 of 3 voters reach the leader, 2 required. Messages between members are lost: n1 → n3, n2 → n3.',
   ],
   [{ states: 'uuu', leader: 'none' }, 'degraded: kv is electing a leader.'],
   [{ states: 'uuu', leader: 'none', leaderless: true }, 'lost: kv has no leader and can’t accept writes.'],
@@ -107,7 +73,7 @@ const CASES: readonly (readonly [Case, string])[] = [
   ],
   [
     { states: 'uuu', rule: 'controllers', groups: partitions(0, 1) },
-    'degraded: kv is degraded but working. It can lose 1 controller and still be managed. Fewer replicas in sync than required: 1 partition.',
+    'at-risk: kv refuses some writes: part of its data has too few replicas in sync. Fewer replicas in sync than required: 1 partition.',
   ],
 ];
 

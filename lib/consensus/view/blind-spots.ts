@@ -1,22 +1,18 @@
-import type { ClusterStatus } from '#lib/events/projection.ts';
-import { message } from '#lib/messages/message.ts';
+import type { ClusterState } from '#lib/events/projection.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-/** Longer than an election or a pause hides the leader. */
-const LEADER_UNREAD_MS: Ms = 10_000;
 /** Longer than it takes to ask every member. */
 const SHARED_UNREAD_MS: Ms = 15_000;
 
 /**
- * Withdraws good news while something that it rests on can't be read, although the members are up.
+ * Follows whether something that good news rests on can't be read, although the members are up.
  * @param needed the endpoints that report on the data of the whole cluster, and how long their readings are current
  * @param shared those at which every member does, so that one response is enough
  */
 export const createBlindSpots = (needed: ReadonlyMap<string, Ms>, shared: readonly string[] = []) => {
   const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isLasting: boolean }>();
   let wasRead = false;
-  let leaderUnreadSince: Ms | null = null;
   let failing: { readonly since: Ms; readonly until: Ms; readonly error: string } | null = null;
   const errorAt = (now: Ms): string | null => {
     for (const [endpoint, { error, observedAt, isLasting }] of last)
@@ -34,19 +30,9 @@ export const createBlindSpots = (needed: ReadonlyMap<string, Ms>, shared: readon
       wasRead ||= error === null;
       last.set(endpoint, { error, observedAt, isLasting: isDenied || last.get(endpoint)?.error != null });
     },
-    /** @param now monotonic */
-    follow: (status: ClusterStatus, now: Ms): ClusterStatus => {
-      const { name, level, sentence } = status;
-      leaderUnreadSince = sentence.code === 'verdict.unread' ? (leaderUnreadSince ?? now) : null;
-      if (leaderUnreadSince !== null && now - leaderUnreadSince >= LEADER_UNREAD_MS)
-        return { ...status, level: 'unknown' };
+    /** Why the state of the data can't be read; null: it can. @param now monotonic */
+    error: ({ quorum, members }: ClusterState, now: Ms): string | null =>
       // Controllers may be monitored without the servers that hold the data.
-      const hasData =
-        wasRead || status.quorum?.rule !== 'controllers' || status.members.length > status.quorum.voters;
-      const error = level === 'healthy' && hasData ? errorAt(now) : null;
-      return error === null
-        ? status
-        : { ...status, level: 'unknown', sentence: message('verdict.data-unread', { name, error }) };
-    },
+      wasRead || quorum?.rule !== 'controllers' || members.length > quorum.voters ? errorAt(now) : null,
   };
 };

@@ -9,7 +9,7 @@ import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
 import { raft } from '#lib/systems/generic/generic.ts';
 import { evaluateAll, parseJson } from '../readings/rules.ts';
 import { transitions } from '../history/transitions.ts';
-import { createClusterView } from './view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 import type { ViewOptions } from './view.ts';
 import type { NodeLiveness } from './liveness.ts';
 
@@ -17,7 +17,7 @@ const IDS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const ZONES: Record<string, string> = { n1: 'a', n2: 'a', n3: 'b', n4: 'b', n5: 'c' };
 
 const make = (more: Partial<ViewOptions> = {}) =>
-  createClusterView({
+  createJudgedView({
     id: 'kv',
     name: 'kv',
     system: 'raft',

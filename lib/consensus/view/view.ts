@@ -1,4 +1,4 @@
-import type { BrokenLink, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
+import type { BrokenLink, ClusterState, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
@@ -41,7 +41,6 @@ import type {
 import { membershipOf } from '../readings/statement.ts';
 import type { Statement } from '../readings/statement.ts';
 import { createTenure } from './leader/tenure.ts';
-import { judge } from '../verdict/verdict.ts';
 import { stoppedWriters } from './quorum/write-limits.ts';
 import { writeRulesOf } from './quorum/write-rules.ts';
 
@@ -92,7 +91,19 @@ export interface ViewOptions {
 }
 
 export interface ClusterSnapshot {
-  readonly status: ClusterStatus;
+  readonly cluster: ClusterState;
+  /** Whether the cluster has a quorum, and we know which members it needs. */
+  readonly hasQuorum: boolean;
+  /** Also where no member leads: then it stands for the primary component. */
+  readonly leader: Leadership;
+  /** The detector's verdicts, except that members that are joining are recovering. */
+  readonly liveness: (node: NodeId) => NodeLiveness;
+  /** Members that have reported another membership for two election timeouts, which no majority confirms. */
+  readonly dissenters: readonly NodeId[];
+  /** Voters that were added, but have never run. */
+  readonly unstarted: readonly NodeId[];
+  /** How many voters have been read at least once. */
+  readonly everRead: number;
   readonly evidence: IdentityEvidence;
   readonly observedAt: Ms | null;
   readonly commit: Commit | null;
@@ -295,8 +306,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
   const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
   const replicaSets = replicaSetsOf(options, reports.resolve);
-  let level: { readonly level: ClusterStatus['level']; readonly since: Ms } | null =
-    options.restored === null ? null : { level: options.restored.level, since: options.restored.since };
 
   return {
     known: reports.known,
@@ -375,44 +384,24 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const alarms = [...new Set(fresh.flatMap((statement) => statement.alarms))].sort();
       const unmonitored = Math.max(0, ...fresh.map(({ size }) => (size ?? 0) - ids.length));
       const leaderless = tenure.isLeaderlessFor(2 * options.electionTimeoutMs, now);
-      const verdict = judge({
-        name: options.name,
-        leader: found,
-        quorum,
-        members: members.map((member) => ({
-          ...member,
-          state: liveness(member.node).state,
-          withheld: withheld.includes(member.node),
-          condition: liveness(member.node).condition,
-        })),
-        dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
-        unmonitored,
-        unstarted,
-        everRead: voters.filter((node) => reports.hasReported(node)).length,
-        leaderless,
-        lagging: indexes.filter(({ isLagging }) => isLagging === true).map(({ node }) => node),
-        stalled,
-        broken,
-        alarms,
-        groups,
-      });
-      if (level === null || level.level !== verdict.level) level = { level: verdict.level, since: wall };
       const peers = numbers.peers(fresh, ids).map(shown);
       return {
-        status: {
+        cluster: {
           id: options.id,
           name: options.name,
           system: options.system,
           protocol: options.protocol,
-          level: verdict.level,
-          sentence: verdict.sentence,
-          why: verdict.why,
-          since: level.since,
           leader: hasNoLeader(found, fresh, tenure.leader(), options) ? null : leading,
           quorum,
           members,
           brokenLinks,
         },
+        hasQuorum: options.leadership !== 'none' && options.leadership !== 'coordinator',
+        leader: found,
+        liveness,
+        dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
+        unstarted,
+        everRead: voters.filter((node) => reports.hasReported(node)).length,
         evidence: {
           fresh,
           foreign: reports.foreign().filter(({ node }) => isAlive(node)),

@@ -7,7 +7,7 @@ import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Histogram } from '#lib/model/clusters/reading.ts';
-import { refusalIn } from '#lib/model/clusters/write-refusal.ts';
+import { refusalIn } from '#lib/model/clusters/finding.ts';
 
 import type { JudgedNode, LiveCluster } from '../live.ts';
 
@@ -208,7 +208,7 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
     for (const view of ['optimistic', 'pessimistic'] as const)
       out('quorate_cluster_quorum_margin', { ...cluster, view }, status.quorum.margin[view]);
   }
-  const refusal = refusalIn(status.sentence);
+  const refusal = refusalIn(status);
   if (refusal !== null)
     out('quorate_cluster_writes_refused', { ...cluster, system: status.system, ...refusal }, 1);
   if (status.size !== undefined) out('quorate_cluster_missing_members', cluster, status.size.missing.length);

@@ -7,6 +7,7 @@ import { Problem, problemOf } from '#lib/http/problem.ts';
 import { langOf, queryOf } from '#lib/http/request.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
 import { isPlanned } from '#lib/model/clusters/shown.ts';
@@ -103,8 +104,7 @@ const maintenanceOf = (
 ): { maintenance?: 'partial' | 'down' } => {
   if (summary.nodes.maintenance === 0 || (level !== 'healthy' && !isPlanned({ ...verdict, level })))
     return {};
-  const { code, params } = verdict.sentence;
-  return { maintenance: code === 'verdict.nodes-maintained' && params.up === 0 ? 'down' : 'partial' };
+  return { maintenance: findingIn(verdict, 'all-in-maintenance') === undefined ? 'partial' : 'down' };
 };
 
 /** What users of the clusters may know: no names of nodes, no causes. */

@@ -2,6 +2,7 @@ import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 
 const WORST_FIRST = ['lost', 'at-risk', 'degraded', 'unknown'] as const;
@@ -12,8 +13,8 @@ const presentTitle = (incident: IncidentStatus, { clusters, nodes }: State): Tex
   const [worst] = WORST_FIRST.flatMap((level) => concerned.filter((cluster) => cluster.level === level));
   if (worst === undefined) return null;
   const { name, level, quorum, sentence, members } = worst;
-  const isOfPlace =
-    'place' in sentence.params && incident.news.some(({ params }) => params.place === sentence.params.place);
+  const place = findingIn(worst, 'place-silent')?.place;
+  const isOfPlace = place !== undefined && incident.news.some(({ params }) => params.place === place);
   if (quorum !== null || level === 'lost' || level === 'unknown' || isOfPlace) return consequenceOf(sentence);
   // A group without a quorum can have several incidents at once, so only this one's nodes count.
   const own = new Set(incident.nodes);
@@ -23,7 +24,7 @@ const presentTitle = (incident: IncidentStatus, { clusters, nodes }: State): Tex
     ).length;
     if (count > 0) return message(`headline.nodes-${state}`, { name, count });
   }
-  return null;
+  return findingIn(worst, 'nodes-degraded') === undefined ? null : sentence;
 };
 
 /** The consequence of an incident in one short sentence: the present one while it is open, afterwards the worst. */

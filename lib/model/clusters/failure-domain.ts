@@ -113,3 +113,6 @@ export const silentDomain = (
   }
   return null;
 };
+
+/** A domain in messages and findings, such as `rack r7`. */
+export const placeName = ({ kind, name }: SilentDomain): string => `${kind} ${name}`;

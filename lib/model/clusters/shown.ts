@@ -1,3 +1,5 @@
+import { findingIn } from './finding.ts';
+import type { Judged } from './finding.ts';
 import type { Level, NodeFlag, NodeState } from './node.ts';
 
 export type ShownState = NodeState | 'maintenance' | 'degraded';
@@ -28,15 +30,16 @@ export const STATE_RANK: Readonly<Record<ShownState, number>> = {
   up: 6,
 };
 
-interface Verdict {
+interface Verdict extends Judged {
   readonly level: Level;
-  readonly why: { readonly code: string } | null;
   readonly diagnosis?: object | null | undefined;
 }
 
 /** Whether maintenance is all that keeps a cluster from being healthy. It never excuses a lost quorum. */
-export const isPlanned = ({ level, why, diagnosis }: Verdict): boolean =>
-  (level === 'at-risk' || level === 'degraded') && why?.code === 'why.maintenance' && diagnosis == null;
+export const isPlanned = (verdict: Verdict): boolean =>
+  (verdict.level === 'at-risk' || verdict.level === 'degraded') &&
+  findingIn(verdict, 'maintenance') !== undefined &&
+  verdict.diagnosis == null;
 
 const RANK = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, planned: 4, healthy: 5 } as const;
 

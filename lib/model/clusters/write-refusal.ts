@@ -1,5 +1,3 @@
-import type { Text } from '../text.ts';
-
 /**
  * Why a system refuses writes, and whose word counts for it.
  * - `writer`: a member speaks for itself, so it only matters if clients write to that one.
@@ -34,9 +32,3 @@ export interface Refusal {
 
 export const isRefusalReason = (value: unknown): value is RefusalReason =>
   typeof value === 'string' && Object.hasOwn(REFUSALS, value);
-
-/** The refusal that a verdict is about; null if it is about something else. */
-export const refusalIn = ({ code, params: { reason, writes } }: Text): Refusal | null =>
-  code === 'verdict.refuses' && isRefusalReason(reason)
-    ? { reason, writes: writes === 'all' ? 'all' : 'some' }
-    : null;

@@ -12,7 +12,7 @@ import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { growthOf, quantileOf } from '#lib/consensus/view/log/performance.ts';
 import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { transitions } from '#lib/consensus/history/transitions.ts';
-import { createClusterView } from '#lib/consensus/view/view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 import { etcd } from './etcd.ts';
 
@@ -22,7 +22,7 @@ type Name = keyof typeof ID;
 const NAMES: readonly Name[] = ['a', 'b', 'c'];
 
 const make = () =>
-  createClusterView({
+  createJudgedView({
     id: 'orders',
     name: 'orders',
     system: 'etcd',

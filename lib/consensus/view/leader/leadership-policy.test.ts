@@ -5,13 +5,13 @@ import type { NodeState, Role } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from './leadership-policy.ts';
-import { createClusterView } from '../view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 const NODES = ['a', 'b', 'c'];
 
 /** A group of a policy whose members don't name their leader themselves. */
 const start = (nodes = NODES, leadership: LeadershipPolicy = 'newest-term') => {
-  const view = createClusterView({
+  const view = createJudgedView({
     id: 'locks',
     name: 'locks',
     system: 'zookeeper',

@@ -10,7 +10,7 @@ import { evaluateAll, listError } from '../../readings/rules.ts';
 import type { JsonValue } from '../../readings/rules.ts';
 import type { LogTerms } from '../../readings/statement.ts';
 import { truncationOf } from './truncation.ts';
-import { createClusterView } from '../view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 /** A log as the term of each entry, of which the first `hidden` aren't reported. */
 const logOf = (terms: readonly number[], committed: number, hidden = 0): LogTerms => ({
@@ -80,7 +80,7 @@ type Status = Readonly<Record<string, JsonValue>>;
 
 /** Returns a function that takes the status of the leader `a` and of `c`, and returns what `c` will discard. */
 const watch = (protocol: Protocol = 'raft', term = 2) => {
-  const view = createClusterView({
+  const view = createJudgedView({
     id: 'kv',
     name: 'kv',
     system: 'raft',

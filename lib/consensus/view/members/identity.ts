@@ -1,5 +1,5 @@
 import type { EventDraft } from '#lib/model/event.ts';
-import type { ClusterSize, ClusterStatus } from '#lib/events/projection.ts';
+import type { ClusterSize, ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -27,13 +27,13 @@ export interface IdentityEvidence {
 
 /** What is remembered of a cluster while its members change. It is stored as part of the status. */
 export interface Identity {
-  /** Adds it to a status, and corrects the verdict if the cluster has split or lacks members. @param now monotonic */
+  /** Adds it to what is known of the cluster now. @param now monotonic */
   follow(
-    status: ClusterStatus,
+    status: ClusterState,
     evidence: IdentityEvidence,
     liveness: (node: NodeId) => NodeLiveness,
     now: Ms,
-  ): { readonly status: ClusterStatus; readonly events: readonly EventDraft[] };
+  ): { readonly status: ClusterState; readonly events: readonly EventDraft[] };
   /** Makes the current size the expected one. @returns the members that were missing */
   acceptSize(): readonly NodeId[];
 }
@@ -42,38 +42,6 @@ export interface Identity {
 const SPLIT_MS: Ms = 2000;
 /** A part that can't be read for a moment, as after our restart, hasn't stopped. */
 const REJOINED_MS: Ms = 7000;
-
-const verdictOf = ({
-  name,
-  level,
-  why,
-  leader,
-  quorum,
-  size,
-  splitLeaders,
-}: ClusterStatus): Partial<ClusterStatus> => {
-  if (splitLeaders !== undefined)
-    return {
-      level: 'lost',
-      sentence: message('verdict.split', { name, parts: splitLeaders.length }),
-      why: message('why.split', { nodes: splitLeaders.join(', ') }),
-    };
-  if (size === undefined || size.missing.length === 0 || quorum === null) return {};
-  const missing = message('why.missing', { nodes: size.missing.join(', ') });
-  if (leader?.state !== 'one' || (level !== 'healthy' && level !== 'degraded'))
-    return { why: why ?? missing };
-  const margin = Math.max(0, quorum.margin.pessimistic);
-  return {
-    level: margin === 0 ? 'at-risk' : 'degraded',
-    sentence: message('verdict.missing', {
-      name,
-      voters: size.voters.length,
-      expected: size.expected,
-      margin,
-    }),
-    why: why ?? missing,
-  };
-};
 
 /** @param restored the status before this monitor restarted */
 export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null): Identity => {
@@ -160,13 +128,13 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
       if (sign !== null) emit('cluster.rebuilt', 'warning', message('cluster.rebuilt', { cluster, sign }));
 
       const known = lineage.known();
-      const remembered: ClusterStatus = {
+      const remembered: ClusterState = {
         ...status,
         ...(known === null ? {} : { lineage: known }),
         ...(size === undefined ? {} : { size }),
         ...(splitLeaders === undefined ? {} : { splitLeaders }),
       };
-      return { status: { ...remembered, ...verdictOf(remembered) }, events };
+      return { status: remembered, events };
     },
     acceptSize: () => {
       if (size === undefined) return [];

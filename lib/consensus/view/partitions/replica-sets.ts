@@ -1,5 +1,3 @@
-import type { ClusterStatus } from '#lib/events/projection.ts';
-import { message } from '#lib/messages/message.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -130,46 +128,5 @@ export const createReplicaSets = (
         },
       };
     },
-  };
-};
-
-/** Sentences that say that the cluster works. */
-const WORKING = ['healthy', 'by-design', 'degraded', 'at-risk', 'maybe-at-risk', 'no-spare'].map(
-  (name) => `verdict.${name}`,
-);
-
-/** Withdraws "works" unless the partitions show it. Without controllers, their metadata no longer changes. */
-export const withReplicas = (status: ClusterStatus, { replicas, quorum }: Writes): ClusterStatus => {
-  if (replicas === undefined) return status;
-  const { name, level, sentence } = status;
-  const { isUnread, awaited, blocked } = replicas;
-  if (WORKING.includes(sentence.code) && isUnread)
-    return {
-      ...status,
-      level: level === 'healthy' ? 'unknown' : level,
-      sentence: message('verdict.no-broker', { name }),
-    };
-  if (WORKING.includes(sentence.code) && awaited.length > 0)
-    return {
-      ...status,
-      level: level === 'healthy' ? 'degraded' : level,
-      sentence: message('verdict.awaits', { name, nodes: awaited.join(', ') }),
-    };
-  if (sentence.code !== 'verdict.quorum-lost' || blocked === 'none') return status;
-  const { alive, voters, quorumSize } = quorum;
-  return {
-    ...status,
-    level: blocked === 'all' ? 'lost' : level,
-    sentence:
-      blocked === null
-        ? message('verdict.quorum-lost', {
-            reach: 'up',
-            lack: 'metadata',
-            name,
-            alive: alive.optimistic,
-            voters,
-            quorumSize,
-          })
-        : message('verdict.refuses', { name, writes: blocked, reason: 'unmanaged' }),
   };
 };

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import type { NodeState } from '#lib/model/clusters/node.ts';
 
-import { createClusterView } from '../view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 const NODES = ['a', 'b', 'c', 'd', 'e'];
 
@@ -23,7 +23,7 @@ const statusOf = (
   states: Readonly<Record<string, NodeState>> = {},
   refusing: readonly string[] = [],
 ) => {
-  const cluster = createClusterView({
+  const cluster = createJudgedView({
     id: 'db',
     name: 'db',
     system: 'galera',

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import type { NodeState } from '#lib/model/clusters/node.ts';
 
-import { createClusterView } from '../view.ts';
+import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 interface Said {
   /** The view that it belongs to, and its members; a minus marks those that it can't reach. */
@@ -18,7 +18,7 @@ interface Said {
 /** The status of a group that may have a leader, in which each member has reported this twice. */
 const statusOf = (said: Readonly<Record<string, Said>>, states: Readonly<Record<string, NodeState>> = {}) => {
   const nodes = ['a', 'b', 'c', 'd', 'e'].filter((node) => node in said || node in states);
-  const cluster = createClusterView({
+  const cluster = createJudgedView({
     id: 'db',
     name: 'db',
     system: 'mysql-group-replication',

@@ -9,7 +9,7 @@ import { renderText } from '#lib/messages/render.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 
 import { quorumOf } from './quorum.ts';
-import { reachOf, withReach } from './reach.ts';
+import { reachOf } from './reach.ts';
 
 const NODES = [...'abcde'];
 
@@ -32,15 +32,14 @@ const judged = (leader: string, cuts: readonly string[], down: readonly string[]
       ...{ nativeRole: null, term: null, agrees: true, readError: null },
     })),
   };
-  return { alive, ...reachOf(status, stateOf), text: renderText(withReach(status, stateOf).sentence, 'en') };
+  return { alive, ...reachOf(status, stateOf) };
 };
 
-test('the sentence says what it counts', () => {
+test('finds the voters that are cut off, and whether the others reach the leader', () => {
   const split = ['ac', 'ad', 'ae', 'bc', 'bd', 'be'];
   assert.deepEqual(judged('d', split).cutOff, ['a', 'b']);
-  assert.match(judged('d', split).text, /3 of 5 voters reach the leader,/);
-  assert.match(judged('a', split).text, /3 of 5 voters are connected,/);
-  assert.match(judged('d', [], ['a', 'b']).text, /3 of 5 voters are up,/);
+  assert.deepEqual([judged('d', split).isLed, judged('a', split).isLed], [true, false]);
+  assert.deepEqual(judged('d', [], ['a', 'b']).cutOff, []);
 });
 
 test('a sentence that was stored without saying so counts those that are up', () => {

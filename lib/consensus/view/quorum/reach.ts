@@ -39,13 +39,3 @@ export const reachOf = (
   const isUp = (node: NodeId): boolean => ['up', 'recovering'].includes(stateOf(node));
   return { cutOff: running.filter((node) => isUp(node) && !nodes.includes(node)), isLed };
 };
-
-/** Makes a sentence that counts voters say what it counts, if more of them are up than are connected. */
-export const withReach = (status: ClusterStatus, stateOf: StateOf): ClusterStatus => {
-  const { sentence } = status;
-  if (!('reach' in sentence.params)) return status;
-  const { cutOff, isLed } = reachOf(status, stateOf);
-  if (cutOff.length === 0) return status;
-  const params = { ...sentence.params, reach: isLed ? 'leader' : 'peers' };
-  return { ...status, sentence: { ...sentence, params } };
-};

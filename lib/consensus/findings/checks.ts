@@ -1,0 +1,20 @@
+import { checkData, checkRefusal } from './data.ts';
+import type { Facts, Finding, ReportedFacts } from './facts.ts';
+import { checkMembers, checkReadability } from './members.ts';
+import { checkNodes } from './nodes.ts';
+import { checkPeers } from './peers.ts';
+import { checkMembership, checkVotes } from './votes.ts';
+
+type Check = (facts: ReportedFacts) => Finding[];
+
+const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkMembers];
+const WITHOUT_QUORUM: readonly Check[] = [checkRefusal, checkPeers];
+const FOR_ALL: readonly Check[] = [checkMembership, checkData, checkReadability];
+
+/** Runs all checks of a cluster. Causes come in the order in which they best explain it. */
+export const findingsOf = (facts: Facts): Finding[] => {
+  const { view } = facts;
+  if (view === null) return [...checkNodes(facts), ...checkReadability(facts)];
+  const reported = { ...facts, view };
+  return [...(view.hasQuorum ? WITH_QUORUM : WITHOUT_QUORUM), ...FOR_ALL].flatMap((check) => check(reported));
+};

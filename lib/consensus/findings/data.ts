@@ -1,0 +1,32 @@
+import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
+
+import type { GroupsSummary } from '../view/partitions/replication-groups.ts';
+import { about, when } from './facts.ts';
+import type { Finding, ReportedFacts } from './facts.ts';
+
+export const refusal = ({ reason, writes }: Refusal): Finding => ({
+  kind: writes === 'all' ? 'refuses-writes' : 'refuses-some-writes',
+  reason,
+});
+
+/** Partitions, queues or streams that clients can't use. */
+export const groupsWithoutLeader = (groups: GroupsSummary | null): Finding[] =>
+  groups === null || groups.withoutLeader === 0
+    ? []
+    : [{ kind: groups.withoutLeader === groups.total ? 'all-groups-leaderless' : 'groups-leaderless' }];
+
+/** The writes that a system refuses by its own word. */
+export const checkRefusal = ({ cluster: { leader }, view: { writes, groups } }: ReportedFacts): Finding[] => {
+  const lacksReplicas = groups !== null && groups.withoutLeader === 0 && groups.belowMinIsr > 0;
+  const refused: Refusal | null =
+    writes.refusal ?? (lacksReplicas ? { reason: 'insync', writes: 'some' } : null);
+  if (refused === null || writes.areAllDown) return [];
+  return refused.writes === 'some' && leader !== null && leader.state !== 'one' ? [] : [refusal(refused)];
+};
+
+/** Whether current reports show that the data is available. */
+export const checkData = ({ view: { writes }, dataError = null }: ReportedFacts): Finding[] => [
+  ...about('replicas-awaited', writes.replicas?.awaited ?? []),
+  ...when(writes.replicas?.isUnread === true, 'partitions-unread'),
+  ...(dataError === null ? [] : [{ kind: 'data-unread', error: dataError } as const]),
+];

@@ -1,0 +1,69 @@
+import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
+import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
+import type { FindingKind } from '#lib/model/clusters/finding.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { NodeLiveness } from '../view/liveness.ts';
+import type { Unreadable } from '../view/readability.ts';
+import type { ClusterSnapshot } from '../view/view.ts';
+
+/** A monitored node of a cluster. One that its peers hear counts as up. */
+export interface PlainMember extends Pick<NodeLiveness, 'state' | 'silentSince' | 'condition'> {
+  readonly node: NodeId;
+  /** Labels such as zone, rack and host. */
+  readonly labels: Labels;
+  readonly readError: string | null;
+  readonly isMaintained?: boolean | undefined;
+}
+
+/** Everything that the checks of a cluster may read. */
+export interface Facts {
+  readonly cluster: ClusterState;
+  readonly nodes: readonly PlainMember[];
+  readonly liveness: (node: NodeId) => NodeLiveness;
+  readonly unreadable: readonly Unreadable[];
+  /** What its members report; null: they report nothing. */
+  readonly view: ClusterSnapshot | null;
+  /** Why the state of its data can't be read. */
+  readonly dataError?: string | null;
+  /** The last verdict, for how long findings have lasted. */
+  readonly before: ClusterStatus | null;
+  /** Wall clock. */
+  readonly now: Ms;
+}
+
+/** The facts of a cluster whose members report on it. */
+export interface ReportedFacts extends Facts {
+  readonly view: ClusterSnapshot;
+}
+
+/** Something that a check has found, with the evidence that the facts don't have in that form. */
+export interface Finding<Kind extends FindingKind = FindingKind> {
+  readonly kind: Kind;
+  readonly subjects?: readonly NodeId[];
+  /** Verbatim. */
+  readonly error?: string;
+  readonly reason?: RefusalReason;
+  readonly domain?: SilentDomain;
+  /** Wall clock. Absent: when it was first found. */
+  readonly since?: Ms;
+}
+
+/** A finding if a condition holds. */
+export const when = (holds: boolean, kind: FindingKind): Finding[] => (holds ? [{ kind }] : []);
+
+/** A finding about some members, if there are any. */
+export const about = (
+  kind: FindingKind,
+  members: readonly (NodeId | { readonly node: NodeId })[],
+): Finding[] =>
+  members.length === 0
+    ? []
+    : [{ kind, subjects: members.map((each) => (typeof each === 'string' ? each : each.node)) }];
+
+/** For how long a finding of this kind has stood; 0 if it is new. */
+export const lastedMs = ({ before, now }: Facts, kind: FindingKind): Ms =>
+  now - (before?.findings?.find((each) => each.kind === kind)?.since ?? now);

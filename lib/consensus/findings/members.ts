@@ -1,0 +1,78 @@
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+
+import { about, when } from './facts.ts';
+import type { Facts, Finding, ReportedFacts } from './facts.ts';
+
+/** Maintenance, if it explains why every member that is away is so. The level stays: the risk is real. */
+export const plannedAbsence = ({ cluster: { members }, liveness }: Facts): Finding[] => {
+  const away = members.filter(({ node }) => liveness(node).state !== 'up');
+  const isPlanned =
+    away.every(({ node }) => liveness(node).isMaintained) &&
+    away.some(({ node }) => liveness(node).state !== 'unknown');
+  return about('maintenance', isPlanned ? away : []);
+};
+
+/** Replicas that are behind, and members whose reports are missing. */
+export const incompleteData = ({ view: { groups, cluster } }: ReportedFacts): Finding[] => [
+  ...when(groups !== null && groups.belowMinIsr + groups.underReplicated > 0, 'groups-behind'),
+  ...about(
+    'unread',
+    cluster.members.filter(({ readError }) => readError !== null),
+  ),
+];
+
+/** What is wrong with the members of a cluster that has a quorum, the best explanation first. */
+export const checkMembers = (facts: ReportedFacts): Finding[] => {
+  const { cluster, liveness, unstarted, leader, writes, alarms, stalled, members: numbers } = facts.view;
+  const { rule } = writes.quorum;
+  const ids = cluster.members.map(({ node }) => node);
+  const inState = (state: NodeState): NodeId[] => ids.filter((node) => liveness(node).state === state);
+  const withheld = ids.filter((node) => liveness(node).withheld);
+  return [
+    ...about('withheld', withheld),
+    ...about('unstarted', inState('down').every((node) => unstarted.includes(node)) ? unstarted : []),
+    ...(withheld.length > 0 ? [] : plannedAbsence(facts)),
+    ...about('down', inState('down')),
+    ...about('suspect', inState('suspect')),
+    ...about(
+      'condition',
+      ids.filter((node) => liveness(node).condition !== undefined),
+    ),
+    ...about('recovering', inState('recovering')),
+    ...about('unheard', inState('unknown')),
+    // A server outside of its group may accept writes, which is worse than being outside.
+    ...when(alarms.length > 0 && rule === 'view', 'alarm'),
+    ...about(
+      'disagrees',
+      cluster.members.filter(({ agrees }) => agrees === false),
+    ),
+    ...when(
+      cluster.brokenLinks.some(({ by }) => by === 'member'),
+      'links',
+    ),
+    ...when(alarms.length > 0 && rule !== 'view', 'alarm'),
+    ...when(stalled, 'stalled'),
+    ...about(
+      'lagging',
+      numbers.filter(({ isLagging }) => isLagging),
+    ),
+    ...incompleteData(facts),
+    ...about('contested', leader.state === 'contested' ? leader.claims : []),
+    ...when(rule === 'standby' && leader.state === 'none', 'no-lock'),
+  ];
+};
+
+/** Whether the members that can be read are too few for any verdict. */
+export const checkReadability = ({
+  cluster: { leader, quorum, members },
+  unreadable,
+  liveness,
+}: Facts): Finding[] => {
+  const [first] = unreadable;
+  if (first === undefined || (quorum !== null && quorum.voters > 0 && quorum.margin.optimistic < 0))
+    return [];
+  const evidence = { subjects: unreadable.map(({ node }) => node), error: first.error };
+  if (unreadable.length === members.filter(({ node }) => liveness(node).state !== 'down').length)
+    return [{ kind: 'unreadable', ...evidence }];
+  return leader?.state === 'unknown' ? [{ kind: 'leader-unreadable', ...evidence }] : [];
+};

@@ -1,0 +1,74 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import type { SelfReport } from '#lib/model/clusters/self-report.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+
+import type { Adapter, Endpoint } from './adapter.ts';
+import { bodyOf } from './body.ts';
+import type { RepeatedBodies } from './repeated-bodies.ts';
+import { evaluateAll, listError } from './rules.ts';
+import type { Rules } from './rules.ts';
+
+/** Outcomes with a constant error text, which can be part of the status. Other texts contain elapsed times. */
+const VERBATIM: readonly ProbeAnswer['outcome'][] = ['http-status', 'tls'];
+const DENIED: readonly number[] = [401, 403];
+
+export type Read = Pick<Reading, 'error' | 'isDenied' | 'fields'>;
+
+/** Reads a response body, using the adapter's rules. */
+const readBody = (
+  endpoint: Endpoint | undefined,
+  rules: Rules,
+  bytes: Uint8Array,
+  { node, known }: { readonly node: NodeId; readonly known: Reading['fields'] },
+): Read => {
+  const body = bodyOf(endpoint?.parse ?? 'json', bytes, rules);
+  if (body === null) return { error: 'unreadable', isDenied: false, fields: {} };
+  const error = listError(rules, body);
+  if (error !== null) return { error, isDenied: true, fields: {} };
+  const fields = evaluateAll(rules, body, node, known);
+  return typeof fields.denial === 'string'
+    ? { error: fields.denial, isDenied: true, fields: {} }
+    : { error, isDenied: false, fields };
+};
+
+/** Converts a probe result to a reading. */
+export const readingOf = (
+  adapter: Adapter,
+  endpoint: string,
+  spec: ProbeSpec,
+  answer: ProbeAnswer,
+  { reported, bodies }: { readonly reported: Reading['fields']; readonly bodies: RepeatedBodies<Read> },
+): Reading => {
+  const { monoAt: observedAt, rttMs } = answer;
+  const base = { node: spec.node, endpoint, sentAt: observedAt - (rttMs ?? 0), observedAt, fields: {} };
+  const rules = adapter.fields[endpoint];
+  const isOptional = adapter.endpoints[endpoint]?.optional === true;
+  if (answer.outcome !== 'ok' || answer.body === null || rules === undefined)
+    return {
+      ...base,
+      error: VERBATIM.includes(answer.outcome) ? (answer.error ?? answer.outcome) : answer.outcome,
+      isDenied:
+        !isOptional &&
+        (answer.outcome === 'tls' ||
+          (answer.status !== null &&
+            [...DENIED, ...(adapter.deniedStatus ?? [])].includes(answer.status) &&
+            adapter.endpoints[endpoint]?.ofLeader !== true)),
+    };
+  const { body } = answer;
+  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url };
+  const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
+  // A refusal also depends on earlier responses.
+  const isRepeatable = 'groups' in rules && !('refusal' in rules);
+  return { ...base, ...(isRepeatable ? bodies.of(endpoint, body, read) : read()) };
+};
+
+export const reportOf = ({ observedAt, fields }: Reading): SelfReport => {
+  const { machineUptimeMs, longestPauseMs, storageError } = fields;
+  return {
+    at: observedAt,
+    machineUptimeMs: typeof machineUptimeMs === 'number' ? machineUptimeMs : null,
+    longestPauseMs: typeof longestPauseMs === 'number' ? longestPauseMs : null,
+    storageError: typeof storageError === 'string' ? storageError : null,
+  };
+};

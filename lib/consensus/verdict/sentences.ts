@@ -1,0 +1,118 @@
+import { message } from '#lib/messages/message.ts';
+import type { ImpactKind } from '#lib/model/clusters/finding.ts';
+import type { Text } from '#lib/model/text.ts';
+
+import type { Facts, Finding, ReportedFacts } from '../findings/facts.ts';
+import {
+  conditionsSentence,
+  countsSentence,
+  maintenanceSentence,
+  placeSentence,
+  unheardSentence,
+} from './node-sentences.ts';
+import type { Ranking } from './ranking.ts';
+import {
+  marginSentence,
+  missingSentence,
+  noLeaderSentence,
+  noSpareSentence,
+  quorumLostSentence,
+} from './vote-sentences.ts';
+
+type Wording<Of extends Facts = Facts> = (facts: Of & { readonly name: string }, finding: Finding) => Text;
+
+/** For findings that rest on what members report. */
+const reported =
+  (wording: Wording<ReportedFacts>): Wording =>
+  ({ view, ...facts }, finding) =>
+    view === null ? countsSentence({ ...facts, view }) : wording({ ...facts, view }, finding);
+
+const unreadable: Wording = ({ name }, { error = '' }) =>
+  message('verdict.unreadable', { name, error: error.replace(/\.$/, '') });
+const leaderUnknown = reported(({ name, view }) =>
+  message('verdict.unread', { rule: view.writes.quorum.rule, name }),
+);
+const groupsLeaderless = reported(({ name, view: { groups } }) =>
+  message('verdict.groups-leaderless', { name, groups: `${groups?.unit} ${groups?.withoutLeader}` }),
+);
+const replicasDown: Wording = ({ name, nodes }, { subjects = [] }) =>
+  message('verdict.replicas-down', { name, down: subjects.length, nodes: nodes.length });
+
+const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
+  unreadable,
+  split: ({ name }, { subjects = [] }) => message('verdict.split', { name, parts: subjects.length }),
+  'all-down': ({ name }) => message('verdict.nodes-none', { name }),
+  'quorum-lost': reported(quorumLostSentence),
+  'no-leader': reported(noLeaderSentence),
+  'several-components': ({ name }) => message('verdict.contested', { rule: 'component', name }),
+  'none-serving': ({ name }) => message('verdict.none-serving', { name }),
+  'all-groups-leaderless': groupsLeaderless,
+  'most-replicas-down': replicasDown,
+  'leader-unreadable': unreadable,
+  'leader-unlisted': reported(({ name, view }) =>
+    message('verdict.unmonitored', { name, members: view.writes.rules.unlisted.length }),
+  ),
+  'membership-unclear': ({ name }, { subjects = [] }) =>
+    message('verdict.membership-unclear', { name, nodes: subjects.join(', ') }),
+  unmonitored: reported(({ name, view }) =>
+    message('verdict.unmonitored', { name, members: view.unmonitored }),
+  ),
+  'voters-unknown': leaderUnknown,
+  'first-reports-due': reported(({ name, view }) =>
+    message('verdict.unknown', { name, read: view.everRead, voters: view.writes.quorum.voters }),
+  ),
+  'first-heartbeat-due': unheardSentence,
+  undetected: ({ name }) => message('verdict.undetected', { name }),
+  'refuses-writes': ({ name }, { reason = 'insync' }) =>
+    message('verdict.refuses', { name, reason, writes: 'all' }),
+  'refuses-some-writes': ({ name }, { reason = 'insync' }) =>
+    message('verdict.refuses', { name, reason, writes: 'some' }),
+  'leader-long-unread': leaderUnknown,
+  'few-known-voters': reported(({ name, view }) => {
+    const { alive, voters, quorumSize } = view.writes.quorum;
+    return message('verdict.known-voters', { name, alive: alive.pessimistic, voters, quorumSize });
+  }),
+  'groups-leaderless': groupsLeaderless,
+  'management-quorum-lost': reported(quorumLostSentence),
+  'no-manager': reported(noLeaderSentence),
+  'replicas-down': replicasDown,
+  'no-spare': reported(noSpareSentence),
+  'no-spare-since-removal': reported(missingSentence),
+  'voters-missing': reported(missingSentence),
+  electing: reported(({ name, view }) =>
+    message('verdict.electing', { rule: view.writes.quorum.rule, name }),
+  ),
+  'leader-unread': leaderUnknown,
+  'place-silent': placeSentence,
+  'nodes-away': countsSentence,
+  'nodes-degraded': conditionsSentence,
+  'all-in-maintenance': maintenanceSentence,
+};
+
+/** Null: nothing forbids saying that the cluster works. */
+const doubtSentence = ({ doubts: [doubt], effect }: Ranking, name: string): Text | null => {
+  if (doubt === undefined) return null;
+  const { kind, subjects = [], error = '' } = doubt;
+  if (kind === 'replicas-awaited') return message('verdict.awaits', { name, nodes: subjects.join(', ') });
+  if (kind === 'partitions-unread') return message('verdict.no-broker', { name });
+  return effect === 'hides' ? message('verdict.data-unread', { name, error }) : null;
+};
+
+const workingSentence = ({ causes, effect }: Ranking, facts: Facts): Text => {
+  const { view, cluster } = facts;
+  if (view === null)
+    return causes[0]?.kind === 'maintenance' ? maintenanceSentence(facts) : countsSentence(facts);
+  const isHealthy = effect === 'none';
+  return view.hasQuorum || (isHealthy && (cluster.quorum?.margin.pessimistic ?? 0) > 0)
+    ? marginSentence({ ...facts, view }, isHealthy)
+    : countsSentence(facts);
+};
+
+/** The verdict in one sentence. */
+export const sentenceOf = (ranking: Ranking, facts: Facts): Text => {
+  const { name } = facts.cluster;
+  const [impact] = ranking.impacts;
+  if (impact === undefined) return doubtSentence(ranking, name) ?? workingSentence(ranking, facts);
+  const doubt = impact.kind === 'no-spare' ? doubtSentence(ranking, name) : null;
+  return doubt ?? OF_IMPACT[impact.kind]({ ...facts, name }, impact);
+};

@@ -1,0 +1,51 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+
+import type { ClusterPlan } from '../group.ts';
+import { reportsMembers, statementEndpoint } from '../readings/adapter.ts';
+import type { Adapter } from '../readings/adapter.ts';
+import { currentMs, endpointsWith, groupEndpoints } from '../readings/endpoints.ts';
+import { createClusterView } from './view.ts';
+import type { ClusterView } from './view.ts';
+
+/** The view of a cluster, with the options that follow from its system. */
+export const createView = (
+  plan: ClusterPlan,
+  adapter: Adapter,
+  restored: ClusterStatus | null,
+): ClusterView => {
+  // Consumers aren't members.
+  const ofConsumers = endpointsWith(adapter, 'consumerGroups');
+  const staleMs = Object.fromEntries(
+    Object.keys(adapter.fields)
+      .filter((endpoint) => !ofConsumers.includes(endpoint))
+      .map((endpoint) => {
+        const { intervalMs = 0, timeoutMs = 0 } = adapter.endpoints[endpoint] ?? {};
+        return [endpoint, intervalMs + timeoutMs];
+      }),
+  );
+  const status = adapter.endpoints[statementEndpoint(adapter) ?? ''];
+  return createClusterView({
+    id: plan.id,
+    name: plan.id,
+    system: plan.system,
+    protocol: adapter.protocol,
+    termKind: adapter.termKind,
+    leadership: adapter.leadership,
+    electionTimeoutMs: plan.electionTimeoutMs,
+    staleMs,
+    slowestMs: status?.isSlow === true ? status.timeoutMs : undefined,
+    peerSilenceMs: adapter.peerSilenceMs,
+    groups: adapter.groups,
+    groupMajorities: adapter.groupMajorities,
+    areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
+    ofCluster: Object.keys(adapter.endpoints).filter((name) => adapter.endpoints[name]?.ofCluster === true),
+    hasReplicaSets: endpointsWith(adapter, 'replicaSets').length > 0,
+    groupsMs: Math.max(0, ...groupEndpoints(adapter).map(currentMs)),
+    logUnit: adapter.logUnit ?? 'entry',
+    indexPerTerm: adapter.indexPerTerm ?? false,
+    listsConnected: adapter.listsConnected ?? false,
+    members: plan.members,
+    isListed: reportsMembers(adapter),
+    restored,
+  });
+};

@@ -1,6 +1,7 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
@@ -106,7 +107,7 @@ export interface Group {
   /** @returns whether the leader or term that the member reports has changed */
   read(spec: ProbeSpec, answer: ProbeAnswer): boolean;
   /** The latest values from a member's endpoints. */
-  known(node: NodeId): Readonly<Record<string, FieldValue>>;
+  known(node: NodeId): Fields;
   readonly memory: GroupMemory;
   /** The values that requests to a member need, as one text; empty if there are none. */
   needed(node: NodeId): string;
@@ -261,7 +262,10 @@ export const createGroup = (
   const blindSpots = createBlindSpots(dataEndpoints(adapter), sharedEndpoints(adapter));
   const { consumers, elections, departures, metrics, identity, leaderChanges, recovery } = memory;
   const needs = neededFields(adapter);
-  const needed = (node: NodeId): string => needs.map((name) => String(view.known(node)[name] ?? '')).join('');
+  const needed = (node: NodeId): string => {
+    const known: Readonly<Record<string, FieldValue>> = view.known(node);
+    return needs.map((name) => String(known[name] ?? '')).join('');
+  };
   const responded = new Set<NodeId>();
   /** Members that have yet to be asked for the replication groups that only they report. */
   const unasked = new Set(adapter.groupMajorities === 'held' ? plan.members.map(({ node }) => node) : []);

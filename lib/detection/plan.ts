@@ -6,10 +6,10 @@ import { MEMBER_RECONNECT_MS } from '#lib/model/targets/certificate.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
-import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
@@ -85,7 +85,7 @@ export interface Circumstances {
   /** The job or cluster whose history is stored under a node id. Absent: none has any. */
   readonly ownerOf?: (node: NodeId) => string | undefined;
   /** What a member has reported. Absent: nothing. */
-  readonly known?: (cluster: string, node: NodeId) => Readonly<Record<string, FieldValue>>;
+  readonly known?: (cluster: string, node: NodeId) => Fields;
 }
 
 export interface Plan {

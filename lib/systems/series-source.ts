@@ -3,7 +3,7 @@ import type { MetricSample, Rule, Rules } from '#lib/consensus/readings/rules.ts
 import type { System } from './system.ts';
 
 /** How to find the clusters of a system in stored series: its own, or those of one exporter. */
-export interface SeriesSource {
+export interface SeriesSource<Own extends string = never> {
   /** Stored with each cluster. */
   readonly id: string;
   /** Its endpoints and fields aren't used. */
@@ -16,7 +16,7 @@ export interface SeriesSource {
    * The fields of a member, as for an endpoint. Besides, `isOut` says that it runs but takes no part, and `isInconclusive`
    * that its role alone is no reason to show a cluster.
    */
-  readonly rules: Rules;
+  readonly rules: Rules<Own>;
   /** The labels that the rules read. */
   readonly labels?: readonly string[];
   /** Labels of the markers that tell its clusters apart, besides those for all systems. */

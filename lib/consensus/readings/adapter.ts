@@ -15,7 +15,7 @@ import { fillIn, placeholdersIn } from './rules.ts';
 import type { JsonValue, MetricSample, Rules } from './rules.ts';
 
 /** How to read one kind of system: plain data that a single interpreter evaluates. */
-export interface Adapter {
+export interface Adapter<Own extends string = never> {
   /** Its name in configuration files and in the API. */
   readonly id: string;
   readonly protocol: Protocol;
@@ -28,7 +28,7 @@ export interface Adapter {
    * Rules by endpoint, which fill the common fields that `statementOf` reads. Role, leader and term all come from
    * the first endpoint that has a role or term; any other field comes from the first endpoint that has it.
    */
-  readonly fields: Readonly<Record<string, Rules>>;
+  readonly fields: Readonly<Record<string, Rules<Own>>>;
   readonly termKind: Term['kind'];
   readonly leadership: LeadershipPolicy;
   /** Members disappear from the member list while they are down, so every member that was ever listed stays. */

@@ -5,7 +5,9 @@ import { bodyOf } from './body.ts';
 import type { Endpoint } from './adapter.ts';
 
 const read = (parse: Endpoint['parse'], text: string | Uint8Array): unknown => {
-  const body = bodyOf(parse, typeof text === 'string' ? Buffer.from(text) : text, { up: { metric: 'up' } });
+  const body = bodyOf(parse, typeof text === 'string' ? Buffer.from(text) : text, {
+    quorate_up: { metric: 'up' },
+  });
   if (body === null) return null;
   return body.kind === 'json' ? body.value : body.kind === 'text' ? body.text : body.samples;
 };

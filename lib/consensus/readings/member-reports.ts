@@ -1,3 +1,4 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
@@ -5,20 +6,20 @@ import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { POLICIES } from '../view/leader/leadership-policy.ts';
+import type { ViewOptions } from '../view/view.ts';
 import { createAliases } from './aliases.ts';
 import { NO_STATEMENTS, eligibleStatements } from './eligible-statements.ts';
-import { POLICIES } from '../view/leader/leadership-policy.ts';
 import { createReadings } from './readings.ts';
 import { claimOf, statementOf, text } from './statement.ts';
 import type { Statement } from './statement.ts';
-import type { ViewOptions } from '../view/view.ts';
 
 /** Everything that the members of a group have reported about themselves and each other. */
 export interface MemberReports {
   /** Returns false if a later reading of the same endpoint has already been taken. */
   take(reading: Reading): boolean;
   /** The latest values from a member's endpoints. */
-  known(node: NodeId): Readonly<Record<string, FieldValue>>;
+  known(node: NodeId): Fields;
   /** The current statements of the members that count. */
   fresh(now: Ms, counts: (node: NodeId) => boolean): readonly Statement[];
   /** The statements that `fresh` last left out for their group id. */

@@ -14,9 +14,9 @@ const start = () => createReadings({ status: 1500, members: 7000, metrics: 7000 
 
 test('of several endpoints, the first one that has a value decides', () => {
   const readings = start();
-  readings.take(readingOf('metrics', 0, { fields: { term: 6, lag: 3, leader: 'b' } }));
+  readings.take(readingOf('metrics', 0, { fields: { term: 6, pending: 3, leader: 'b' } }));
   readings.take(readingOf('status', 0, { fields: { term: 7, leader: null } }));
-  assert.deepEqual(readings.known('a'), { term: 7, leader: 'b', lag: 3 });
+  assert.deepEqual(readings.known('a'), { term: 7, leader: 'b', pending: 3 });
   readings.take(readingOf('status', 500, { fields: { term: 8 } }));
   assert.equal(readings.known('a').term, 8);
   assert.deepEqual([readings.known('b'), readings.nodes()], [{}, ['a']]);
@@ -24,7 +24,7 @@ test('of several endpoints, the first one that has a value decides', () => {
 
 test('a response is current for its interval and timeout, and known for ever', () => {
   const readings = start();
-  readings.take(readingOf('metrics', 0, { fields: { lag: 3 } }));
+  readings.take(readingOf('metrics', 0, { fields: { pending: 3 } }));
   readings.take(readingOf('status', 0, { fields: { term: 7 } }));
   const currentAt = (now: Ms): string[] => readings.fresh('a', now).map(({ endpoint }) => endpoint);
   assert.deepEqual(

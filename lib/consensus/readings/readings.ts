@@ -1,3 +1,4 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -23,7 +24,7 @@ export const createReadings = (
   const good = new Map<NodeId, Map<string, Reading>>();
   const bad = new Map<NodeId, Map<string, Reading>>();
   /** Results of `known`, cached until the member's next response. */
-  const merged = new Map<NodeId, Readonly<Record<string, FieldValue>>>();
+  const merged = new Map<NodeId, Fields>();
   const put = (into: Map<NodeId, Map<string, Reading>>, reading: Reading): void => {
     into.set(
       reading.node,
@@ -52,7 +53,7 @@ export const createReadings = (
       return true;
     },
     /** The latest values from all endpoints of a member, however old. */
-    known: (node: NodeId): Readonly<Record<string, FieldValue>> => {
+    known: (node: NodeId): Fields => {
       const before = merged.get(node);
       if (before !== undefined) return before;
       const fields: Record<string, FieldValue> = {};

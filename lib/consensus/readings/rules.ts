@@ -1,4 +1,5 @@
 import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
+import type { DeclaredFields, FieldName, SeriesName } from '#lib/model/clusters/fields.ts';
 import { asHistogram, isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type {
   ConsumerGroupSeen,
@@ -55,7 +56,7 @@ interface MetricList {
 }
 
 /** How to find a field. In a list of rules, the first match wins. */
-export type Rule = Convert &
+export type Rule<Derived extends FieldValue = never> = Convert &
   (
     | { readonly json: string }
     /**
@@ -75,7 +76,7 @@ export type Rule = Convert &
     | { readonly const: string | number | boolean }
     | { readonly field: string }
     /** For what other rules can't express. `before` is what the member had reported until this response. Must not throw. */
-    | { readonly derive: (fields: Scope['fields'], before: Scope['fields'], body: Body) => FieldValue }
+    | { readonly derive: (fields: Scope['fields'], before: Scope['fields'], body: Body) => Derived | null }
     /** Several values, separated by spaces; null if one is missing. */
     | { readonly join: readonly Rule[] }
     /** An address as `host:port`. */
@@ -128,7 +129,15 @@ export interface GroupRules {
   readonly replicaIds?: Rule;
   readonly inSyncIds?: Rule;
 }
-export type Rules = Readonly<Record<string, Rule | readonly Rule[]>>;
+type RulesOf<Derived extends FieldValue> = Rule<Derived> | readonly Rule<Derived>[];
+/** How to find each field. `Own` names those that only the system's other rules read. */
+export type Rules<Own extends string = never> = {
+  readonly [Name in FieldName | Own]?: RulesOf<
+    Name extends keyof DeclaredFields ? DeclaredFields[Name] : FieldValue
+  >;
+} & Readonly<Record<SeriesName, RulesOf<FieldValue>>>;
+type AnyRule = Rule<FieldValue>;
+type AnyRules = Readonly<Record<string, RulesOf<FieldValue>>>;
 
 export interface Scope {
   readonly body: Body;
@@ -249,7 +258,7 @@ const goDuration = (text: string): number | null =>
       )
     : null;
 
-const convert = (rule: Rule, raw: FieldValue, scope: Scope): FieldValue => {
+const convert = (rule: AnyRule, raw: FieldValue, scope: Scope): FieldValue => {
   let value = raw;
   if (rule.capture !== undefined)
     value = isScalar(value) ? (new RegExp(rule.capture).exec(String(value))?.[1] ?? null) : null;
@@ -306,11 +315,14 @@ const histogramOf = (scope: Scope, name: string): Histogram | null => {
 };
 
 /** A field of one list entry: a JSON object, or the samples that share a label value. */
-const one = (rule: Rule | readonly Rule[] | undefined, scope: Scope): string | number | boolean | null => {
+const one = (
+  rule: AnyRule | readonly AnyRule[] | undefined,
+  scope: Scope,
+): string | number | boolean | null => {
   const value = rule === undefined ? null : evaluate(rule, scope);
   return isScalar(value) ? value : null;
 };
-const oneText = (rule: Rule | undefined, scope: Scope): string | null => {
+const oneText = (rule: AnyRule | undefined, scope: Scope): string | null => {
   const value = one(rule, scope);
   return value === null ? null : String(value);
 };
@@ -334,7 +346,7 @@ const entriesOf = (list: { readonly json: string } | MetricList, scope: Scope): 
   return [...samplesOf.values()].map((samples) => ({ kind: 'metrics', samples }));
 };
 
-const peersOf = (rule: Extract<Rule, { peers: unknown }>, scope: Scope): FieldValue => {
+const peersOf = (rule: Extract<AnyRule, { peers: unknown }>, scope: Scope): FieldValue => {
   const { peers, fields } = rule;
   const seen = entriesOf(peers, scope).flatMap((body): PeerSeen[] => {
     const inner: Scope = { ...scope, body };
@@ -355,9 +367,9 @@ const peersOf = (rule: Extract<Rule, { peers: unknown }>, scope: Scope): FieldVa
   return seen.length === 0 ? null : seen;
 };
 
-const membersOf = (rule: Extract<Rule, { members: unknown }>, scope: Scope): FieldValue => {
+const membersOf = (rule: Extract<AnyRule, { members: unknown }>, scope: Scope): FieldValue => {
   const { fields } = rule;
-  const textsOf = (list: Rule | readonly Rule[] | undefined, inner: Scope): readonly string[] => {
+  const textsOf = (list: AnyRule | readonly AnyRule[] | undefined, inner: Scope): readonly string[] => {
     const value = list === undefined ? null : evaluate(list, inner);
     const texts = Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [value];
     return texts.flatMap((text) =>
@@ -385,13 +397,13 @@ const membersOf = (rule: Extract<Rule, { members: unknown }>, scope: Scope): Fie
   return seen.length === 0 ? null : seen;
 };
 
-const groupsOf = (rule: Extract<Rule, { groups: unknown }>, { body, ...scope }: Scope): FieldValue => {
+const groupsOf = (rule: Extract<AnyRule, { groups: unknown }>, { body, ...scope }: Scope): FieldValue => {
   const { id, leader, replicas, inSync, minInSync } = rule.fields;
-  const countOf = (list: Rule, inner: Scope): number | null => {
+  const countOf = (list: AnyRule, inner: Scope): number | null => {
     const value = evaluate(list, inner);
     return typeof value === 'number' ? value : Array.isArray(value) ? value.length : null;
   };
-  const idsIn = (list: Rule | undefined, inner: Scope): string | null => {
+  const idsIn = (list: AnyRule | undefined, inner: Scope): string | null => {
     const value = list === undefined ? null : evaluate(list, inner);
     return typeof value === 'string' ? value : Array.isArray(value) ? value.join(' ') : null;
   };
@@ -455,7 +467,7 @@ const consumerGroupsOf = ({ body }: Scope): FieldValue => {
 
 const byId = (a: { readonly id: string }, b: { readonly id: string }): number => (a.id < b.id ? -1 : 1);
 
-const joined = (rules: readonly Rule[], scope: Scope): FieldValue => {
+const joined = (rules: readonly AnyRule[], scope: Scope): FieldValue => {
   const lists = rules.map((rule) => evaluate(rule, scope));
   const members = lists.flatMap((list) => (isMembers(list) ? list : []));
   if (members.length > 0) return members.sort(byId);
@@ -517,7 +529,7 @@ const fill = (template: string, text: string, { fields }: Scope): string | null 
   return parts.includes(null) ? null : parts.join(text);
 };
 
-const source = (rule: Rule, scope: Scope): FieldValue => {
+const source = (rule: AnyRule, scope: Scope): FieldValue => {
   if ('self' in rule) return scope.self;
   if ('const' in rule) return rule.const;
   if ('field' in rule) return scope.fields[rule.field] ?? null;
@@ -568,7 +580,7 @@ const source = (rule: Rule, scope: Scope): FieldValue => {
 };
 
 /** Evaluates a rule; null if the body doesn't contain the value. Never throws, whatever the body contains. */
-const evaluate = (rules: Rule | readonly Rule[], scope: Scope): FieldValue => {
+const evaluate = (rules: AnyRule | readonly AnyRule[], scope: Scope): FieldValue => {
   for (const rule of listOf(rules)) {
     const value = convert(rule, source(rule, scope), scope);
     if (value !== null) return value;
@@ -581,7 +593,7 @@ const evaluate = (rules: Rule | readonly Rule[], scope: Scope): FieldValue => {
  * @param known fields from the member's other endpoints
  */
 export const evaluateAll = (
-  rules: Rules,
+  rules: AnyRules,
   body: Body,
   self: string,
   known: Readonly<Record<string, FieldValue>> = {},
@@ -592,14 +604,14 @@ export const evaluateAll = (
   return fields;
 };
 
-const listOf = (rules: Rule | readonly Rule[]): readonly Rule[] =>
-  Array.isArray(rules) ? (rules as readonly Rule[]) : [rules as Rule];
+const listOf = (rules: AnyRule | readonly AnyRule[]): readonly AnyRule[] =>
+  Array.isArray(rules) ? (rules as readonly AnyRule[]) : [rules as AnyRule];
 
 /** Why we don't read the lists of a body, or null. */
-export const listError = (rules: Rules, body: Body): string | null => {
+export const listError = (rules: AnyRules, body: Body): string | null => {
   const scope: Scope = { body, self: '', fields: {} };
   const countOf = (path: string): number => (body.kind === 'json' ? findJson(body.value, path).length : 0);
-  const lengthOf = (rule: Rule): number => {
+  const lengthOf = (rule: AnyRule): number => {
     if ('strings' in rule) return rule.isLong === true ? 0 : countOf(rule.strings);
     if ('members' in rule)
       return typeof rule.members === 'string' ? countOf(rule.members) : idsOf(rule.members, scope).length;
@@ -613,19 +625,19 @@ export const listError = (rules: Rules, body: Body): string | null => {
   return isLong ? `it lists more than ${MAX_LISTED} members or peers` : null;
 };
 
-const familiesOfRule = (rule: Rule): string[] => [
+const familiesOfRule = (rule: AnyRule): string[] => [
   ...('metric' in rule ? [rule.metric] : []),
   ...('lists' in rule ? rule.lists.flatMap(familiesOfRule) : []),
   ...('hist' in rule ? ['bucket', 'sum', 'count'].map((part) => `${rule.hist}_${part}`) : []),
   ...('peers' in rule && 'metric' in rule.peers ? [rule.peers.metric] : []),
   ...('members' in rule && typeof rule.members !== 'string' ? [rule.members.metric] : []),
   ...('peers' in rule || 'members' in rule || 'groups' in rule
-    ? Object.values(rule.fields).flatMap((inner: Rule | readonly Rule[] | undefined) =>
+    ? Object.values(rule.fields).flatMap((inner: AnyRule | readonly AnyRule[] | undefined) =>
         inner === undefined ? [] : listOf(inner).flatMap(familiesOfRule),
       )
     : []),
 ];
 
 /** The names of all series that the rules use. The rest of a large body doesn't need to be parsed. */
-export const familiesOf = (rules: Rules): ReadonlySet<string> =>
+export const familiesOf = (rules: AnyRules): ReadonlySet<string> =>
   new Set(Object.values(rules).flatMap((each) => listOf(each).flatMap(familiesOfRule)));

@@ -1,3 +1,4 @@
+import type { FieldName } from '#lib/model/clusters/fields.ts';
 import type { Membership, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
 import { ROLES } from '#lib/model/clusters/node.ts';
 import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
@@ -183,7 +184,7 @@ export const statementOf = (
 ): Omit<Statement, 'isTorn' | 'isRepeated' | 'followsUnknown'> | null => {
   const own = readings.find(({ fields }) => fields.role != null || fields.term != null);
   if (own === undefined) return null;
-  const first = (name: string): FieldValue | undefined =>
+  const first = (name: FieldName): FieldValue | undefined =>
     readings.find(({ fields }) => fields[name] != null)?.fields[name];
   const { leader, term } = claimOf(own, termKind);
   const members = first('members');
@@ -198,7 +199,7 @@ export const statementOf = (
         : null;
   const { memberId, groupId } = own.fields;
   const size = first('size');
-  const listIn = (name: string): readonly string[] => {
+  const listIn = (name: FieldName): readonly string[] => {
     const list = first(name);
     return isStrings(list) ? list : [];
   };

@@ -1,35 +1,35 @@
 import type { BrokenLink, ClusterState, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
-import type { FieldValue, MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
+import type { MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Adapter } from '../readings/adapter.ts';
-import type { Leadership } from './leader/claims.ts';
-import { joiningIn, mutualLinks } from './quorum/component.ts';
+import { createMemberReports } from '../readings/member-reports.ts';
+import type { MemberReports } from '../readings/member-reports.ts';
+import { membershipOf } from '../readings/statement.ts';
+import type { Statement } from '../readings/statement.ts';
 import { headingsOf } from './headings.ts';
 import type { Headings } from './headings.ts';
-import type { IdentityEvidence } from './members/identity.ts';
+import type { Leadership } from './leader/claims.ts';
 import { POLICIES } from './leader/leadership-policy.ts';
 import type { LeadershipPolicy } from './leader/leadership-policy.ts';
+import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';
 import { correctLiveness } from './liveness.ts';
 import type { NodeLiveness } from './liveness.ts';
 import { createMemberNumbers } from './log/member-numbers.ts';
 import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
-import { createMemberReports } from '../readings/member-reports.ts';
-import type { MemberReports } from '../readings/member-reports.ts';
+import type { Commit } from './log/progress.ts';
+import type { IdentityEvidence } from './members/identity.ts';
 import { createMembership } from './members/membership.ts';
 import { marginWith } from './outlook.ts';
 import type { Outlook } from './outlook.ts';
-import type { Commit } from './log/progress.ts';
-import { createGroupQuorum } from './quorum/group-quorum.ts';
-import type { GroupQuorumInput, Writes } from './quorum/group-quorum.ts';
-import { quorumSizeOf } from './quorum/quorum.ts';
 import { createReplicaSets } from './partitions/replica-sets.ts';
 import { createReplicationGroups } from './partitions/replication-groups.ts';
 import type {
@@ -38,9 +38,10 @@ import type {
   GroupsSummary,
   ReplicationGroups,
 } from './partitions/replication-groups.ts';
-import { membershipOf } from '../readings/statement.ts';
-import type { Statement } from '../readings/statement.ts';
-import { createTenure } from './leader/tenure.ts';
+import { joiningIn, mutualLinks } from './quorum/component.ts';
+import { createGroupQuorum } from './quorum/group-quorum.ts';
+import type { GroupQuorumInput, Writes } from './quorum/group-quorum.ts';
+import { quorumSizeOf } from './quorum/quorum.ts';
 import { stoppedWriters } from './quorum/write-limits.ts';
 import { writeRulesOf } from './quorum/write-rules.ts';
 
@@ -127,7 +128,7 @@ export interface ClusterSnapshot {
 export interface ClusterView {
   read(reading: Reading): void;
   /** The latest values from a member's endpoints. The rules of one endpoint may need those of another. */
-  known(node: NodeId): Readonly<Record<string, FieldValue>>;
+  known(node: NodeId): Fields;
   /**
    * Whether any voter still hears a node that we don't. A single voter is enough, but its report
    * counts only if it had time to notice a failure.

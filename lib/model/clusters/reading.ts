@@ -1,4 +1,5 @@
 import type { ConsumerGroupState } from './consumer-group.ts';
+import type { Fields } from './fields.ts';
 import type { NodeId } from './node.ts';
 import type { Ms } from '../time.ts';
 
@@ -41,6 +42,12 @@ export interface GroupSeen {
   readonly inSyncIds?: string;
 }
 
+/** A member that takes writes and those that replicate them, by the system's ids. */
+export interface ShardSeen {
+  readonly writer: string;
+  readonly replicas: readonly string[];
+}
+
 /** A group of consumers that read partitions together, as the system reports it. */
 export interface ConsumerGroupSeen {
   readonly id: string;
@@ -77,6 +84,7 @@ export type FieldValue =
   | readonly PeerSeen[]
   | readonly MemberSeen[]
   | readonly GroupSeen[]
+  | readonly ShardSeen[]
   | ConsumerGroupsSeen
   | readonly string[];
 
@@ -88,6 +96,8 @@ export const asConsumerGroups = (value: FieldValue | undefined): ConsumerGroupsS
 
 export const isPeers = (value: FieldValue | undefined): value is readonly PeerSeen[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'rttMs' in item);
+export const isShards = (value: FieldValue | undefined): value is readonly ShardSeen[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'object' && 'writer' in item);
 export const isMembers = (value: FieldValue | undefined): value is readonly MemberSeen[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'urls' in item);
 
@@ -108,5 +118,5 @@ export interface Reading {
    * even if other endpoints return its status.
    */
   readonly isDenied: boolean;
-  readonly fields: Readonly<Record<string, FieldValue>>;
+  readonly fields: Fields;
 }

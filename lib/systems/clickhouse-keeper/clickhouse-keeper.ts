@@ -37,7 +37,7 @@ const state: Rules = {
 };
 
 /** ClickHouse Keeper, by `lgif` and commands that it has in common with ZooKeeper. */
-export const clickhouseKeeper: System = {
+export const clickhouseKeeper: System<'serverId'> = {
   id: 'clickhouse-keeper',
   name: 'ClickHouse Keeper',
   charts: [gauge('chart.outstanding', 'quorate_clickhouse_keeper_outstanding_requests'), COMMITS, LAG],

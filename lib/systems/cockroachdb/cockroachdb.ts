@@ -23,7 +23,7 @@ const ready: Rules = {
  * Metrics, one series for each store. Each range is counted by the node that serves it, or by the first live one. A node
  * that isn't live reports 0 for everything.
  */
-const vars: Rules = {
+const vars: Rules<'nodeId'> = {
   nodeId: { metric: 'node_id' },
   size: { metric: 'liveness_livenodes' },
   groupsTotal: { metric: 'ranges', sum: true },

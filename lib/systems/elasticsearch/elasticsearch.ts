@@ -6,7 +6,7 @@ import type { System } from '../system.ts';
 import { rules } from './rules.ts';
 
 /** The node's own id, which the cluster state doesn't tell. */
-const self: Rules = { nodeId: { json: 'nodes[keys]' } };
+const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' } };
 
 /**
  * The cluster state as this node knows it: the elected cluster manager, its term, and the nodes with a vote. Without a

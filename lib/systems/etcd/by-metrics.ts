@@ -5,7 +5,7 @@ import type { System } from '../system.ts';
 
 import { etcd } from './etcd.ts';
 
-const metrics: Rules = {
+const metrics: Rules<'quotaUsed'> = {
   ...etcd.fields.metrics,
   otherId: { metric: 'etcd_server_id', label: 'server_id' },
   memberId: { field: 'otherId', hex: 'read' },
@@ -59,7 +59,7 @@ const raised = (alarm: string) =>
   ({ metric: 'etcd_debugging_server_alarms', labels: { alarm_type: alarm }, sum: true }) as const;
 
 /** Stored series lack `/health`. The write that raises `NOSPACE` is refused, so the database may stay just below its quota. */
-export const etcdSeries: SeriesSource = {
+export const etcdSeries: SeriesSource<'noSpace' | 'corrupt'> = {
   id: 'etcd',
   system: etcdByMetrics,
   markers: ['etcd_server_is_leader'],

@@ -25,7 +25,7 @@ const CLIENT = 'it is a client, and only servers elect a leader';
  * Response of `/v1/agent/self`. A server doesn't ask others for it. Raft calls a server by its id, but the leader by its
  * RPC address; followers name one that has stopped until they elect another.
  */
-export const agentRules = (at: Paths): Rules => ({
+export const agentRules = (at: Paths): Rules<'lastContactMs' | 'httpPort' | 'httpsPort'> => ({
   memberId: { json: `${at.member}.Tags.id` },
   otherId: { host: { json: `${at.member}.Addr` }, port: { json: `${at.member}.Tags.port` } },
   groupId: { json: at.group },

@@ -19,7 +19,7 @@ const ageOf = (value: FieldValue | undefined): number => (typeof value === 'numb
 export const raftRules = (
   prefix: string,
   given: Readonly<Record<'isServer' | 'leads' | 'tolerance', Rule | readonly Rule[]>>,
-): Rules => ({
+): Rules<'asCandidate' | 'asFollower' | 'asLeader'> => ({
   ...given,
   asCandidate: sinceRise(`${prefix}_raft_state_candidate`),
   asFollower: sinceRise(`${prefix}_raft_state_follower`),

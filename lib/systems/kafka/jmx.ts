@@ -20,7 +20,7 @@ const raft = (name: string): readonly Rule[] => [
   { metric: `kafka_server_raftmetrics_${name}` },
 ];
 
-const metrics: Rules = {
+const metrics: Rules<'isActive' | 'epoch' | 'leaderId'> = {
   isActive: bean('controller', 'KafkaController', 'ActiveControllerCount'),
   epoch: raft('current_epoch'),
   leaderId: raft('current_leader'),

@@ -6,7 +6,7 @@ import { mongodb } from './mongodb.ts';
 const [PRIMARY, SECONDARY] = [1, 2];
 
 /** Percona's `mongodb_exporter`, with one target for each member of a replica set. */
-export const mongodbSeries: SeriesSource = {
+export const mongodbSeries: SeriesSource<'state'> = {
   id: 'mongodb-exporter',
   system: { ...mongodb, leadership: 'newest-term' },
   markers: ['mongodb_rs_myState'],

@@ -63,7 +63,7 @@ const hello: Rules = {
 const address = { json: 'host' } as const;
 
 /** Response to `replSetGetConfig`: all members, also hidden ones. */
-const config: Rules = {
+const config: Rules<'hasConfig'> = {
   hasConfig: { json: 'config.members[0].host', map: { '~.*': true } },
   members: {
     members: 'config.members[*]',

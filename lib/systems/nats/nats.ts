@@ -7,7 +7,7 @@ import { rules } from './rules.ts';
 import { SILENT_MS, streamsIn } from './streams.ts';
 
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
-const alone: Rules = {
+const alone: Rules<'isAlone' | 'ownName'> = {
   isAlone: [
     { json: 'jetstream.meta.cluster_size', map: { '~.*': false } },
     { json: 'cluster.cluster_port', map: { '~.*': false } },
@@ -17,7 +17,7 @@ const alone: Rules = {
 };
 
 /** `/varz` responds as long as the server runs. Others call it by its name, or by an id that changes with every start. */
-const varz: Rules = {
+const varz: Rules<'name' | 'port'> = {
   name: { json: 'server_name' },
   memberId: { field: 'name' },
   otherId: { json: 'server_id' },

@@ -4,7 +4,7 @@ import type { SeriesSource } from '../series-source.ts';
 import { patroni } from './patroni.ts';
 
 /** `/metrics` of the REST API. Its roles are those of PostgreSQL, which a primary may keep after it has lost the lock. */
-export const patroniSeries: SeriesSource = {
+export const patroniSeries: SeriesSource<'running' | 'unlocked' | 'failsafe' | 'paused' | 'withHolder'> = {
   id: 'patroni',
   system: patroni,
   markers: ['patroni_postgres_running'],
@@ -41,7 +41,7 @@ export const patroniSeries: SeriesSource = {
     withHolder: { metric: MEMBERS_WITHOUT_LEADER, plus: 1 },
     size: {
       derive: ({ running, unlocked, withHolder = null }) =>
-        running === 1 && unlocked === 0 ? withHolder : null,
+        running === 1 && unlocked === 0 && typeof withHolder === 'number' ? withHolder : null,
     },
     assumes: { const: 'failover' },
   },

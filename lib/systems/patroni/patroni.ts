@@ -72,7 +72,7 @@ const leader: Rules = {
 const history: Rules = { endedTerm: { json: '[-1][0]' }, termStart: { json: '[-1][1]' } };
 
 /** The members in the configuration store. One that is down disappears from it after a while. */
-const cluster: Rules = {
+const cluster: Rules<'asynchronous'> = {
   asynchronous: { strings: 'members[?role=replica].name' },
   members: {
     lists: [
@@ -85,7 +85,7 @@ const cluster: Rules = {
 };
 
 /** The dynamic configuration. */
-const config: Rules = {
+const config: Rules<'isSynchronous'> = {
   quorate_patroni_synchronous_mode: {
     json: 'synchronous_mode',
     map: { '~true|on|quorum': 1 },

@@ -20,7 +20,7 @@ const self = { metric: 'rabbitmq_identity_info', label: 'rabbitmq_node' } as con
 const port = { field: 'url', capture: `:(${TLS_METRICS_PORT})(?:/|$)`, default: METRICS_PORT } as const;
 
 /** What a node knows itself, and which other nodes it is connected to. A node that is down disappears from the latter. */
-const metrics: Rules = {
+const metrics: Rules<'queueCount' | 'connected'> = {
   memberId: self,
   groupId: { metric: 'rabbitmq_identity_info', label: 'rabbitmq_cluster_permanent_id' },
   role: { field: 'memberId', map: { '~.*': 'peer' } },
@@ -82,7 +82,7 @@ const nodes: Rules = {
 };
 
 /** `leader` keeps its value if a queue has lost its majority, but then too few of its replicas are `online`. */
-const queues: Rules = {
+const queues: Rules<'seesQueues'> = {
   // Without permissions on a virtual host, its queues are left out without an error.
   seesQueues: { json: '[0].vhost', map: { '~[^]*': true }, default: false },
   groups: {

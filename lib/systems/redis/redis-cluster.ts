@@ -17,7 +17,7 @@ const SLOTS = 16_384;
 const parsed = new WeakMap<readonly string[], readonly ClusterNode[]>();
 
 /** A field that follows from the list of nodes, which is parsed once for all of them. */
-const ofNodes = (read: (nodes: readonly ClusterNode[]) => FieldValue): Rule => ({
+const ofNodes = <Value extends FieldValue>(read: (nodes: readonly ClusterNode[]) => Value): Rule<Value> => ({
   derive: ({ lines }) => {
     if (!isStrings(lines)) return null;
     const nodes = parsed.get(lines) ?? parseNodes(lines);
@@ -28,7 +28,7 @@ const ofNodes = (read: (nodes: readonly ClusterNode[]) => FieldValue): Rule => (
 });
 
 /** Replies to `INFO`, `CLUSTER INFO` and `CLUSTER NODES`. Masters only lead their shards, so all nodes are peers. */
-const status: Rules = {
+const status: Rules<'lines'> = {
   lines: { strings: '^([0-9a-f]{40} .+)$' },
   memberId: { text: '^([0-9a-f]{40}) \\S+ myself' },
   role: { field: 'memberId', map: { '~.*': 'peer' } },
@@ -41,7 +41,12 @@ const status: Rules = {
   members: ofNodes(membersOf),
   peers: ofNodes(peersOf),
   groups: ofNodes(groupsOf),
-  shards: ofNodes((nodes) => shardsOf(nodes).map((servers) => servers.map(({ id }) => id).join(' '))),
+  shards: ofNodes((nodes) =>
+    shardsOf(nodes).map(([writer, ...replicas]) => ({
+      writer: writer.id,
+      replicas: replicas.map(({ id }) => id),
+    })),
+  ),
   // Every failover, and every move of slots to another master, leaves a master with the highest epoch.
   shardsEpoch: ofNodes((nodes) => Math.max(0, ...shardsOf(nodes).map(([{ epoch }]) => epoch))),
   ...writes,

@@ -16,7 +16,7 @@ export const REJECTED: readonly Rule[] = [
  * `INFO` of a server or a sentinel; each leaves out the section of the other. A sentinel may monitor several masters.
  * `group` is the one with the name of the cluster, or the only one.
  */
-const info: Rules = {
+const info: Rules<'group'> = {
   nativeRole: { text: '^role:(\\w+)$' },
   role: { field: 'nativeRole', map: { master: 'leader', slave: 'follower' }, mapDefault: null },
   leader: { host: { text: '^master_host:(.+)$' }, port: { text: '^master_port:(\\d+)$' } },

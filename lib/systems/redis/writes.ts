@@ -1,8 +1,7 @@
-import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
-import type { Reading } from '#lib/model/clusters/reading.ts';
+import type { Rule, Rules, Scope } from '#lib/consensus/readings/rules.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
-type Fields = Reading['fields'];
+type Fields = Scope['fields'];
 
 /** The sections of `INFO` that the rules below read. Redis 6.2 takes one at a time. */
 export const SECTIONS = 'INFO memory\r\nINFO persistence\r\nINFO errorstats\r\nINFO cluster\r\n';
@@ -68,7 +67,21 @@ export const writes = {
   memoryErrors: { ...numberOf('errorstat_OOM:count='), default: 0 },
   alarms: { field: 'snapshotStatus', map: { err: 'failed snapshot' }, mapDefault: null },
   refusal: { derive: refusalOf },
-} as const satisfies Rules;
+} as const satisfies Rules<
+  | 'goodReplicas'
+  | 'setting'
+  | 'usedMemory'
+  | 'freeableMemory'
+  | 'maxMemory'
+  | 'evictionPolicy'
+  | 'loading'
+  | 'changes'
+  | 'snapshotStatus'
+  | 'logStatus'
+  | 'savingErrors'
+  | 'replicaErrors'
+  | 'memoryErrors'
+>;
 
 /** Sent only to servers that use the setting. Few users may read it, and `CONFIG` may be renamed. */
 export const SETTING = {
@@ -80,4 +93,4 @@ export const SETTING = {
   optional: true,
 } as const;
 
-export const setting: Rules = { minReplicas: { json: '[-1][1]', scale: 1 } };
+export const setting: Rules<'minReplicas'> = { minReplicas: { json: '[-1][1]', scale: 1 } };

@@ -8,7 +8,7 @@ import { rules } from './rules.ts';
 const ADMIN_PORT = 9644;
 
 /** The broker's own id, which it tells nowhere else. The others are expected at the same port. */
-const self: Rules = {
+const self: Rules<'nodeId' | 'adminPort'> = {
   nodeId: { json: 'node_id' },
   adminPort: { json: 'admin[0].port', default: ADMIN_PORT },
 };
@@ -51,7 +51,7 @@ const SELDOM = {
 } as const;
 
 /** Redpanda, by its admin API. */
-export const redpanda: System = {
+export const redpanda: System<'partitionCount'> = {
   id: 'redpanda',
   name: 'Redpanda',
   charts: [UNDER_REPLICATED, LEADERLESS],

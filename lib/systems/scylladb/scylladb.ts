@@ -30,7 +30,7 @@ const raft: Rules = {
 };
 
 /** How many other nodes gossip with this one. */
-const gossip: Rules = {
+const gossip: Rules<'heard'> = {
   heard: { metric: 'scylla_gossip_live' },
   size: { metric: 'scylla_gossip_live', plus: 1 },
 };

@@ -11,7 +11,7 @@ const gauge = (metric: string) => [
 ];
 
 /** The telemetry of Vault with integrated storage. */
-export const vaultSeries: SeriesSource = {
+export const vaultSeries: SeriesSource<'unsealed' | 'active'> = {
   id: 'vault',
   system: { ...vault, leadership: 'newest-term' },
   // A sealed server has it too, and its labels are only those of the target.

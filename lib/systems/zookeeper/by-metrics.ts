@@ -11,7 +11,7 @@ const common: Rules = {
 };
 
 /** `PrometheusMetricsProvider`. No metric has the role, but each role has gauges that end with it. */
-export const zookeeperSeries: SeriesSource = {
+export const zookeeperSeries: SeriesSource<'observed' | 'followed'> = {
   id: 'zookeeper',
   system: zookeeper,
   markers: ['looking_count'],
@@ -62,7 +62,7 @@ export const zookeeperJmxSeries: SeriesSource = {
 };
 
 /** Exporters that convert the response to `mntr`. */
-export const zookeeperExporterSeries: SeriesSource = {
+export const zookeeperExporterSeries: SeriesSource<'znodes' | 'leads'> = {
   id: 'zookeeper-exporter',
   system: zookeeper,
   markers: ['zk_up'],

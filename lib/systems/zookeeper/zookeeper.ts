@@ -83,7 +83,7 @@ const hostAt = (strings: string): Rule => ({
 const CLIENT = `${NO_WILDCARD}(.+:\\d+)$`;
 
 /** Response to `conf`: all members, and the groups and weights of the voters. */
-const membership: Rules = {
+const membership: Rules<'clientPorts' | 'securePorts'> = {
   // A port that is switched off is -1.
   clientPorts: { strings: 'clientPort', match: '^(\\d+)$' },
   securePorts: { strings: 'secureClientPort', match: '^(\\d+)$' },
@@ -110,16 +110,20 @@ const quorum: Rules = {
 };
 
 /** How many voters there are, if Quorate's configuration lists the members. Without a leader, they don't say. */
-const counted = (configured: Rule): Rules => ({
+const counted = (configured: Rule): Rules<'configured'> => ({
   configured,
   voterCount: {
     derive: ({ configured: list, role, voterCount = null }) =>
-      isStrings(list) ? list.length : role === 'candidate' ? voterCount : null,
+      isStrings(list)
+        ? list.length
+        : role === 'candidate' && typeof voterCount === 'number'
+          ? voterCount
+          : null,
   },
 });
 
 /** The voters, by the admin server. It doesn't list observers. */
-const votingView: Rules = {
+const votingView: Rules<'clientPorts'> = {
   clientPorts: { strings: 'current_config[*].client_address', match: ':(\\d+)$' },
   members: {
     members: 'current_config[entries]',

@@ -1,17 +1,17 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberReports } from '../../readings/member-reports.ts';
+import { integer } from '../../readings/statement.ts';
+import type { Statement } from '../../readings/statement.ts';
+import type { ViewOptions } from '../view.ts';
 import { createGrowth } from './performance.ts';
 import type { MemberPerformance } from './performance.ts';
 import { createProgress } from './progress.ts';
-import { integer } from '../../readings/statement.ts';
-import type { Statement } from '../../readings/statement.ts';
 import { createTruncations } from './truncation.ts';
 import type { Truncation } from './truncation.ts';
-import type { ViewOptions } from '../view.ts';
 
 export interface MemberIndexes {
   readonly node: NodeId;
@@ -47,7 +47,7 @@ export interface PeerLiveness {
   readonly source: string;
 }
 
-const lastKnownIndex = (known: Readonly<Record<string, FieldValue>>): string | null =>
+const lastKnownIndex = (known: Fields): string | null =>
   integer(known.appliedIndex) ?? integer(known.commitIndex) ?? integer(known.lastIndex);
 
 export const LAG_LIMIT = 1000;
@@ -55,7 +55,7 @@ export const LAG_LIMIT = 1000;
 const LAG_LIMIT_MS = 10_000;
 
 /** Null while the member only knows the start of an earlier term. */
-const termStartOf = (known: Readonly<Record<string, FieldValue>>, term: Term | null): string | null => {
+const termStartOf = (known: Fields, term: Term | null): string | null => {
   const ended = integer(known.endedTerm);
   return ended === null || (term !== null && BigInt(ended) + 1n === BigInt(term.major))
     ? integer(known.termStart)

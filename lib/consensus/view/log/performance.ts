@@ -1,3 +1,4 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { asHistogram } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, Histogram, Reading } from '#lib/model/clusters/reading.ts';
@@ -91,17 +92,17 @@ export const createGrowth = () => {
         if (kept.startedAt !== null && Math.abs(startedAt - kept.startedAt) >= START_MS) beginAnew(kept);
         kept.startedAt = startedAt;
       }
-      for (const name of ['fsync', 'backendCommit']) {
+      for (const name of ['fsync', 'backendCommit'] as const) {
         const histogram = asHistogram(fields[name]);
         if (histogram !== null) takeHistogram(kept, name, histogram);
       }
-      for (const name of ['proposalsFailed', 'leaderChanges']) takeCounter(kept, name, fields[name]);
+      for (const name of ['proposalsFailed', 'leaderChanges'] as const) takeCounter(kept, name, fields[name]);
       if (Array.isArray(fields.peers))
         for (const peer of fields.peers)
           if (typeof peer === 'object' && 'rtts' in peer && peer.rtts !== null)
             takeHistogram(kept, `rtt ${peer.id}`, peer.rtts);
     },
-    performance: (node: NodeId, known: Readonly<Record<string, FieldValue>>): MemberPerformance | null => {
+    performance: (node: NodeId, known: Fields): MemberPerformance | null => {
       const kept = members.get(node);
       if (kept === undefined) return null;
       const found: MemberPerformance = {

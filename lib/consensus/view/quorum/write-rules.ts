@@ -1,9 +1,11 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { FieldName } from '#lib/model/clusters/fields.ts';
+import { isShards } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
-import { isStrings, text } from '../../readings/statement.ts';
+import { text } from '../../readings/statement.ts';
 
 /** A member that takes writes, and those that replicate them. */
 export interface Shard {
@@ -45,18 +47,15 @@ export const writeRulesOf = (
 ): WriteRules => {
   const all = (fresh.length === 0 ? voters : fresh.map(({ node }) => node)).map(known);
   const numberOf = (value: unknown): number => (typeof value === 'number' ? value : 0);
-  const largest = (name: string): number => Math.max(0, ...all.map((fields) => numberOf(fields[name])));
+  const largest = (name: FieldName): number => Math.max(0, ...all.map((fields) => numberOf(fields[name])));
   const epoch = largest('shardsEpoch');
   const shards = all.find(({ shardsEpoch }) => shardsEpoch === epoch)?.shards;
   return {
     unlisted: Array.from({ length: largest('voterCount') - voters.length }, (_, i) => `unlisted ${i}`),
     votesNeeded: largest('votesNeeded'),
     needsMajority: all.some(({ needsMajority }) => needsMajority === true),
-    shards: isStrings(shards)
-      ? shards.map((ids) => {
-          const [writer = '', ...replicas] = ids.split(' ').map(resolve);
-          return { writer, replicas };
-        })
+    shards: isShards(shards)
+      ? shards.map(({ writer, replicas }) => ({ writer: resolve(writer), replicas: replicas.map(resolve) }))
       : null,
     assumes: all.map(({ assumes }) => text(assumes)).find((each) => each !== null) ?? null,
     replicasNeeded: (node) => numberOf(known(node).replicasNeeded),

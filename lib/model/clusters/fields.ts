@@ -1,0 +1,132 @@
+import type {
+  ConsumerGroupsSeen,
+  FieldValue,
+  GroupSeen,
+  Histogram,
+  MemberSeen,
+  PeerSeen,
+  ShardSeen,
+} from './reading.ts';
+import type { RefusalReason } from './write-refusal.ts';
+
+/** 64-bit integers stay decimal strings. */
+type Integer = string | number;
+type Id = string | number;
+type Texts = readonly string[];
+
+/** What a system can tell the core about a member. `lib/systems/DESIGN.md` says how the fields work together. */
+export interface DeclaredFields {
+  /** A text in which the member refuses to respond. */
+  denial: string;
+  /** From series: the member takes no part in its cluster. */
+  isOut: boolean;
+  /** From series: they say too little for a statement. */
+  isInconclusive: boolean;
+
+  memberId: Id;
+  /** The same id in another notation. */
+  otherId: Id;
+  groupId: Id;
+  role: string;
+  nativeRole: string;
+  leader: Id;
+  term: Integer;
+  termMinor: Integer;
+  termText: Id;
+
+  commitIndex: Integer;
+  appliedIndex: Integer;
+  firstIndex: Integer;
+  lastIndex: Integer;
+  lastTerm: Integer;
+  logTerms: Texts;
+  logTermStarts: Texts;
+  termStart: Integer;
+  endedTerm: Integer;
+  /** The time of its last write, if it has no log position. */
+  writtenAt: number;
+
+  members: readonly MemberSeen[];
+  voters: Texts;
+  learners: Texts;
+  peers: readonly PeerSeen[];
+  contacts: readonly MemberSeen[];
+  left: Texts;
+  registered: Texts;
+  size: number;
+  voterGroups: Texts;
+  weighted: Texts;
+  weights: Texts;
+  componentSize: number;
+  unreachable: number;
+  weight: number;
+
+  /** Why it refuses writes. */
+  refusal: RefusalReason;
+  /** How many replicas a write needs. */
+  replicasNeeded: number;
+  /** False: this replica is never one of those. */
+  confirmsWrites: boolean;
+  /** How many sentinels a failover needs. */
+  votesNeeded: number;
+  /** Whether it could take over. */
+  standby: 'ready' | 'detached' | 'unfit';
+  /** How many voters are configured, monitored or not. */
+  voterCount: number;
+  /** How many voters follow this leader, monitored or not. */
+  followerCount: number;
+  /** It has no leader that we see, but needs a majority. */
+  needsMajority: boolean;
+  /** Each writer with its replicas. The list with the highest `shardsEpoch` counts. */
+  shards: readonly ShardSeen[];
+  shardsEpoch: number;
+  /** For partitions: how many replicas a write needs (`?`: unknown), and the ids of those in sync. */
+  replicaSets: Texts;
+  /** What couldn't be read, as a case of the message `why.assumes`. */
+  assumes: string;
+  alarms: Texts | string;
+
+  /** Why it doesn't count although it responds. */
+  obstacle: 'behind' | 'cut-off' | 'unread';
+  /** Whether any data of the cluster does, if no replication groups are reported. */
+  lacksReplicas: boolean;
+  /** False: it holds no replicas. */
+  hasData: boolean;
+  /** What a `yes` leaves out, as a case of the message `stop.unseen`. */
+  unseen: string;
+
+  groups: readonly GroupSeen[];
+  knowsGroups: boolean;
+  groupsTotal: number;
+  groupsInCluster: number;
+  groupsWithoutLeader: number;
+  groupsBehind: number;
+  groupsBelowMin: number;
+  consumerGroups: ConsumerGroupsSeen;
+  electionsReadTo: Integer;
+  uncleanElections: Texts;
+
+  /** How many writes wait to be committed. */
+  pending: number;
+  /** How many requests of any kind wait. */
+  outstanding: number;
+  proposalsFailed: number;
+  leaderChanges: number;
+  fsync: Histogram;
+  fsyncP99Ms: number;
+  backendCommit: Histogram;
+  health: string;
+
+  incarnation: Id;
+  startedAt: number;
+  machineUptimeMs: number;
+  longestPauseMs: number;
+  storageError: string;
+}
+
+export type FieldName = keyof DeclaredFields;
+/** A field that is written as a series of the member. */
+export type SeriesName = `quorate_${string}`;
+
+/** The fields of a reading. A response may contain anything, so their values must still be checked. */
+export type Fields = { readonly [Name in FieldName]?: FieldValue } & Readonly<Record<SeriesName, FieldValue>>;

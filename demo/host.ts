@@ -36,6 +36,16 @@ const MAX_SILENCE_MS = 8000;
 const SCRAPE_MS = 5000;
 const LIMITS = { bodyBytes: 64 * 1024 * 1024, samples: 0, labels: 0, labelName: 0, labelValue: 0 } as const;
 
+const WRITE_CHECK = {
+  intervalMs: 5000,
+  timeoutMs: 5000,
+  slowMs: 300,
+  address: null,
+  access: OPEN_ACCESS,
+  name: null,
+  request: { method: 'PUT', path: '/kv/quorate-write-check', body: '{"value":"1"}' },
+};
+
 /** The user's configuration plus the sample cluster. */
 export const withSample = (config: Config, sample: SampleConfig): Config => ({
   ...config,
@@ -46,6 +56,7 @@ export const withSample = (config: Config, sample: SampleConfig): Config => ({
       scheme: 'http' as const,
       access: OPEN_ACCESS,
       seeds: [],
+      writeCheck: WRITE_CHECK,
       members: cluster.members.map((member) => ({ ...member, address: toHostPort(member.address) })),
     })),
   ],

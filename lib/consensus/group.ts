@@ -3,6 +3,7 @@ import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
@@ -32,6 +33,11 @@ import type { Read } from './readings/reading-of.ts';
 import { createRepeatedBodies } from './readings/repeated-bodies.ts';
 import { judge } from './verdict/verdict.ts';
 import { createBlindSpots } from './view/blind-spots.ts';
+import { basisOf } from './view/clients/basis.ts';
+import type { Basis } from './view/clients/basis.ts';
+import { createClientChecks } from './view/clients/client-checks.ts';
+import type { ClientChecks, ClientEvidence, WriteLimits } from './view/clients/client-checks.ts';
+import { isExplained } from './view/clients/explained.ts';
 import type { Headings } from './view/headings.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
@@ -49,6 +55,8 @@ import type {
 } from './view/partitions/consumer-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
 import { createView } from './view/planned-view.ts';
+import { createUncounted, obstacleOf, withoutMembers } from './view/quorum/obstacles.ts';
+import type { MemberObstacle } from './view/quorum/obstacles.ts';
 import { unreadableIn } from './view/readability.ts';
 import { createRecovery } from './view/recovery.ts';
 import type { Recovery } from './view/recovery.ts';
@@ -66,6 +74,8 @@ export interface ClusterPlan {
   readonly areSeeds?: boolean;
   /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
   readonly seriesMs?: Ms;
+  /** Absent: it has none. */
+  readonly writeCheck?: WriteLimits;
   readonly members: readonly (ViewMember & {
     /** Labels such as zone, rack and host. */
     readonly labels: Labels;
@@ -87,6 +97,8 @@ export interface GroupNumbers {
   readonly peers: readonly PeerLiveness[];
   readonly groups: GroupsSummary | null;
   readonly consumers: ConsumerGroupsSummary | null;
+  /** Absent for a job, and for the past. */
+  readonly basis?: Basis;
 }
 
 /** What outlives a change of the members. */
@@ -106,6 +118,14 @@ export interface Group {
   readonly plan: ClusterPlan;
   /** @returns whether the leader or term that the member reports has changed */
   read(spec: ProbeSpec, answer: ProbeAnswer): boolean;
+  /** Whether the last result of a probe was a failure that a repetition should confirm. */
+  needsRepeat(spec: ProbeSpec): boolean;
+  /** Null: its members report nothing. */
+  readonly clientChecks: ClientChecks | null;
+  /** As of the last evaluation. */
+  clients(): ClientEvidence | null;
+  /** Why a member can't be counted on, by its reports; null: it can. */
+  obstacleOf(node: NodeId): MemberObstacle | null;
   /** The latest values from a member's endpoints. */
   known(node: NodeId): Fields;
   readonly memory: GroupMemory;
@@ -205,6 +225,10 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     plan,
     memory: createMemory(plan.id, null, null),
     read: () => false,
+    needsRepeat: () => false,
+    clientChecks: null,
+    clients: () => null,
+    obstacleOf: () => null,
     known: () => ({}),
     needed: () => '',
     startedAt: () => null,
@@ -277,6 +301,16 @@ export const createGroup = (
   let snapshot: ClusterSnapshot | null = null;
   let evaluatedAt: Instant = { mono: madeAt, wall: madeAt };
   let unreadable = 0;
+  const isSameCheck = JSON.stringify(before?.plan.writeCheck) === JSON.stringify(plan.writeCheck);
+  const clientChecks =
+    (isSameCheck ? before?.clientChecks : null) ??
+    createClientChecks(plan.writeCheck, before === null ? restored : null);
+  const followUncounted = createUncounted();
+  const ids = plan.members.map(({ node }) => node);
+  let clients: ClientEvidence | null = null;
+  let repeated: string | null = null;
+  const findObstacle = (node: NodeId): MemberObstacle | null =>
+    snapshot === null || clients === null ? 'unread' : obstacleOf(snapshot, view.known, clients, node);
   const history = createHistory(plan, adapter, restored, leaderChanges, (node) => nameIn(plan, node));
   return {
     plan,
@@ -284,7 +318,8 @@ export const createGroup = (
     read: (spec, answer) => {
       if (spec.endpoint === 'liveness' && answer.outcome === 'refused')
         leaderChanges.stopped(spec.node, answer.monoAt);
-      if (spec.reads === null) return false;
+      if (spec.target.kind === 'client') repeated = clientChecks.take(spec, answer) ? spec.key : null;
+      if (spec.reads === null || spec.target.kind === 'client') return false;
       const isStatement = spec.reads === statement;
       const isLater = isDependent(adapter, spec.reads);
       const reading = readingOf(adapter, spec.reads, spec, answer, {
@@ -292,6 +327,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
+      repeated = clientChecks.takeHealth(reading) ? spec.key : null;
       recovery.take(reading, isStatement || spec.endpoint === 'liveness');
       if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
       for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
@@ -309,8 +345,17 @@ export const createGroup = (
       claims.set(spec.key, claim);
       return isNews;
     },
+    needsRepeat: ({ key }) => key === repeated,
+    clientChecks,
+    clients: () => clients,
+    obstacleOf: findObstacle,
     known: view.known,
-    needed,
+    needed: (node) => {
+      const probed = plan.members.find((each) => each.node === node)?.address;
+      const address =
+        probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), view.known(node));
+      return `${needed(node)}${address ?? ''}`;
+    },
     startedAt: (node) => {
       const { startedAt } = view.known(node);
       return typeof startedAt === 'number' ? startedAt : null;
@@ -328,7 +373,11 @@ export const createGroup = (
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness) => {
-      snapshot = view.evaluate(mono, liveness, wall);
+      const seen = view.evaluate(mono, liveness, wall);
+      snapshot = seen;
+      clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
+      const uncounted = followUncounted(ids, findObstacle, mono);
+      snapshot = withoutMembers(seen, uncounted);
       for (const { node } of plan.members)
         if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);
       const shown = shownCluster(snapshot);
@@ -343,6 +392,8 @@ export const createGroup = (
         unreadable: unread,
         view: snapshot,
         dataError: blindSpots.error(cluster, mono),
+        clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
+        uncounted,
         before: status,
         now: wall,
       });
@@ -372,6 +423,7 @@ export const createGroup = (
             peers: snapshot.peers,
             groups: snapshot.groups,
             consumers: consumers.summary(evaluatedAt),
+            ...(clients === null ? {} : { basis: basisOf(clients, evaluatedAt) }),
           },
     outlook: () => snapshot?.outlook ?? null,
     alarms: () => snapshot?.alarms ?? [],

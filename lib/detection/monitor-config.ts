@@ -1,4 +1,5 @@
 import type { Access } from '#lib/model/targets/access.ts';
+import type { WriteCheck } from '#lib/model/targets/client-check.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { HttpCheck } from '#lib/model/targets/http-check.ts';
 import type { DnsTarget, GrpcTarget, IpChoice } from '#lib/model/targets/probe-target.ts';
@@ -49,6 +50,7 @@ export interface ClusterConfig extends Vantage {
   readonly members: readonly MemberConfig[];
   /** Null: the adapter's default. */
   readonly electionTimeoutMs: Ms | null;
+  readonly writeCheck?: WriteCheck | undefined;
   /** Limits that replace the global ones. */
   readonly detection?: Partial<Sensitivity> | undefined;
 }

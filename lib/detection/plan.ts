@@ -16,6 +16,8 @@ import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import type { ClusterConfig, MonitorConfig, Sensitivity } from './monitor-config.ts';
+import { clientProbes } from './plan-clients.ts';
+import type { ProbedMember } from './plan-clients.ts';
 import { planJobs } from './plan-jobs.ts';
 
 /** A node to monitor. */
@@ -234,6 +236,7 @@ const planCluster = (
       : systemOf(system);
   const nodes: NodePlan[] = [];
   const probes: ProbeSpec[] = [];
+  const probed: ProbedMember[] = [];
   const all = membersOf(cluster, found, known);
   const departed = circumstances.departed?.(cluster.name);
   const staying = all.filter(({ node }) => departed?.has(toNodeId(node)) !== true);
@@ -251,6 +254,7 @@ const planCluster = (
           : probesOf(cluster, id, member.at, adapter, addresses, first, circumstances);
     probes.push(...own);
     const live = own.find((probe) => probe.endpoint === 'liveness');
+    if (live !== undefined && member.at !== null) probed.push({ address: member.at, live });
     nodes.push({
       id,
       name: member.node,
@@ -264,12 +268,15 @@ const planCluster = (
       liveness: live?.key ?? null,
     });
   }
+  if (adapter !== null) probes.push(...clientProbes(cluster, adapter, probed, circumstances));
+  const { intervalMs = 0, timeoutMs = 0, slowMs = 0, address = null } = cluster.writeCheck ?? {};
   return {
     plan: {
       id: cluster.name,
       system,
       adapter,
       ...(cluster.seeds.length > 0 && found?.members == null ? { areSeeds: true } : {}),
+      ...(cluster.writeCheck === undefined ? {} : { writeCheck: { intervalMs, timeoutMs, slowMs, address } }),
       electionTimeoutMs: cluster.electionTimeoutMs ?? adapter?.electionTimeoutMs ?? 0,
       members: members.map((member) => ({
         node: toNodeId(member.node),

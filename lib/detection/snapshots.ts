@@ -104,7 +104,12 @@ export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
     .map((spec): HeartbeatTarget => ({
       node: spec.node,
       job: spec.job,
-      kind: spec.endpoint !== 'liveness' ? 'status' : spec.target.kind === 'wire' ? 'tcp' : spec.target.kind,
+      kind:
+        spec.endpoint !== 'liveness' || spec.target.kind === 'client'
+          ? 'status'
+          : spec.target.kind === 'wire'
+            ? 'tcp'
+            : spec.target.kind,
       url: maskQuery(spec.url),
       intervalMs: spec.intervalMs,
       last: isOutdated(spec.node)

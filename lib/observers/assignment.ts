@@ -29,16 +29,31 @@ export const assignmentOf = (
       unblockedAddresses,
       clusters: clusters
         .filter(isOwn)
-        .map(({ name, system, scheme, access, seeds, members, electionTimeoutMs, detection: own }) => ({
-          name,
-          system,
-          scheme,
-          access,
-          seeds,
-          members,
-          electionTimeoutMs,
-          ...(own === undefined ? {} : { detection: own }),
-        })),
+        .map(
+          ({
+            name,
+            system,
+            scheme,
+            access,
+            seeds,
+            members,
+            electionTimeoutMs,
+            detection: own,
+            via,
+            writeCheck,
+          }) => ({
+            name,
+            system,
+            scheme,
+            access,
+            seeds,
+            members,
+            electionTimeoutMs,
+            // An observer that only witnesses needn't write, or know that password.
+            ...(via === undefined || writeCheck === undefined ? {} : { writeCheck }),
+            ...(own === undefined ? {} : { detection: own }),
+          }),
+        ),
       heartbeats: heartbeats
         .filter(isOwn)
         .map(({ name, intervalMs, timeoutMs, allowedMs, pull, groups, detection: own }) => ({

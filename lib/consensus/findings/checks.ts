@@ -1,3 +1,4 @@
+import { checkLatency, checkRequests, checkStall, checkWrites } from './clients.ts';
 import { checkData, checkRefusal } from './data.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 import { checkMembers, checkReadability } from './members.ts';
@@ -7,9 +8,16 @@ import { checkMembership, checkVotes } from './votes.ts';
 
 type Check = (facts: ReportedFacts) => Finding[];
 
-const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkMembers];
+const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkStall, checkMembers];
 const WITHOUT_QUORUM: readonly Check[] = [checkRefusal, checkPeers];
-const FOR_ALL: readonly Check[] = [checkMembership, checkData, checkReadability];
+const FOR_ALL: readonly Check[] = [
+  checkRequests,
+  checkLatency,
+  checkWrites,
+  checkMembership,
+  checkData,
+  checkReadability,
+];
 
 /** Runs all checks of a cluster. Causes come in the order in which they best explain it. */
 export const findingsOf = (facts: Facts): Finding[] => {

@@ -16,11 +16,14 @@ export const groupsWithoutLeader = (groups: GroupsSummary | null): Finding[] =>
     : [{ kind: groups.withoutLeader === groups.total ? 'all-groups-leaderless' : 'groups-leaderless' }];
 
 /** The writes that a system refuses by its own word. */
-export const checkRefusal = ({ cluster: { leader }, view: { writes, groups } }: ReportedFacts): Finding[] => {
+export const checkRefusal = ({
+  cluster: { leader },
+  view: { writes, groups, unmonitored, dissenters },
+}: ReportedFacts): Finding[] => {
   const lacksReplicas = groups !== null && groups.withoutLeader === 0 && groups.belowMinIsr > 0;
   const refused: Refusal | null =
     writes.refusal ?? (lacksReplicas ? { reason: 'insync', writes: 'some' } : null);
-  if (refused === null || writes.areAllDown) return [];
+  if (refused === null || writes.areAllDown || unmonitored + dissenters.length > 0) return [];
   return refused.writes === 'some' && leader !== null && leader.state !== 'one' ? [] : [refusal(refused)];
 };
 

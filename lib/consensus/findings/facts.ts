@@ -6,7 +6,10 @@ import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Clients } from '../readings/adapter.ts';
+import type { ClientEvidence } from '../view/clients/client-checks.ts';
 import type { NodeLiveness } from '../view/liveness.ts';
+import type { MemberObstacle } from '../view/quorum/obstacles.ts';
 import type { Unreadable } from '../view/readability.ts';
 import type { ClusterSnapshot } from '../view/view.ts';
 
@@ -29,6 +32,10 @@ export interface Facts {
   readonly view: ClusterSnapshot | null;
   /** Why the state of its data can't be read. */
   readonly dataError?: string | null;
+  /** Absent: nothing uses it as its clients do. */
+  readonly clients?: ClientEvidence & Pick<Clients, 'writers'>;
+  /** The members that respond, but that the margin leaves out. */
+  readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
   /** The last verdict, for how long findings have lasted. */
   readonly before: ClusterStatus | null;
   /** Wall clock. */

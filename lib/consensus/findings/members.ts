@@ -1,5 +1,6 @@
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 
+import { unservingMembers } from './clients.ts';
 import { about, when } from './facts.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 
@@ -42,6 +43,7 @@ export const checkMembers = (facts: ReportedFacts): Finding[] => {
     ...about('unheard', inState('unknown')),
     // A server outside of its group may accept writes, which is worse than being outside.
     ...when(alarms.length > 0 && rule === 'view', 'alarm'),
+    ...unservingMembers(facts),
     ...about(
       'disagrees',
       cluster.members.filter(({ agrees }) => agrees === false),
@@ -54,7 +56,7 @@ export const checkMembers = (facts: ReportedFacts): Finding[] => {
     ...when(stalled, 'stalled'),
     ...about(
       'lagging',
-      numbers.filter(({ isLagging }) => isLagging),
+      numbers.filter(({ node, isLagging }) => isLagging === true || facts.uncounted?.get(node) === 'behind'),
     ),
     ...incompleteData(facts),
     ...about('contested', leader.state === 'contested' ? leader.claims : []),
@@ -67,10 +69,13 @@ export const checkReadability = ({
   cluster: { leader, quorum, members },
   unreadable,
   liveness,
+  clients,
 }: Facts): Finding[] => {
   const [first] = unreadable;
   if (first === undefined || (quorum !== null && quorum.voters > 0 && quorum.margin.optimistic < 0))
     return [];
+  // A write that fails says enough.
+  if (clients?.write?.failure?.outcome === 'failed') return [];
   const evidence = { subjects: unreadable.map(({ node }) => node), error: first.error };
   if (unreadable.length === members.filter(({ node }) => liveness(node).state !== 'down').length)
     return [{ kind: 'unreadable', ...evidence }];

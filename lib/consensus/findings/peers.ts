@@ -1,5 +1,6 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
+import { unservingMembers } from './clients.ts';
 import { checkRefusal, groupsWithoutLeader } from './data.ts';
 import { about, when } from './facts.ts';
 import type { Finding, ReportedFacts } from './facts.ts';
@@ -49,6 +50,7 @@ const reportedProblems = (facts: ReportedFacts): Finding[] => {
       'links',
     ),
     ...when(facts.view.alarms.length > 0, 'alarm'),
+    ...unservingMembers(facts),
     ...about('not-serving', idleIn(facts)),
     ...about('disagrees', leader === null ? [] : members.filter(({ agrees }) => agrees === false)),
     ...incompleteData(facts),

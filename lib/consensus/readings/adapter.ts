@@ -48,6 +48,20 @@ export interface Adapter<Own extends string = never> {
   readonly logUnit?: LogUnit;
   /** Log indexes begin again in every term. */
   readonly indexPerTerm?: true;
+  /** Absent: clients may use any member, at the address that is probed. */
+  readonly clients?: Clients;
+}
+
+/** How clients use a system. The requests are in `systems/service/clients.ts`. */
+export interface Clients {
+  /** Which members take writes: any one for the whole cluster, only the leader, or each for its part of the data. */
+  readonly writers: 'any' | 'leader' | 'each';
+  /** Whether it has a request of its own for checking a member. Otherwise, the heartbeat is sent over a new connection. */
+  readonly hasRead?: true;
+  /** `request`: the user gives the HTTP request. Absent: it has no write check. */
+  readonly write?: 'own' | 'request';
+  /** Where clients connect to a member; null: nowhere, or that isn't known yet. Absent: where it is probed. */
+  readonly addressOf?: (probed: HostPort, known: Fields) => HostPort | null;
 }
 
 export interface HttpRequest {
@@ -233,3 +247,7 @@ export const reportsMembers = (adapter: Adapter): boolean =>
 /** Whether the members' hosts come from their connections, which a stopped member lacks. */
 export const knowsContacts = (adapter: Adapter): boolean =>
   Object.values(adapter.fields).some((rules) => 'contacts' in rules);
+
+/** Where clients connect to a member that is probed at an address; null: nowhere. */
+export const clientAddressOf = ({ clients }: Adapter, probed: HostPort, known: Fields): HostPort | null =>
+  clients?.addressOf === undefined ? probed : clients.addressOf(probed, known);

@@ -71,6 +71,11 @@ const OF_CAUSE: Readonly<Record<CauseKind, Wording>> = {
   unheard: failing('unheard'),
   alarm: (_finding, { view }) => message('why.alarm', { alarms: view?.alarms.join(', ') ?? null }),
   'not-serving': ({ nodes }) => message('why.not-serving', { nodes }),
+  stuck: ({ nodes, subjects = [] }) => message('why.stuck', { nodes, count: subjects.length }),
+  'no-connections': ({ nodes, error = '' }) => message('why.no-connections', { nodes, error }),
+  'slow-disk': ({ nodes }) => message('why.slow-disk', { nodes }),
+  'write-check-broken': ({ error = '' }) =>
+    message('why.write-check-broken', { error: error.replace(/\.$/, '') }),
   disagrees,
   links: (_finding, { cluster }) => {
     const links = cluster.brokenLinks.flatMap(({ from, to, by }) =>

@@ -1,4 +1,5 @@
 import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
 import type { ImpactKind } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -27,8 +28,10 @@ const reported =
   ({ view, ...facts }, finding) =>
     view === null ? countsSentence({ ...facts, view }) : wording({ ...facts, view }, finding);
 
-const unreadable: Wording = ({ name }, { error = '' }) =>
-  message('verdict.unreadable', { name, error: error.replace(/\.$/, '') });
+const withError =
+  (code: MessageCode): Wording =>
+  ({ name }, { error = '' }) => ({ code, params: { name, error: error.replace(/\.$/, '') } });
+const unreadable = withError('verdict.unreadable');
 const leaderUnknown = reported(({ name, view }) =>
   message('verdict.unread', { rule: view.writes.quorum.rule, name }),
 );
@@ -48,6 +51,14 @@ const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   'none-serving': ({ name }) => message('verdict.none-serving', { name }),
   'all-groups-leaderless': groupsLeaderless,
   'most-replicas-down': replicasDown,
+  'write-fails': withError('verdict.write-fails'),
+  'some-writes-fail': withError('verdict.some-writes-fail'),
+  'requests-fail': withError('verdict.requests-fail'),
+  'some-requests-fail': withError('verdict.some-requests-fail'),
+  'write-unreachable': withError('verdict.write-unreachable'),
+  'writes-stalled': ({ name }) => message('verdict.stalled', { name }),
+  'writes-slow': ({ name }) => message('verdict.slow', { name }),
+  contradicted: ({ name }) => message('verdict.contradicted', { name }),
   'leader-unreadable': unreadable,
   'leader-unlisted': reported(({ name, view }) =>
     message('verdict.unmonitored', { name, members: view.writes.rules.unlisted.length }),

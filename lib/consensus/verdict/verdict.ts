@@ -6,6 +6,7 @@ import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 import { findingsOf } from '../findings/checks.ts';
 import { lastedMs } from '../findings/facts.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
+import { withoutRefuted } from './measured.ts';
 import { effectOf, rank } from './ranking.ts';
 import { reasonOf } from './reasons.ts';
 import { sentenceOf } from './sentences.ts';
@@ -28,7 +29,7 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (facts: Facts): ClusterStatus => {
   const { cluster, before, now } = facts;
-  const ranking = rank(findingsOf(facts));
+  const ranking = rank(withoutRefuted(findingsOf(facts), facts));
   const level = LEVEL_OF_EFFECT[ranking.effect];
   // In the order of the stored fields, since statuses are compared as text.
   const { id, name, system, protocol, ...rest } = cluster;

@@ -23,6 +23,7 @@ import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';
 import { correctLiveness } from './liveness.ts';
 import type { NodeLiveness } from './liveness.ts';
+import { createLatencies } from './log/latencies.ts';
 import { createMemberNumbers } from './log/member-numbers.ts';
 import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
 import type { Commit } from './log/progress.ts';
@@ -109,6 +110,8 @@ export interface ClusterSnapshot {
   readonly observedAt: Ms | null;
   readonly commit: Commit | null;
   readonly stalled: boolean;
+  /** The members whose disks are slow, and those whose clients wait long. */
+  readonly slow: { readonly disks: readonly NodeId[]; readonly requests: readonly NodeId[] };
   readonly writes: Writes;
   readonly outlook: Outlook;
   /** There has been no leader for two election timeouts. */
@@ -295,6 +298,8 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const tenure = createTenure(options.restored?.leader ?? null);
   const reports = createMemberReports(options, tenure.leader);
   const numbers = createMemberNumbers(reports, options);
+  const syncs = createLatencies('syncMs');
+  const requests = createLatencies('requestMs');
   const links = createLinkMemory(options.listsConnected);
   const replication = replicationOf(options, reports.resolve);
   const membership = createMembership(
@@ -314,7 +319,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     read: (raw) => {
       const reading = isByView(rule) ? withAbsent(raw, options.members, reports.resolve) : raw;
       if (!reports.take(reading)) return;
-      numbers.take(reading);
+      for (const part of [numbers, syncs, requests]) part.take(reading);
       replication?.take(reading);
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
@@ -411,6 +416,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         ...shown({ observedAt: latestOf(fresh) }),
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
+        slow: { disks: syncs.slow(now), requests: requests.slow(now) },
         writes,
         outlook: {
           at: now,

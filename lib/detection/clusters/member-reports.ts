@@ -21,6 +21,7 @@ export interface MemberReports {
 }
 
 const ELECTING_POLL_MS: Ms = 200;
+const REPEAT_MS: Ms = 1000;
 const CLOSED: readonly ProbeOutcome[] = ['refused', 'reset'];
 
 export const createMemberReports = (
@@ -36,6 +37,7 @@ export const createMemberReports = (
     const departed = group.memory.departures.departed();
     const isNews = group.read(spec, answer);
     changed.add(group);
+    if (group.needsRepeat(spec)) output.request(spec.key, REPEAT_MS);
     const { statement, later } = group.endpoints;
     const statements = statement === null ? [] : [statement, ...later];
     if (isNews)

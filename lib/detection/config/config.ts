@@ -16,6 +16,7 @@ import type { HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts'
 import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
+import { writeCheckOf } from './write-check-keys.ts';
 
 export interface NodeBlocks extends Pick<MonitorConfig, 'detection'> {
   readonly clusters: readonly (MonitorConfig['clusters'][number] & {
@@ -116,13 +117,20 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       seen.add(node);
       return { node, address: member.address, zone: member.zone ?? null, host: member.host ?? null };
     });
+    const own = access.read(cluster, ['clusters', index]);
+    const { write_check: write } = cluster;
     return {
       name: cluster.name,
       ...vantageOf(cluster, ['clusters', index], reading),
       ...sensitivityOf(cluster, root, ['clusters', index], reading),
       system: cluster.system,
       scheme: cluster.scheme,
-      access: access.read(cluster, ['clusters', index]),
+      access: own,
+      ...(write === undefined
+        ? {}
+        : {
+            writeCheck: writeCheckOf(write, cluster.system, own, ['clusters', index, 'write_check'], access),
+          }),
       seeds: cluster.seeds ?? [],
       members,
       electionTimeoutMs: cluster.election_timeout ?? null,

@@ -11,6 +11,7 @@ import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { checkKeys } from './check-keys.ts';
+import { writeCheckKeys } from './write-check-keys.ts';
 
 const clusterId = z
   .string()
@@ -32,6 +33,7 @@ const clusterKeys = z.strictObject({
   name: clusterId,
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
   scheme: scheme.default('http'),
+  write_check: writeCheckKeys,
   election_timeout: positive.optional(),
   seeds: z.array(hostPort).min(1, 'name at least one seed').optional(),
   ...discoveryKeys,

@@ -87,7 +87,7 @@ export interface DeclaredFields {
   alarms: Texts | string;
 
   /** Why it doesn't count although it responds. */
-  obstacle: 'behind' | 'cut-off' | 'unread';
+  obstacle: 'stuck' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */
   lacksReplicas: boolean;
   /** False: it holds no replicas. */
@@ -116,6 +116,12 @@ export interface DeclaredFields {
   fsyncP99Ms: number;
   backendCommit: Histogram;
   health: string;
+  /** Its own verdict on whether a request that needs the quorum gets through. */
+  isServing: boolean;
+  /** How long its disk took to sync, on average since its last response. */
+  syncMs: number;
+  /** How long its clients have waited lately. */
+  requestMs: number;
 
   incarnation: Id;
   startedAt: number;

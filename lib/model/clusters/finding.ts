@@ -10,6 +10,7 @@ export const LEVEL_OF_EFFECT = {
   'stops-some-writes': 'at-risk',
   /** The next failure would stop it. */
   endangers: 'at-risk',
+  slows: 'degraded',
   /** A member doesn't count, or something else is wrong that clients don't notice. */
   weakens: 'degraded',
   /** Quorate can't tell whether it works. */
@@ -29,6 +30,11 @@ export const IMPACTS = {
   'none-serving': 'stops-writes',
   'all-groups-leaderless': 'stops-writes',
   'most-replicas-down': 'stops-writes',
+  'refuses-writes': 'stops-writes',
+  'write-fails': 'stops-writes',
+  'writes-stalled': 'stops-writes',
+  'requests-fail': 'stops-writes',
+  'write-unreachable': 'hides',
   'leader-unreadable': 'hides',
   'leader-unlisted': 'hides',
   'membership-unclear': 'hides',
@@ -37,11 +43,14 @@ export const IMPACTS = {
   'first-reports-due': 'hides',
   'first-heartbeat-due': 'hides',
   undetected: 'hides',
-  'refuses-writes': 'stops-writes',
   'refuses-some-writes': 'stops-some-writes',
   'leader-long-unread': 'hides',
   'few-known-voters': 'endangers',
   'groups-leaderless': 'stops-some-writes',
+  'some-writes-fail': 'stops-some-writes',
+  'some-requests-fail': 'stops-some-writes',
+  /** A write has succeeded although the members' reports say that none can. */
+  contradicted: 'endangers',
   'management-quorum-lost': 'endangers',
   'no-manager': 'endangers',
   'replicas-down': 'endangers',
@@ -50,6 +59,7 @@ export const IMPACTS = {
   'voters-missing': 'weakens',
   electing: 'weakens',
   'leader-unread': 'weakens',
+  'writes-slow': 'slows',
   'place-silent': 'weakens',
   'nodes-away': 'weakens',
   'nodes-degraded': 'weakens',
@@ -66,6 +76,9 @@ export const CAUSES = {
   recovering: 'weakens',
   unheard: 'weakens',
   alarm: 'weakens',
+  stuck: 'weakens',
+  'no-connections': 'weakens',
+  'slow-disk': 'weakens',
   'not-serving': 'weakens',
   disagrees: 'weakens',
   links: 'weakens',
@@ -81,6 +94,7 @@ export const CAUSES = {
   returning: 'none',
   maintenance: 'none',
   assumption: 'none',
+  'write-check-broken': 'none',
 } as const satisfies Record<string, Effect>;
 
 /** Findings that forbid saying that a cluster works, but give way to any other bad news. */

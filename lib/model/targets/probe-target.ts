@@ -1,5 +1,6 @@
 import type { Ms } from '../time.ts';
 import type { Access } from './access.ts';
+import type { WriteCheck } from './client-check.ts';
 import type { DnsCheck } from './dns-check.ts';
 import type { HostPort } from './host-port.ts';
 import type { HttpCheck } from './http-check.ts';
@@ -45,6 +46,7 @@ type ProtocolTarget =
     }
   | GrpcTarget
   | DnsTarget
+  | ClientTarget
   | WireTarget;
 
 /** A call of the standard gRPC health service. */
@@ -79,4 +81,21 @@ export interface WireTarget<Request extends string = string> {
   /** Other nodes to ask if this one can't respond for the whole cluster. */
   readonly others: readonly HostPort[];
   readonly access: Access;
+}
+
+/** What a client of a system does, over new connections. Its prober answers with a `ClientResult`. */
+export interface ClientTarget {
+  readonly kind: 'client';
+  /** Its name in `systems/service/clients.ts`. */
+  readonly system: string;
+  readonly host: string;
+  readonly port: number;
+  /** Where a client would turn next. */
+  readonly others: readonly HostPort[];
+  readonly isTls: boolean;
+  readonly access: Access;
+  /** Null: it only reads. */
+  readonly write: WriteCheck | null;
+  /** Sent over a new connection if the system has no read, or doesn't allow ours. */
+  readonly fallback: ProbeTarget | null;
 }

@@ -137,6 +137,7 @@ export const etcd: System = {
   },
   // The gateway's response to a request without a user name: `user name is empty`.
   deniedStatus: [400],
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   liveness: 'status',
   fields: {
     status,

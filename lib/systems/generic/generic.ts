@@ -93,6 +93,7 @@ const generic = (
       insteadOf: 'status',
     },
   },
+  clients: { writers: 'any', write: 'request' },
   liveness: 'heartbeat',
   fields: { status: statusRules(term, termText), metrics: metricRules(id, metric) },
   termKind,

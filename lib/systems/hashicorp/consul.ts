@@ -29,6 +29,7 @@ export const consul: System = {
       okStatus: [200],
     },
   },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   liveness: 'agent',
   fields: {
     agent: agentRules({

@@ -127,6 +127,7 @@ export const mongodb: System = {
     hosts: { ...SELDOM, protocol: 'mongodb', request: 'hello' },
     status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
   },
+  clients: { writers: 'leader' },
   liveness: 'hello',
   fields: { hello, config, hosts, status },
   termKind: 'term',

@@ -90,6 +90,7 @@ export const redisCluster: System = {
     },
     setting: { ...SETTING, login },
   },
+  clients: { writers: 'each', write: 'own' },
   liveness: 'status',
   fields: { status, setting },
   groups: 'shard',

@@ -151,6 +151,11 @@ export const redis: System = {
     },
     setting: { ...SETTING, login },
   },
+  clients: {
+    writers: 'leader',
+    write: 'own',
+    addressOf: (probed, { group }) => (group == null ? probed : null),
+  },
   liveness: 'info',
   fields: { info, sentinel: appointment, setting },
   termKind: 'epoch',

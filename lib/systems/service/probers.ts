@@ -1,4 +1,5 @@
 import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
+import { createClientProber } from '#lib/probes/client-probe.ts';
 import { createDnsProber } from '#lib/probes/dns-probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import { createGrpcProber } from '#lib/probes/grpc-probe.ts';
@@ -14,6 +15,7 @@ import { createKafkaProber } from '../kafka/network/probe.ts';
 import { createMongoProber } from '../mongodb/network/probe.ts';
 import { createMysqlProber } from '../mysql/network/probe.ts';
 import { createSerfProber } from '../serf/network/probe.ts';
+import { loadClientRequest } from './clients.ts';
 
 export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 
@@ -27,7 +29,9 @@ const WIRE_PROBERS: Readonly<Record<string, (target: WireTarget<never>, options:
     serf: createSerfProber,
   };
 
-const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prober => {
+type HeldTarget = Exclude<ProbeTarget, { kind: 'client' }>;
+
+const createProtocolProber = (target: HeldTarget, options: ProberOptions): Prober => {
   if (target.kind === 'http') {
     const { tokenPath, access, check, url } = target;
     if (tokenPath !== undefined && access.authorization?.startsWith('Basic ') === true)
@@ -50,7 +54,7 @@ const createProtocolProber = (target: ProbeTarget, options: ProberOptions): Prob
     : createSuccession(createExchangeProber(target, { send: first }, options), prober);
 };
 
-const tlsPlaceOf = (target: ProbeTarget): TlsPlace | null => {
+const tlsPlaceOf = (target: HeldTarget): TlsPlace | null => {
   if (target.kind === 'tcp') return target.tls === undefined ? null : { ...target, access: target.tls };
   // Kafka's other sessions remember how far they have read.
   if (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member') return null;
@@ -66,6 +70,8 @@ const mayLogIn = (target: ProbeTarget): boolean =>
 
 /** Creates the prober of an endpoint. The caller handles timeouts: one timer wheel serves all probes. */
 export const createProber = (target: ProbeTarget, given: ProberOptions): Prober => {
+  if (target.kind === 'client')
+    return createClientProber(target, () => loadClientRequest(target), createProber, given);
   const { ipVersion } = target;
   const options =
     ipVersion === undefined ? given : { ...given, connector: given.connector.withFamily(ipVersion) };

@@ -163,6 +163,7 @@ export const zookeeper: System = {
     monitor: { ...ADMIN, path: '/commands/monitor', parse: 'text' },
     mntr: { ...SELDOM, send: 'mntr', parse: 'text' },
   },
+  clients: { writers: 'any', write: 'own' },
   liveness: 'srvr',
   fields: {
     srvr,

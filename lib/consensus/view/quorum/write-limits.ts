@@ -16,7 +16,7 @@ interface Limit {
 export interface LimitedQuorum {
   readonly quorum: QuorumStatus;
   /** What leaves no member to spare, although the votes would; null: nothing. */
-  readonly limit: Limit['kind'] | 'groups' | null;
+  readonly limit: Limit['kind'] | 'groups' | 'uncounted' | null;
 }
 
 const limitsOf = (

@@ -1,0 +1,18 @@
+import { lastedMs } from '../findings/facts.ts';
+import type { Facts, Finding } from '../findings/facts.ts';
+import { effectOf } from './ranking.ts';
+
+/** Removes the findings that a successful write has refuted since they began. A split accepts writes, so it stays. */
+export const withoutRefuted = (findings: readonly Finding[], facts: Facts): readonly Finding[] => {
+  const last = facts.clients?.write?.last;
+  if (last?.outcome !== 'ok' || last.isPartial === true || facts.view === null) return findings;
+  const ageMs = facts.view.outlook.at - last.sentAt;
+  const stoodMs = ({ kind }: Finding): number =>
+    Math.max(lastedMs(facts, kind), lastedMs(facts, 'contradicted'));
+  const refuted = findings.filter(
+    (each) => effectOf(each) === 'stops-writes' && each.kind !== 'split' && stoodMs(each) > ageMs,
+  );
+  if (refuted.length === 0) return findings;
+  const since = facts.now - Math.max(...refuted.map(stoodMs));
+  return [...findings.filter((each) => !refuted.includes(each)), { kind: 'contradicted', since }];
+};

@@ -1,0 +1,57 @@
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+/** A result with its monotonic times. */
+export interface Checked extends ClientResult {
+  readonly sentAt: Ms;
+  readonly at: Ms;
+}
+
+/** Failures must last longer than an ordinary election. */
+const LASTING_MS: Ms = 5000;
+const KEPT = 12;
+
+/** The latest results of one repeated check. */
+export class CheckLog {
+  /** Oldest first. */
+  recent: readonly Checked[] = [];
+  /** Whether a connection was ever made. Until then, the address may just be out of our reach. */
+  wasReached = false;
+  /** The first of the failures in a row; null: the last result is none. */
+  #firstFailure: Checked | null = null;
+  readonly #currentMs: Ms;
+
+  /** @param currentMs how long a result holds */
+  constructor(currentMs: Ms) {
+    this.#currentMs = currentMs;
+  }
+
+  /** @returns whether a repetition would soon confirm a failure, or show its end */
+  take(result: Checked): boolean {
+    if (this.last(result.sentAt) === null) this.excuse();
+    this.recent = [...this.recent.slice(1 - KEPT), result];
+    this.wasReached ||= result.outcome === 'ok' || result.outcome === 'failed';
+    const isFailure = result.outcome === 'failed' || (result.outcome === 'unreachable' && this.wasReached);
+    this.#firstFailure = isFailure ? (this.#firstFailure ?? result) : null;
+    return this.#firstFailure !== null && result.at - this.#firstFailure.at < 4 * LASTING_MS;
+  }
+
+  /** Something else explains the failures so far. */
+  excuse(): void {
+    this.#firstFailure = null;
+  }
+
+  /** Null: there is no current result. */
+  last(now: Ms): Checked | null {
+    const last = this.recent.at(-1);
+    return last !== undefined && now - last.at <= this.#currentMs ? last : null;
+  }
+
+  /** The last result, with the time of the first, if it has failed repeatedly and for long enough. */
+  failure(now: Ms): Checked | null {
+    const first = this.#firstFailure;
+    const last = this.last(now);
+    if (first === null || last === null || last === first || last.at - first.sentAt < LASTING_MS) return null;
+    return { ...last, sentAt: first.sentAt };
+  }
+}

@@ -1,0 +1,119 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import { CLIENT_CHECK, ClientResultSchema, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import type { ClientResult, WriteCheck } from '#lib/model/targets/client-check.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { CheckLog } from './check-log.ts';
+import type { Checked } from './check-log.ts';
+
+export type WriteLimits = Pick<WriteCheck, 'intervalMs' | 'timeoutMs' | 'slowMs' | 'address'>;
+
+/** What requests like those of clients have shown. Times are monotonic. */
+export interface ClientEvidence {
+  /** The current result of each member that has one. */
+  readonly members: ReadonlyMap<NodeId, Checked>;
+  /** The members that are up, but keep failing them. */
+  readonly failing: ReadonlyMap<NodeId, Checked>;
+  /** Null: there is no write check, or no current result. */
+  readonly write: {
+    readonly limits: WriteLimits;
+    readonly last: Checked;
+    /** Oldest first. */
+    readonly recent: readonly Checked[];
+    readonly wasReached: boolean;
+    /** Null: it hasn't failed for long enough. */
+    readonly failure: Checked | null;
+  } | null;
+}
+
+/** Members report their own health less often. */
+const MEMBER_CURRENT_MS: Ms = 3 * CLIENT_CHECK.intervalMs;
+
+const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
+  try {
+    return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
+  } catch {
+    return null; // the check couldn't be run
+  }
+};
+
+/**
+ * Follows the checks that use a cluster as its clients do.
+ * @param restored the status before our restart: checks that failed then must not look as if they had never worked
+ */
+export const createClientChecks = (limits: WriteLimits | undefined, restored: ClusterStatus | null) => {
+  const checks = new Map<NodeId, CheckLog>();
+  const healths = new Map<NodeId, CheckLog>();
+  const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
+  const logOf = (logs: Map<NodeId, CheckLog>, node: NodeId): CheckLog => {
+    const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS);
+    logs.set(node, log);
+    return log;
+  };
+  for (const { kind, subjects } of restored?.findings ?? []) {
+    if (kind === 'no-connections') for (const node of subjects) logOf(checks, node).wasReached = true;
+    if (['write-fails', 'some-writes-fail', 'write-unreachable'].includes(kind)) writes.wasReached = true;
+  }
+  return {
+    /** @returns whether the check should be repeated soon */
+    take: ({ node, endpoint }: ProbeSpec, answer: ProbeAnswer): boolean => {
+      const result = resultOf(answer);
+      if (result === null) return false;
+      const { monoAt: at, rttMs } = answer;
+      const checked = {
+        ...result,
+        durationMs: result.durationMs ?? rttMs ?? 0,
+        sentAt: at - (rttMs ?? 0),
+        at,
+      };
+      return (endpoint === WRITE_ENDPOINT ? writes : logOf(checks, node)).take(checked);
+    },
+    /** Takes what a member says about its own health. @returns whether to ask it again soon */
+    takeHealth: ({ node, sentAt, observedAt: at, fields: { isServing } }: Reading): boolean =>
+      typeof isServing === 'boolean' &&
+      logOf(healths, node).take({
+        outcome: isServing ? 'ok' : 'failed',
+        did: 'read',
+        error: 'its own health check fails',
+        sentAt,
+        at,
+      }),
+    /** @param explains whether something that is known already explains this failure of a member */
+    evidence: (
+      nodes: readonly NodeId[],
+      explains: (node: NodeId, last: Checked, isOwnWord: boolean) => boolean,
+      now: Ms,
+    ): ClientEvidence => {
+      const members = new Map<NodeId, Checked>();
+      const failing = new Map<NodeId, Checked>();
+      for (const node of nodes) {
+        const own = checks.get(node)?.last(now) ?? null;
+        if (own !== null) members.set(node, own);
+        for (const logs of [healths, checks]) {
+          const log = logs.get(node);
+          const last = log?.last(now) ?? null;
+          if (last !== null && last.outcome !== 'ok' && explains(node, last, logs === healths)) log?.excuse();
+          const failure = log?.failure(now) ?? null;
+          // A read that has succeeded since outranks the member's word.
+          const isRefuted = own?.outcome === 'ok' && own.did === 'read' && own.sentAt > (failure?.at ?? 0);
+          if (failure !== null && !isRefuted) failing.set(node, failure);
+        }
+      }
+      const last = writes.last(now);
+      const { recent, wasReached } = writes;
+      return {
+        members,
+        failing,
+        write:
+          limits === undefined || last === null
+            ? null
+            : { limits, last, recent, wasReached, failure: writes.failure(now) },
+      };
+    },
+  };
+};
+
+export type ClientChecks = ReturnType<typeof createClientChecks>;

@@ -1,0 +1,24 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+
+import type { ClusterSnapshot } from '../view.ts';
+import type { Checked } from './check-log.ts';
+
+/** Whether a member can't be expected to pass a check: it is away, or a read lacks the leader that it needs. */
+export const isExplained = (
+  view: ClusterSnapshot,
+  node: NodeId,
+  { outcome }: Checked,
+  isOwnWord: boolean,
+): boolean => {
+  const { state, withheld } = view.liveness(node);
+  if (withheld || (state !== 'up' && state !== 'recovering')) return true;
+  if (outcome !== 'failed' || !view.hasQuorum) return false;
+  const { leader, cluster, alarms } = view;
+  const role = cluster.members.find((member) => member.node === node)?.role;
+  return (
+    leader.state !== 'one' ||
+    role === 'candidate' ||
+    (isOwnWord && alarms.length > 0) ||
+    cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node))
+  );
+};

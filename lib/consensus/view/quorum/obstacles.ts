@@ -1,0 +1,104 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Statement } from '../../readings/statement.ts';
+import type { ClientEvidence } from '../clients/client-checks.ts';
+import type { ClusterSnapshot } from '../view.ts';
+
+const OBSTACLES = ['stuck', 'behind', 'cut-off', 'unread'] as const;
+/** Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing. */
+export type MemberObstacle = (typeof OBSTACLES)[number];
+
+/** Some members' positions are known only through the leader, and so are a few seconds old. */
+const BEHIND_MS: Ms = 5000;
+/** An idle MongoDB writes after twenty seconds at the latest, and for a moment only its primary has that entry. */
+const LAST_WRITE_MS: Ms = 21_000;
+/** Any member is behind for a moment after its restart, or during a burst of writes. */
+const LASTING_MS: Ms = 5000;
+
+type Known = (node: NodeId) => Fields;
+
+const isCutOff = ({ cluster, outlook: { statedBy } }: ClusterSnapshot, stated: Statement): boolean => {
+  const { node, role, standby } = stated;
+  const leader = cluster.leader?.node ?? null;
+  const member = cluster.members.find((each) => each.node === node);
+  if (member?.agrees === false || role === 'candidate' || standby === 'detached') return true;
+  if (leader === null || leader === node) return false;
+  // Some systems list only their voters.
+  if (member === undefined && (stated.leader ?? leader) !== leader) return true;
+  const misses = (from: NodeId, to: NodeId): boolean =>
+    statedBy.get(from)?.peers.some(({ id, up }) => id === to && up === false) === true;
+  return misses(leader, node) || misses(node, leader);
+};
+
+const isBehind = ({ members, leader }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
+  const own = members.find((each) => each.node === node);
+  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS || own?.truncation != null) return true;
+  const applied = known(node).writtenAt;
+  const written = known(leader.node ?? node).writtenAt;
+  return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
+};
+
+/** Decides whether a member counts, for the margin and for ok-to-stop; null: it does. */
+export const obstacleOf = (
+  view: ClusterSnapshot,
+  known: Known,
+  clients: ClientEvidence,
+  node: NodeId,
+): MemberObstacle | null => {
+  const stated = view.outlook.statedBy.get(node);
+  if (stated === undefined || stated.role === 'unknown') return 'unread';
+  const { storageError, obstacle } = known(node);
+  if (typeof storageError === 'string' || clients.failing.get(node)?.outcome === 'failed') return 'stuck';
+  const reported = OBSTACLES.find((each) => each === obstacle);
+  if (reported !== undefined) return reported;
+  if (isCutOff(view, stated)) return 'cut-off';
+  if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
+  return isBehind(view, known, node) ? 'behind' : null;
+};
+
+/**
+ * Follows which members have been stuck or behind for a while. The votes already leave out those that are cut off, and
+ * one that we can't read may well help.
+ */
+export const createUncounted = () => {
+  let since = new Map<NodeId, Ms>();
+  return (
+    nodes: readonly NodeId[],
+    find: (node: NodeId) => MemberObstacle | null,
+    now: Ms,
+  ): ReadonlyMap<NodeId, MemberObstacle> => {
+    const found = nodes.flatMap((node) => {
+      const obstacle = find(node);
+      return obstacle === 'stuck' || obstacle === 'behind' ? [[node, obstacle] as const] : [];
+    });
+    since = new Map(found.map(([node]) => [node, since.get(node) ?? now]));
+    return new Map(
+      found.filter(
+        ([node, obstacle]) => obstacle === 'stuck' || now - (since.get(node) ?? now) >= LASTING_MS,
+      ),
+    );
+  };
+};
+
+/** Lowers the margin to what the other members leave, but not below 0: whether writes fail needs evidence of its own. */
+export const withoutMembers = (
+  view: ClusterSnapshot,
+  uncounted: ReadonlyMap<NodeId, unknown>,
+): ClusterSnapshot => {
+  if (uncounted.size === 0) return view;
+  const { writes, cluster, outlook, liveness } = view;
+  const left = Math.max(
+    0,
+    outlook.marginWith((node) => !uncounted.has(node) && liveness(node).state !== 'down'),
+  );
+  const { optimistic, pessimistic } = writes.quorum.margin;
+  if (left >= optimistic) return view;
+  const quorum = { ...writes.quorum, margin: { optimistic: left, pessimistic: Math.min(pessimistic, left) } };
+  return {
+    ...view,
+    cluster: { ...cluster, quorum },
+    writes: { ...writes, quorum, limit: left === 0 ? 'uncounted' : writes.limit },
+  };
+};

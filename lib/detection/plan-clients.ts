@@ -1,0 +1,76 @@
+import { clientAddressOf } from '#lib/consensus/readings/adapter.ts';
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
+
+import type { ClusterConfig } from './monitor-config.ts';
+import type { Circumstances } from './plan.ts';
+
+/** A member with its liveness probe. */
+export interface ProbedMember {
+  readonly address: HostPort;
+  readonly live: ProbeSpec;
+}
+
+/** The checks that use a cluster as its clients do: one for each member, and the write check if there is one. */
+export const clientProbes = (
+  cluster: ClusterConfig,
+  adapter: Adapter,
+  members: readonly ProbedMember[],
+  { leader, known = () => ({}) }: Circumstances,
+): ProbeSpec[] => {
+  const { name, scheme, access, writeCheck } = cluster;
+  const { clients } = adapter;
+  const specOf = (
+    node: NodeId,
+    endpoint: string,
+    address: HostPort,
+    more: Partial<ClientTarget>,
+  ): ProbeSpec => {
+    const isTls = scheme === 'https';
+    const place = { host: hostOf(address), port: portOf(address, isTls ? 443 : 80) };
+    const { intervalMs, timeoutMs } = more.write ?? CLIENT_CHECK;
+    return {
+      key: `${name}/${node}/${endpoint}`,
+      node,
+      endpoint,
+      reads: endpoint,
+      target: {
+        kind: 'client',
+        system: adapter.id,
+        ...place,
+        others: [],
+        isTls,
+        access,
+        write: null,
+        fallback: null,
+        ...more,
+      },
+      url: `${adapter.id}://${address}/${endpoint}`,
+      job: name,
+      intervalMs,
+      timeoutMs,
+    };
+  };
+  const serving = members.flatMap(({ address: probed, live }) => {
+    const address = clientAddressOf(adapter, probed, known(name, live.node));
+    return address === null
+      ? []
+      : { node: live.node, address, fallback: address === probed ? live.target : null };
+  });
+  // A text protocol gets a new connection for every heartbeat anyway.
+  const checks = serving
+    .filter(({ fallback }) => clients?.hasRead === true || (fallback !== null && fallback.kind !== 'tcp'))
+    .map(({ node, address, fallback }) => specOf(node, CLIENT_ENDPOINT, address, { fallback }));
+  const leading = serving.find(({ node }) => node === leader(name));
+  const first = leading ?? serving[0];
+  if (writeCheck === undefined || first === undefined) return checks;
+  const isAlone = writeCheck.address !== null || (clients?.writers === 'leader' && leading !== undefined);
+  const others = isAlone ? [] : serving.flatMap(({ node, address }) => (node === first.node ? [] : address));
+  const write = { others, access: writeCheck.access, write: writeCheck };
+  return [...checks, specOf(first.node, WRITE_ENDPOINT, writeCheck.address ?? first.address, write)];
+};

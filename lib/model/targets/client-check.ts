@@ -1,0 +1,45 @@
+import { z } from 'zod';
+
+import type { Ms } from '../time.ts';
+import type { Access } from './access.ts';
+import type { HostPort } from './host-port.ts';
+
+/** The names of these checks among the endpoints of a member. */
+export const CLIENT_ENDPOINT = 'client';
+export const WRITE_ENDPOINT = 'write';
+
+/** How often each member is checked as a client would use it, and how long that may take. */
+export const CLIENT_CHECK = { intervalMs: 5000, timeoutMs: 3000 } as const;
+
+/** The optional write check of a cluster. */
+export interface WriteCheck {
+  readonly intervalMs: Ms;
+  readonly timeoutMs: Ms;
+  /** Writes that take longer are slow. */
+  readonly slowMs: Ms;
+  /** Where clients connect, such as a load balancer. Null: to the members. */
+  readonly address: HostPort | null;
+  readonly access: Access;
+  /** Of the key, table or topic. Null: the system's default. */
+  readonly name: string | null;
+  /** For one's own service. */
+  readonly request: { readonly method: string; readonly path: string; readonly body: string | null } | null;
+}
+
+/** The body of every answer of these checks. */
+export const ClientResultSchema = z.object({
+  /**
+   * - `failed`: the system took the connection, and then refused the request or didn't answer in time.
+   * - `unreachable`: there was no connection.
+   * - `denied`: the check itself is at fault, by its credentials, permissions or settings.
+   */
+  outcome: z.enum(['ok', 'failed', 'unreachable', 'denied']),
+  /** What was tried. */
+  did: z.enum(['connect', 'read', 'write']),
+  error: z.string().optional(),
+  /** It failed for only some shards or partitions, or it succeeded but doesn't speak for all of them. */
+  isPartial: z.boolean().optional(),
+  /** Of the successful request, without connecting and logging in. Absent: as long as the whole check. */
+  durationMs: z.number().optional(),
+});
+export type ClientResult = Readonly<z.infer<typeof ClientResultSchema>>;

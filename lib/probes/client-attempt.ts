@@ -1,0 +1,126 @@
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+
+import { Client } from 'undici';
+
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import type { Clock } from '#lib/model/time.ts';
+import { UNTRACED } from '#lib/model/targets/untraced.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
+import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
+
+import { classify, messageOf } from './probe-result.ts';
+
+/** One try of a client check, at the host and port of its target. */
+export interface Attempt {
+  readonly target: ClientTarget;
+  readonly clock: Clock;
+  readonly connector: Connector;
+  /** Aborts at the timeout, and when the check is over. */
+  readonly signal: AbortSignal;
+}
+
+/** A request of a system's client. It must end when the signal aborts. @throws ClientError, or any error of a socket */
+export type ClientRequest = (attempt: Attempt) => Promise<Partial<ClientResult>>;
+
+type Failure = Exclude<ClientResult['outcome'], 'ok'>;
+
+/** Its text should be the same each time, since it becomes part of the verdict. */
+export class ClientError extends Error {
+  readonly outcome: Failure;
+
+  constructor(outcome: Failure, text: string) {
+    super(text);
+    this.outcome = outcome;
+  }
+}
+
+/** What an error of a request means. */
+export const failureOf = (
+  cause: unknown,
+  signal: AbortSignal,
+): { readonly outcome: Failure; readonly error: string } => {
+  if (cause instanceof ClientError) return { outcome: cause.outcome, error: cause.message };
+  if (signal.aborted) return { outcome: 'failed', error: 'no answer in time' };
+  const kind = classify(cause);
+  return {
+    outcome: kind === 'tls' || kind === 'http-status' ? 'denied' : 'unreachable',
+    error: messageOf(cause),
+  };
+};
+
+/** Opens a new connection, which closes with the attempt. */
+export const connect = async ({
+  target: { host, port, isTls, access },
+  connector,
+  signal,
+}: Attempt): Promise<Socket> => {
+  signal.throwIfAborted();
+  const socket = connector.tcp(host, port, isTls ? access : undefined).on('error', () => undefined);
+  signal.addEventListener('abort', () => socket.destroy(), { once: true });
+  await once(socket, isTls ? 'secureConnect' : 'connect', { signal }).catch((cause: unknown) => {
+    throw signal.aborted ? new ClientError('unreachable', 'no connection in time') : cause;
+  });
+  return socket;
+};
+
+const MAX_BYTES = 1024 * 1024;
+
+/** Sends bytes, and reads until `parse` finds a whole reply in what has arrived. */
+export const exchange = async <Reply>(
+  socket: Socket,
+  request: string | Uint8Array,
+  parse: (bytes: Buffer) => Reply | null,
+): Promise<Reply> => {
+  let received = Buffer.alloc(0);
+  socket.write(request);
+  for await (const part of socket.iterator({ destroyOnReturn: false })) {
+    received = Buffer.concat([received, part]);
+    const reply = parse(received);
+    if (reply !== null) return reply;
+    if (received.length > MAX_BYTES) throw new ClientError('denied', 'its reply isn’t understood');
+  }
+  throw new Error('it closed the connection');
+};
+
+/** Sends an HTTP request over a new connection. No status is an error. */
+export const requestHttp = async (
+  attempt: Attempt,
+  { method, path, body }: { readonly method: string; readonly path: string; readonly body: string | null },
+  authorization = attempt.target.access.authorization,
+): Promise<{ readonly status: number; readonly text: string; readonly durationMs: number }> => {
+  const { target, signal, clock } = attempt;
+  const socket = await connect(attempt);
+  const url = new URL(
+    `http://${target.host.includes(':') ? `[${target.host}]` : target.host}:${target.port}${path}`,
+  );
+  const client = new Client(url.origin, {
+    connect: (_to, done) => queueMicrotask(() => done(null, socket)),
+    maxResponseSize: MAX_BYTES,
+  });
+  const headers = {
+    ...UNTRACED,
+    ...(body === null ? {} : { 'content-type': 'application/json' }),
+    ...(authorization === null ? {} : { authorization }),
+  };
+  const began = clock.mono();
+  const response = await withClient(client, () =>
+    requestBytes(client, { url, method, headers, body, signal }),
+  );
+  return {
+    status: response.status,
+    text: new TextDecoder().decode(response.body),
+    durationMs: clock.mono() - began,
+  };
+};
+
+/** Statuses that are about the request or its sender, not about the cluster. */
+const OF_THE_CHECK: readonly number[] = [400, 401, 403, 404, 405, 407, 415, 422, 501];
+
+/** The error for an HTTP status other than 2xx. @param reason the system's own words */
+export const statusError = (status: number, reason?: string): ClientError =>
+  new ClientError(
+    OF_THE_CHECK.includes(status) || status < 400 ? 'denied' : 'failed',
+    reason ?? `it answered ${status}`,
+  );

@@ -1,0 +1,75 @@
+import { LRUCache } from 'lru-cache';
+
+import { credentialsOf } from '#lib/consensus/readings/login.ts';
+import { ClientError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+
+import type { SystemClient } from '../../service/clients.ts';
+
+/** By member and credentials. Each login costs etcd a password hash and an entry in its log. */
+const tokens = new LRUCache<string, string>({ max: 2000 });
+
+/** Errors don't quote bodies, except for etcd's own short reasons. */
+const errorOf = ({ status, text }: { readonly status: number; readonly text: string }): ClientError => {
+  const reason = /etcdserver: [a-zA-Z :,]{1,100}/.exec(text)?.[0];
+  const isOurs = /permission denied|auth|user name is empty|not supported for learner/.test(reason ?? '');
+  return isOurs ? new ClientError('denied', reason ?? '') : statusError(status, reason);
+};
+
+const logIn = async (attempt: Attempt, authorization: string): Promise<string> => {
+  const { username: name, password } = credentialsOf(authorization);
+  const response = await requestHttp(
+    attempt,
+    { method: 'POST', path: '/v3/auth/authenticate', body: JSON.stringify({ name, password }) },
+    null,
+  );
+  const token = /"token":\s*"([\w.-]+)"/.exec(response.text)?.[1];
+  if (token === undefined) throw errorOf(response);
+  return token;
+};
+
+/** Calls the gRPC gateway, and logs in if that is rejected. */
+const call = async (
+  attempt: Attempt,
+  path: string,
+  body: object,
+): Promise<{ status: number; text: string; durationMs: number }> => {
+  const {
+    host,
+    port,
+    access: { authorization },
+  } = attempt.target;
+  const key = `${host} ${port} ${authorization}`;
+  const request = { method: 'POST', path, body: JSON.stringify(body) };
+  const response = await requestHttp(attempt, request, tokens.get(key));
+  if (![400, 401].includes(response.status) || authorization?.startsWith('Basic ') !== true) return response;
+  tokens.set(key, await logIn(attempt, authorization));
+  return requestHttp(attempt, request, tokens.get(key));
+};
+
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+/** A range is linearizable by default: the member asks the leader, which asks a majority. */
+const read: ClientRequest = async (attempt) => {
+  const response = await call(attempt, '/v3/kv/range', {
+    key: base64('/quorate/read-check'),
+    count_only: true,
+  });
+  if (response.status !== 200 || !response.text.includes('"header"')) throw errorOf(response);
+  return { durationMs: response.durationMs };
+};
+
+/**
+ * A put would leave a revision behind each time. This transaction is committed and applied like one, and is subject to
+ * the same quota and permission, but its put is in the branch that never runs.
+ */
+const write: ClientRequest = async (attempt) => {
+  const key = base64(attempt.target.write?.name ?? '/quorate/write-check');
+  const response = await call(attempt, '/v3/kv/txn', {
+    failure: [{ request_put: { key, value: base64('1') } }],
+  });
+  if (response.status !== 200 || !response.text.includes('"succeeded"')) throw errorOf(response);
+  return { durationMs: response.durationMs };
+};
+
+export const client: SystemClient = { read, write };

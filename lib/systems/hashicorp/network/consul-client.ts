@@ -1,0 +1,26 @@
+import { requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+
+import type { SystemClient } from '../../service/clients.ts';
+
+/** Errors don't quote bodies, except for Consul's own short reasons. */
+const REASON =
+  /No cluster leader|leadership lost[a-z ]{0,40}|timed out enqueuing operation|no space left on device|Permission denied|ACL not found/;
+
+export const client: SystemClient = {
+  // The leader asks a majority before it answers.
+  read: async (attempt) => {
+    const { status, text, durationMs } = await requestHttp(attempt, {
+      method: 'GET',
+      path: '/v1/kv/quorate/read-check?consistent',
+      body: null,
+    });
+    if (status === 200 || (status === 404 && text === '')) return { durationMs };
+    throw statusError(status, REASON.exec(text)?.[0]);
+  },
+  write: async (attempt) => {
+    const path = `/v1/kv/${(attempt.target.write?.name ?? 'quorate/write-check').replace(/^\/+/, '')}`;
+    const { status, text, durationMs } = await requestHttp(attempt, { method: 'PUT', path, body: '1' });
+    if (status === 200 && text.trim() === 'true') return { durationMs };
+    throw statusError(status, REASON.exec(text)?.[0]);
+  },
+};

@@ -1,0 +1,101 @@
+import slotOf from 'cluster-key-slot';
+import { z } from 'zod';
+
+import { loginText } from '#lib/consensus/readings/login.ts';
+import { parseReplies } from '#lib/consensus/readings/resp.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
+import { ClientError, connect, exchange, failureOf } from '#lib/probes/client-attempt.ts';
+import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import { withPlace } from '#lib/runtime/network/with-place.ts';
+
+import type { SystemClient } from '../../service/clients.ts';
+import { login } from '../redis.ts';
+
+const OF_THE_CHECK = /^(?:NOAUTH|WRONGPASS|NOPERM|DENIED|ERR (?:unknown command|AUTH|invalid password))/;
+const SLOTS = 16_384;
+
+const errorReply = z.object({ error: z.string() });
+const slotRanges = z
+  .array(
+    z.tuple(
+      [
+        z
+          .int()
+          .min(0)
+          .max(SLOTS - 1),
+        z.int(),
+        z.tuple([z.string().nullable(), z.int()], z.unknown()),
+      ],
+      z.unknown(),
+    ),
+  )
+  .min(1);
+
+/** Sends one command over a new connection. @throws ClientError for an error reply */
+const command = async (attempt: Attempt, text: string): Promise<JsonValue> => {
+  const first = loginText(login, attempt.target.access);
+  const replies = await exchange(await connect(attempt), `${first}${text}\r\n`, (bytes) => {
+    const all = parseReplies(bytes);
+    const isClosing = /^-(?:ERR max number|DENIED)/.test(bytes.toString('latin1', 0, 16));
+    return all !== null && (all.length > Number(first !== '') || isClosing) ? all : null;
+  });
+  const reply = replies.at(-1) ?? null;
+  const error = errorReply.safeParse(reply).data?.error;
+  if (error === undefined) return reply;
+  // A rejected login says more than the `NOAUTH` after it.
+  const reason = (error.startsWith('NOAUTH') ? errorReply.safeParse(replies[0]).data?.error : null) ?? error;
+  throw new ClientError(
+    OF_THE_CHECK.test(reason) ? 'denied' : 'failed',
+    reason.split('. ', 1).join().slice(0, 200),
+  );
+};
+
+const set = (attempt: Attempt, suffix = ''): Promise<JsonValue> =>
+  command(attempt, `SET ${attempt.target.write?.name ?? 'quorate:write-check'}${suffix} 1 EX 60`);
+
+const tags = new Map<string, number>();
+
+/** A hash tag that puts a key into a range of slots. */
+const tagIn = (from: number, to: number): number => {
+  let tag = tags.get(`${from} ${to}`) ?? 0;
+  while (slotOf(String(tag)) < from || slotOf(String(tag)) > Math.max(from, to)) tag += 1;
+  if (tags.size >= SLOTS) tags.clear();
+  tags.set(`${from} ${to}`, tag);
+  return tag;
+};
+
+/** A write to one shard confirms only that shard, so each master gets one. */
+const writeToShards: ClientRequest = async (attempt) => {
+  const ranges = slotRanges.safeParse(await command(attempt, 'CLUSTER SLOTS')).data;
+  if (ranges === undefined) throw new ClientError('failed', 'no master has any slots');
+  const masters = new Map(
+    ranges.map(([from, to, [host, port]]) => [
+      `${host} ${port}`,
+      { from, to, host: host || attempt.target.host, port },
+    ]),
+  );
+  const results = await Promise.all(
+    masters.values().map(async ({ from, to, host, port }) => {
+      try {
+        await set({ ...attempt, target: { ...attempt.target, host, port } }, `:{${tagIn(from, to)}}`);
+        return null;
+      } catch (cause) {
+        const { outcome, error } = failureOf(cause, attempt.signal);
+        // A client would follow the slot that is being moved.
+        return /^(?:MOVED|ASK) /.test(error)
+          ? 'moved'
+          : { outcome, error: withPlace(`${host}:${port}`, error) };
+      }
+    }),
+  );
+  const failed = results.filter((result) => result !== null && result !== 'moved');
+  const covered = ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0);
+  return {
+    ...failed[0],
+    isPartial:
+      failed.length === 0 ? covered < SLOTS || results.includes('moved') : failed.length < results.length,
+  };
+};
+
+export const client: SystemClient = { write: (attempt) => set(attempt).then(() => ({})) };
+export const clusterClient: SystemClient = { write: writeToShards };

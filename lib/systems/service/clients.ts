@@ -1,0 +1,26 @@
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import type { ClientRequest } from '#lib/probes/client-attempt.ts';
+
+/** The requests that check a system as its clients use it. `clients` in its description says which it has. */
+export interface SystemClient {
+  readonly read?: ClientRequest;
+  readonly write?: ClientRequest;
+}
+
+/** By system. Each is loaded on first use. */
+const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
+  consul: async () => (await import('../hashicorp/network/consul-client.ts')).client,
+  etcd: async () => (await import('../etcd/network/client.ts')).client,
+  paxos: async () => (await import('../generic/network/client.ts')).client,
+  raft: async () => (await import('../generic/network/client.ts')).client,
+  redis: async () => (await import('../redis/network/client.ts')).client,
+  'redis-cluster': async () => (await import('../redis/network/client.ts')).clusterClient,
+  zookeeper: async () => (await import('../zookeeper/network/client.ts')).client,
+};
+
+/** Undefined: the system has no such request. */
+export const loadClientRequest = async ({
+  system,
+  write,
+}: ClientTarget): Promise<ClientRequest | undefined> =>
+  (await CLIENTS[system]?.())?.[write === null ? 'read' : 'write'];

@@ -159,7 +159,7 @@ test('names discovered nodes after their members, unless another host has a node
     plan.probes.filter((probe) => probe.node === node).map((probe) => probe.reads ?? 'connect');
   assert.deepEqual(
     endpointsOf('n1'),
-    ['status', 'members', 'health', 'leaderStats'],
+    ['status', 'members', 'health', 'leaderStats', 'client'],
     'what is absent is not asked again',
   );
   assert.deepEqual(endpointsOf('two.n1'), ['status', 'members', 'metrics', 'health']);

@@ -2,6 +2,7 @@ import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
@@ -304,9 +305,9 @@ export const createGroup = (
   const isSameCheck = JSON.stringify(before?.plan.writeCheck) === JSON.stringify(plan.writeCheck);
   const clientChecks =
     (isSameCheck ? before?.clientChecks : null) ??
-    createClientChecks(plan.writeCheck, before === null ? restored : null);
-  const followUncounted = createUncounted();
+    createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt);
   const ids = plan.members.map(({ node }) => node);
+  const followUncounted = createUncounted(ids, view.known);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const findObstacle = (node: NodeId): MemberObstacle | null =>
@@ -369,14 +370,16 @@ export const createGroup = (
       lists: endpointsWith(adapter, 'members'),
     },
     peersHear: (node, at, silentMs, refuses) =>
-      !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs),
+      !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs, refuses),
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
+      if (status !== null && status.isOutage !== true && findingIn(status, 'quorum-lost') !== undefined)
+        clientChecks.excuseWrites(mono);
       clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
-      const uncounted = followUncounted(ids, findObstacle, mono);
+      const uncounted = followUncounted(seen, clients);
       snapshot = withoutMembers(seen, uncounted);
       for (const { node } of plan.members)
         if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);

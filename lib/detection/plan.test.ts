@@ -106,7 +106,8 @@ test('an endpoint that a member doesn’t have is requested again only after the
   assert.equal(planning.next(new Map()), null, 'nothing is configured yet');
   planning.configure(config, new Map());
   const endpoints = (): readonly string[] | null =>
-    planning.next(new Map())?.probes.map(({ endpoint }) => endpoint) ?? null;
+    planning.next(new Map())?.probes.flatMap(({ endpoint }) => (endpoint === 'client' ? [] : endpoint)) ??
+    null;
   assert.deepEqual(endpoints(), ['liveness', 'status']);
   const answered = (key: string, endpoint: string, status: number): void => {
     const spec = planOf(config, NOTHING).probes[0] ?? assert.fail();

@@ -138,6 +138,8 @@ export const ClusterStatusSchema = z.object({
   splitLeaders: z.array(z.string()).optional(),
   /** What level and sentences follow from, the deciding one first. Absent in older logs. */
   findings: z.array(FindingSchema).optional(),
+  /** Writes have failed for long enough for an alert. */
+  isOutage: z.literal(true).optional(),
 });
 
 /** The status of a cluster. */
@@ -146,7 +148,10 @@ export interface ClusterStatus extends Frozen<z.infer<typeof ClusterStatusSchema
   readonly diagnosis?: DiagnosisStatus | undefined;
 }
 /** What is known of a cluster before it is judged. */
-export type ClusterState = Omit<ClusterStatus, 'level' | 'sentence' | 'why' | 'since' | 'findings'>;
+export type ClusterState = Omit<
+  ClusterStatus,
+  'level' | 'sentence' | 'why' | 'since' | 'findings' | 'isOutage'
+>;
 export type ClusterLineage = NonNullable<ClusterStatus['lineage']>;
 export type ClusterSize = NonNullable<ClusterStatus['size']>;
 export type MemberStatus = ClusterStatus['members'][number];

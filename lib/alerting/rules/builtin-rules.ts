@@ -5,9 +5,13 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { TESTS, testFileOf } from './builtin-tests.ts';
 import { CERTIFICATE_RULES } from './certificate-rules.ts';
+import { CLIENT_RULES } from './client-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 import { SITE_RULES } from './site-rules.ts';
+
+/** A write that succeeds outranks what the members' reports imply. */
+const UNLESS_WRITTEN = 'unless on (cluster) quorate_cluster_finding{kind="contradicted"}';
 
 /** The rules that every installation starts with. */
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
@@ -48,7 +52,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     name: 'QuorumAtRisk',
     // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
     // One that can't be read has its own alert. One that is only unknown, as after a slow start, keeps this one.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)',
+    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0))',
     forMs: 15_000,
     severity: 'warning',
     summary: '{{ $labels.cluster }} can’t tolerate another failure.',
@@ -58,7 +62,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'QuorumLost',
     // The value is the number of missing voters.
-    expr: '-quorate_cluster_quorum_margin{view="optimistic"} > 0',
+    expr: `-quorate_cluster_quorum_margin{view="optimistic"} > 0 ${UNLESS_WRITTEN}`,
     severity: 'critical',
     summary: 'Too few members of {{ $labels.cluster }} are up and connected.',
     description:
@@ -82,7 +86,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'NoLeader',
-    expr: 'quorate_cluster_has_leader == 0',
+    expr: `quorate_cluster_has_leader == 0 ${UNLESS_WRITTEN}`,
     // Some systems take up to ten seconds to elect the next leader.
     forMs: 15_000,
     severity: 'critical',
@@ -218,14 +222,9 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
 const place = { source: 'builtin', file: null, version: 1, enabled: true } as const;
 
 /**
- * @param keepFiringForMs for rules about what members report: one that can't be read for a moment resolves no alert
+ * @param keepMs for rules about what members report: one that can't be read for a moment resolves no alert
  */
-const groupOf = (
-  name: string,
-  rules: readonly BuiltinRule[],
-  intervalMs: Ms,
-  keepFiringForMs: Ms = 0,
-): RuleGroup => ({
+const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, keepMs: Ms = 0): RuleGroup => ({
   name,
   source: 'builtin',
   file: null,
@@ -233,13 +232,24 @@ const groupOf = (
   limit: 0,
   queryOffsetMs: 0,
   labels: {},
-  rules: rules.map(({ name: rule, expr, forMs = 0, severity, summary, description, tests }): Rule => {
-    const labels: Labels = { severity };
-    const annotations: Labels = { summary, description };
-    const id = `ready-${rule}`;
-    const head = { ...place, group: name, id, kind: 'alert', name: rule } as const;
-    return { ...head, expr, forMs, keepFiringForMs, labels, annotations, tests: testFileOf([tests]) };
-  }),
+  rules: rules.map(
+    ({
+      name: rule,
+      expr,
+      forMs = 0,
+      keepFiringForMs = keepMs,
+      severity,
+      summary,
+      description,
+      tests,
+    }): Rule => {
+      const labels: Labels = { severity };
+      const annotations: Labels = { summary, description };
+      const id = `ready-${rule}`;
+      const head = { ...place, group: name, id, kind: 'alert', name: rule } as const;
+      return { ...head, expr, forMs, keepFiringForMs, labels, annotations, tests: testFileOf([tests]) };
+    },
+  ),
 });
 
 /** The rules for all clusters, which use only metrics that this monitor generates. */
@@ -247,6 +257,7 @@ export const builtinRules = groupOf(
   'quorate',
   [
     ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
+    ...CLIENT_RULES,
     ...OWN_RULES,
     ...CERTIFICATE_RULES,
     ...SITE_RULES,

@@ -103,7 +103,11 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
     return {
       description:
         cluster.level === 'healthy'
-          ? joined(description, cluster.sentence)
+          ? joined(
+              labels.alertname === 'WriteCheckFailing' ? cluster.why : null,
+              description,
+              cluster.sentence,
+            )
           : joined(...headlineOf(cluster), description),
     };
   };

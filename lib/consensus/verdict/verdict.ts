@@ -7,6 +7,7 @@ import { findingsOf } from '../findings/checks.ts';
 import { lastedMs } from '../findings/facts.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
 import { withoutRefuted } from './measured.ts';
+import { isOutage } from './outage.ts';
 import { effectOf, rank } from './ranking.ts';
 import { reasonOf } from './reasons.ts';
 import { sentenceOf } from './sentences.ts';
@@ -33,7 +34,7 @@ export const judge = (facts: Facts): ClusterStatus => {
   const level = LEVEL_OF_EFFECT[ranking.effect];
   // In the order of the stored fields, since statuses are compared as text.
   const { id, name, system, protocol, ...rest } = cluster;
-  return {
+  const status: ClusterStatus = {
     id,
     name,
     system,
@@ -45,4 +46,5 @@ export const judge = (facts: Facts): ClusterStatus => {
     ...rest,
     findings: [...ranking.impacts, ...ranking.causes, ...ranking.doubts].map((each) => stored(each, facts)),
   };
+  return facts.view !== null && isOutage(status, before, now) ? { ...status, isOutage: true } : status;
 };

@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 const STATEMENTS = 2;
 /**
- * How long a report counts if no newer one follows. By then, a member that went silent is down itself. Until then,
+ * How long a report counts at least if no newer one follows. By then, a member that went silent is down itself. Until then,
  * its silence must not make the link look healthy.
  */
 const HELD_MS = 8000;
@@ -17,6 +17,7 @@ const NOTICED_MS: Ms = 2000;
 interface Report {
   readonly node: NodeId;
   readonly at: Ms;
+  readonly heldMs: Ms;
   /** Peer → number of statements in a row that report it as down. */
   readonly down: ReadonlyMap<string, number>;
   /** Whether this statement and the one before lack a peer. One that has started again may have another name. */
@@ -36,8 +37,9 @@ const downIn = ({ down }: Report): NodeId[] =>
 /**
  * Counts how many statements in a row report a peer as down. A single one doesn't make a broken link.
  * @param listsConnected whether members list only the peers that they are connected to
+ * @param staleMs when each endpoint is due again: its report holds until then
  */
-export const createLinkMemory = (listsConnected = false) => {
+export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Record<string, Ms>> = {}) => {
   /** By member and endpoint: one may report which peers are down, another only round trips. */
   const reports = new Map<string, Report>();
   const listed = new Map<string, readonly string[]>();
@@ -65,7 +67,7 @@ export const createLinkMemory = (listsConnected = false) => {
       listed.set(key, ids);
       const lacks = (peer: NodeId): boolean =>
         listedBefore !== undefined && [...ids, ...listedBefore].every((id) => resolve(id) !== peer);
-      reports.set(key, { node, at, down, lacks });
+      reports.set(key, { node, at, heldMs: Math.max(HELD_MS, staleMs[endpoint] ?? 0), down, lacks });
     },
     /**
      * @param counts whether a member belongs to the group and isn't down
@@ -79,7 +81,9 @@ export const createLinkMemory = (listsConnected = false) => {
       for (const node of new Set([...reports.values()].flatMap(({ down }) => [...down.keys()])))
         if (isSilent(node)) silent.add(node);
         else if (silent.delete(node)) backAt.set(node, now);
-      const recent = [...reports.values()].filter(({ node, at }) => now - at <= HELD_MS && counts(node));
+      const recent = [...reports.values()].filter(
+        ({ node, at, heldMs }) => now - at <= heldMs && counts(node),
+      );
       const linksFrom = (peersOf: (report: Report) => readonly NodeId[]): BrokenLink[] =>
         recent
           .flatMap((report) =>

@@ -29,6 +29,7 @@ import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
 import type { Commit } from './log/progress.ts';
 import type { IdentityEvidence } from './members/identity.ts';
 import { createMembership } from './members/membership.ts';
+import { provesLife } from './members/proof-of-life.ts';
 import { marginWith } from './outlook.ts';
 import type { Outlook } from './outlook.ts';
 import { createReplicaSets } from './partitions/replica-sets.ts';
@@ -110,6 +111,8 @@ export interface ClusterSnapshot {
   readonly observedAt: Ms | null;
   readonly commit: Commit | null;
   readonly stalled: boolean;
+  /** How old the numbers in a member's response may be when it arrives. */
+  readonly readingMs: Ms;
   /** The members whose disks are slow, and those whose clients wait long. */
   readonly slow: { readonly disks: readonly NodeId[]; readonly requests: readonly NodeId[] };
   readonly writes: Writes;
@@ -135,8 +138,9 @@ export interface ClusterView {
   /**
    * Whether any voter still hears a node that we don't. A single voter is enough, but its report
    * counts only if it had time to notice a failure.
+   * @param refuses whether its port is closed
    */
-  peersHear(node: NodeId, now: Ms, silentMs: Ms): boolean;
+  peersHear(node: NodeId, now: Ms, silentMs: Ms, refuses?: boolean): boolean;
   /** The member list that a majority of its voters agrees on; null if there is none. */
   listed(): readonly MemberSeen[] | null;
   groups(query: GroupsQuery): GroupsPage | null;
@@ -156,26 +160,6 @@ const joiningNow = (reports: MemberReports, options: ViewOptions, now: Ms): Read
     : new Set();
 
 const hiddenFromUs = (node: NodeId): BrokenLink => ({ from: node, to: 'monitor', by: 'monitor' });
-
-/** How long a member may follow a leader that has stopped. Without elections, it may do so for ever. */
-const followsSilentMs = ({ leadership, electionTimeoutMs, peerSilenceMs }: ViewOptions): Ms =>
-  leadership === 'named'
-    ? 2 * electionTimeoutMs
-    : leadership === 'newest-term' || leadership === 'monitors'
-      ? peerSilenceMs
-      : Infinity;
-
-/** Whether a member's report about another one proves that it was alive after we last heard from it. */
-const provesLife = (
-  { peers, leader, observedAt }: Statement,
-  node: NodeId,
-  heardAt: Ms,
-  options: ViewOptions,
-): boolean =>
-  peers.some(
-    (peer) => peer.id === node && peer.up === true && peer.observedAt >= heardAt + options.peerSilenceMs,
-  ) ||
-  (leader === node && observedAt >= heardAt + followsSilentMs(options));
 
 /**
  * Whether a member follows the leader in its term, or is in the same component; null: it doesn't report whom it follows.
@@ -298,9 +282,9 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const tenure = createTenure(options.restored?.leader ?? null);
   const reports = createMemberReports(options, tenure.leader);
   const numbers = createMemberNumbers(reports, options);
-  const syncs = createLatencies('syncMs');
-  const requests = createLatencies('requestMs');
-  const links = createLinkMemory(options.listsConnected);
+  const syncs = createLatencies('syncMs', options.staleMs);
+  const requests = createLatencies('requestMs', options.staleMs);
+  const links = createLinkMemory(options.listsConnected, options.staleMs);
   const replication = replicationOf(options, reports.resolve);
   const membership = createMembership(
     reports,
@@ -324,10 +308,10 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
     },
-    peersHear: (node, now, silentMs) =>
+    peersHear: (node, now, silentMs, refuses) =>
       reports
         .fresh(now, (id) => id !== node && membership.roster().voters.includes(id))
-        .some((statement) => provesLife(statement, node, now - silentMs, options)),
+        .some((statement) => provesLife(statement, node, now - silentMs, options, refuses)),
     groups: (query) => replication?.page(query) ?? null,
     isRejected: reports.isRejected,
     evaluate: (now, detected, wall = now) => {
@@ -416,6 +400,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         ...shown({ observedAt: latestOf(fresh) }),
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
+        readingMs: options.slowestMs ?? 0,
         slow: { disks: syncs.slow(now), requests: requests.slow(now) },
         writes,
         outlook: {

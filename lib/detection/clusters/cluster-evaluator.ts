@@ -14,7 +14,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   /** The member list last published for each group. */
   const followed = new WeakMap<Group, readonly MemberSeen[]>();
 
-  /** How many peers last heard each member of a group, as JSON. */
+  /** What `noteMeasures` last saw of a group. */
   const counted = new WeakMap<Group, string>();
 
   /** Groups whose last evaluation ended with an error, so that their status may be outdated. */
@@ -23,12 +23,12 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   /** Whether every group could be evaluated once. Before, those that are known first would look like all. */
   let hasBegun = false;
 
-  /** Which peers hear a member may change without a status event. @returns whether it did */
-  const noteHeard = (group: Group): boolean => {
+  /** Which peers hear a member, and whether a write succeeds, may change without a status event. @returns whether they did */
+  const noteMeasures = (group: Group): boolean => {
     const status = group.status();
     const { peers } = group.numbers();
-    const counts =
-      status === null || peers.length === 0 ? '' : JSON.stringify(heardCounts({ status, peers }));
+    const heard = status === null || peers.length === 0 ? '' : JSON.stringify(heardCounts({ status, peers }));
+    const counts = `${heard}${group.clients()?.write?.last.outcome ?? ''}`;
     const isOther = counts !== (counted.get(group) ?? '');
     counted.set(group, counts);
     return isOther;
@@ -76,9 +76,9 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);
-    const isHeardOtherwise = noteHeard(group);
+    const areMeasuresNew = noteMeasures(group);
     if (drafts.length === 0) {
-      if (isHeardOtherwise) derivedMetrics.writeGroup(group);
+      if (areMeasuresNew) derivedMetrics.writeGroup(group);
       return false;
     }
     // The roles and series of a plain group only depend on its members.

@@ -12,6 +12,7 @@ import {
   monitorSeries,
   nodeLabelSets,
   nodeSeries,
+  verdictSeries,
 } from './series.ts';
 import type { MonitorReadout, Written } from './series.ts';
 import { judgedNodeOf } from '../nodes/monitored-node.ts';
@@ -121,7 +122,7 @@ export const createDerivedMetrics = (monitor: string, output: Output, unobserved
         consumerSeries(status.id, group.consumers(), out);
         memberSeries(status, group.metrics(), out);
         if (status.system !== 'heartbeats') {
-          out('quorate_cluster_unknown', { cluster: status.id }, Number(status.level === 'unknown'));
+          verdictSeries(status, group.clients(), out);
           out('quorate_cluster_unreadable_members', { cluster: status.id }, group.unreadable());
         }
         if (status.leader !== null)

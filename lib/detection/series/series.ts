@@ -1,3 +1,4 @@
+import type { ClientEvidence } from '#lib/consensus/view/clients/client-checks.ts';
 import type { ConsumerGroup } from '#lib/consensus/view/partitions/consumer-groups.ts';
 import type { MemberMetrics } from '#lib/consensus/readings/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
@@ -7,7 +8,7 @@ import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Histogram } from '#lib/model/clusters/reading.ts';
-import { refusalIn } from '#lib/model/clusters/finding.ts';
+import { findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
 
 import type { JudgedNode, LiveCluster } from '../live.ts';
 
@@ -192,6 +193,23 @@ export const memberSeries = (
       if (typeof value === 'number') out(name, labels, value);
       else histogramSeries(name, labels, value, out);
   }
+};
+
+/** What the verdict on a cluster rests on. A write check that is at fault itself has no result. */
+export const verdictSeries = (
+  status: ClusterStatus,
+  clients: ClientEvidence | null,
+  out: SeriesOut,
+): void => {
+  const cluster = { cluster: status.id };
+  out('quorate_cluster_unknown', cluster, Number(status.level === 'unknown'));
+  out('quorate_cluster_writes_failing', cluster, Number(status.isOutage === true));
+  for (const [kind, effect] of new Map(status.findings?.map((each) => [each.kind, each.effect])))
+    out('quorate_cluster_finding', { ...cluster, kind, effect }, 1);
+  if (clients?.write == null || findingIn(status, 'write-check-broken') !== undefined) return;
+  const { outcome, durationMs = 0 } = clients.write.last;
+  out('quorate_cluster_write_check_success', cluster, Number(outcome === 'ok'));
+  if (outcome === 'ok') out('quorate_cluster_write_check_duration_seconds', cluster, durationMs / 1000);
 };
 
 export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: SeriesOut): void => {

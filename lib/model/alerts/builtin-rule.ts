@@ -6,6 +6,7 @@ export interface BuiltinRule {
   readonly name: string;
   readonly expr: string;
   readonly forMs?: Ms;
+  readonly keepFiringForMs?: Ms;
   readonly severity: 'critical' | 'warning';
   readonly summary: string;
   /** What it means, and what to do. */

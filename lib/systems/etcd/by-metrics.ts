@@ -3,7 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import type { SeriesSource } from '../series-source.ts';
 import type { System } from '../system.ts';
 
-import { etcd } from './etcd.ts';
+import { etcd, serving } from './etcd.ts';
 
 const metrics: Rules<'quotaUsed'> = {
   ...etcd.fields.metrics,
@@ -25,6 +25,7 @@ const metrics: Rules<'quotaUsed'> = {
 
 /** `/health` fails while there is an alarm. etcd 3.4 gives no reason. */
 const health: Rules = {
+  ...serving,
   alarms: [
     { json: 'reason', capture: String.raw`^ALARM (\w+)` },
     { json: 'health', map: { false: 'unhealthy' }, mapDefault: null },

@@ -171,7 +171,7 @@ void describe('etcd adapter', () => {
       JSON.stringify({ header: { member_id: ID.a }, leader: ID.a, raftTerm: '7', raftIndex: '10', errors });
     give(view, 'a', 'status', 1100, alarmed([`memberID:${ID.b} alarm:NOSPACE `, 'etcdserver: no leader']));
     const { level, why } = view.evaluate(1100, liveness()).status;
-    assert.deepEqual([level, why?.code, why?.params.alarms], ['degraded', 'why.alarm', 'NOSPACE']);
+    assert.deepEqual([level, why?.code, why?.params.alarms], ['lost', 'why.alarm', 'NOSPACE']);
     give(view, 'a', 'status', 1200, alarmed([]));
     assert.equal(view.evaluate(1200, liveness()).status.level, 'healthy');
   });
@@ -280,7 +280,7 @@ void describe('edge cases', () => {
     const view = agreeing();
     assert.equal(view.evaluate(9000, liveness()).status.sentence.code, 'verdict.unread');
     const { level, sentence } = view.evaluate(20_000, liveness()).status;
-    assert.deepEqual([level, sentence.code], ['degraded', 'verdict.unread']);
+    assert.deepEqual([level, sentence.code], ['unknown', 'verdict.unread']);
   });
 
   void test('ignores reports about a peer until members had time to notice its failure', () => {

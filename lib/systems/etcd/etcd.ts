@@ -1,4 +1,6 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { asHistogram } from '#lib/model/clusters/reading.ts';
+import type { Histogram } from '#lib/model/clusters/reading.ts';
 
 import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
@@ -45,12 +47,24 @@ const members: Rules = {
   },
 };
 
+/** The mean of the durations that a histogram of seconds has gained; null: none. */
+const meanMs = (before: Histogram | null, now: Histogram | null): number | null =>
+  before === null || now === null || now.count <= before.count
+    ? null
+    : (1000 * (now.sum - before.sum)) / (now.count - before.count);
+
+/** `/health` fails if the member can't get a request through the quorum, and while there is an alarm. */
+export const serving: Rules = {
+  isServing: { json: 'health', map: { true: true, false: false }, mapDefault: null },
+};
+
 export const metrics: Rules = {
   startedAt: { metric: 'process_start_time_seconds', scale: 1000 },
   pending: { metric: 'etcd_server_proposals_pending' },
   proposalsFailed: { metric: 'etcd_server_proposals_failed_total' },
   leaderChanges: { metric: 'etcd_server_leader_changes_seen_total' },
   fsync: { hist: 'etcd_disk_wal_fsync_duration_seconds' },
+  syncMs: { derive: (now, before) => meanMs(asHistogram(before.fsync), asHistogram(now.fsync)) },
   backendCommit: { hist: 'etcd_disk_backend_commit_duration_seconds' },
   peers: {
     peers: { metric: 'etcd_network_active_peers', by: ['Remote', 'To'] },
@@ -143,7 +157,10 @@ export const etcd: System = {
     status,
     members,
     metrics: { ...metrics, ...measures },
-    health: { health: { json: 'health', map: { true: 'up', false: 'degraded' }, mapDefault: null } },
+    health: {
+      ...serving,
+      health: { json: 'health', map: { true: 'up', false: 'degraded' }, mapDefault: null },
+    },
     leaderStats,
   },
   termKind: 'term',

@@ -1,9 +1,11 @@
 import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 
 import { gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { numberOf, syncing, waiting } from './progress.ts';
 import { rules } from './rules.ts';
 
 /**
@@ -34,7 +36,6 @@ const srvr: Rules = {
   // Leading zeros are missing in epoch 0.
   appliedIndex: { text: '^Zxid: 0x(?:[0-9a-f]+(?=[0-9a-f]{8}$))?([0-9a-f]+)$', hex: 'read' },
   commitIndex: { field: 'appliedIndex' },
-  // Includes reads, so it doesn't show that writes wait.
   outstanding: { text: '^Outstanding: (\\d+)$', scale: 1 },
   quorate_zookeeper_outstanding_requests: { field: 'outstanding' },
   assumes: {
@@ -50,14 +51,9 @@ const srvr: Rules = {
   ],
 };
 
-/** Finds a number in the text of `mntr`, and in the JSON of the admin server, which has the same names. */
-const numberOf = (name: string): { readonly text: string; readonly scale: 1 } => ({
-  text: `${name}"?\\s*:?\\s*([\\d.]+(?:E\\d+)?)`,
-  scale: 1,
-});
-
 /** With the Prometheus metrics provider, quantiles are labels. */
 const numbers: Rules = {
+  ...syncing,
   fsyncP99Ms: [
     numberOf('p99_sync_processor_queue_flush_time_ms'),
     numberOf('sync_processor_queue_flush_time_ms\\{quantile=\\\\?"0\\.99\\\\?"\\}'),
@@ -82,12 +78,26 @@ const hostAt = (strings: string): Rule => ({
 });
 const CLIENT = `${NO_WILDCARD}(.+:\\d+)$`;
 
+/** Members on one host, whose client ports we can only guess, all get the same address. Then only their number is known. */
+const distinct: Rules = {
+  members: {
+    derive: ({ guessed }) =>
+      isMembers(guessed) && new Set(guessed.map(({ id, urls }) => urls[0] ?? id)).size === guessed.length
+        ? guessed
+        : null,
+  },
+  size: {
+    derive: ({ guessed, members }) =>
+      isMembers(guessed) && members === null ? guessed.filter(({ isLearner }) => !isLearner).length : null,
+  },
+};
+
 /** Response to `conf`: all members, and the groups and weights of the voters. */
-const membership: Rules<'clientPorts' | 'securePorts'> = {
+const membership: Rules<'guessed' | 'clientPorts' | 'securePorts'> = {
   // A port that is switched off is -1.
   clientPorts: { strings: 'clientPort', match: '^(\\d+)$' },
   securePorts: { strings: 'secureClientPort', match: '^(\\d+)$' },
-  members: {
+  guessed: {
     members: 'server[entries]',
     fields: {
       id: { json: 'key' },
@@ -123,9 +133,9 @@ const counted = (configured: Rule): Rules<'configured'> => ({
 });
 
 /** The voters, by the admin server. It doesn't list observers. */
-const votingView: Rules<'clientPorts'> = {
+const votingView: Rules<'guessed' | 'clientPorts'> = {
   clientPorts: { strings: 'current_config[*].client_address', match: ':(\\d+)$' },
-  members: {
+  guessed: {
     members: 'current_config[entries]',
     fields: {
       id: { json: 'key' },
@@ -166,9 +176,9 @@ export const zookeeper: System = {
   clients: { writers: 'any', write: 'own' },
   liveness: 'srvr',
   fields: {
-    srvr,
-    membership: { ...membership, ...quorum },
-    votingView,
+    srvr: { ...srvr, ...waiting },
+    membership: { ...membership, ...distinct, ...quorum },
+    votingView: { ...votingView, ...distinct },
     quorum: { ...quorum, ...counted({ strings: 'server[*]', match: '^(?!.*:observer)(.+)' }) },
     voters: counted({ strings: 'current_config[keys]' }),
     monitor: numbers,

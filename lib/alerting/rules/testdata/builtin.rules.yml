@@ -32,7 +32,7 @@ groups:
           summary: "{{ $labels.node }} is unstable."
           description: This alert lasts until it has kept running for a while.
       - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unknown == 1 and quorate_cluster_unreadable_members > 0)
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0))
         for: 15s
         labels:
           severity: warning
@@ -40,7 +40,7 @@ groups:
           summary: "{{ $labels.cluster }} can’t tolerate another failure."
           description: Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.
       - alert: QuorumLost
-        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0
+        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 unless on (cluster) quorate_cluster_finding{kind="contradicted"}
         labels:
           severity: critical
         annotations:
@@ -63,7 +63,7 @@ groups:
           summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
           description: Check the address, the credentials and the TLS settings.
       - alert: NoLeader
-        expr: quorate_cluster_has_leader == 0
+        expr: quorate_cluster_has_leader == 0 unless on (cluster) quorate_cluster_finding{kind="contradicted"}
         for: 15s
         labels:
           severity: critical
@@ -182,6 +182,47 @@ groups:
         annotations:
           summary: Quorate doesn’t know whether {{ $labels.watchdog }} ran.
           description: Quorate couldn’t receive pings when one was due, and none has arrived since. Check the job yourself.
+      - alert: WritesFailing
+        expr: quorate_cluster_writes_failing == 1
+        keep_firing_for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: Writes to {{ $labels.cluster }} fail.
+          description: This alert lasts until writes get through again.
+      - alert: WritesSlow
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"writes-slow"}) unless on (cluster) quorate_cluster_writes_failing == 1
+        for: 5s
+        keep_firing_for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: Writes to {{ $labels.cluster }} are slow.
+          description: Check the disks of its members, and the network between them.
+      - alert: MemberNotServing
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"stuck|no-connections"}) unless on (cluster) quorate_cluster_writes_failing == 1
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: A member of {{ $labels.cluster }} is up, but serves no clients.
+          description: Check its disk, its connection limit and its firewall.
+      - alert: WriteCheckUnreachable
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"write-unreachable"})
+        labels:
+          severity: critical
+        annotations:
+          summary: The write check can no longer connect to {{ $labels.cluster }}.
+          description: Try the same address from where its clients run.
+      - alert: WriteCheckFailing
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"write-check-broken"})
+        for: 10s
+        keep_firing_for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: The write check of {{ $labels.cluster }} can’t run.
+          description: Check its address, its credentials and its permissions.
       - alert: MonitorDiskFailing
         expr: quorate_monitor_trouble{kind="disk-failing"} == 1
         labels:

@@ -19,6 +19,7 @@ export class CheckLog {
   wasReached = false;
   /** The first of the failures in a row; null: the last result is none. */
   #firstFailure: Checked | null = null;
+  #excusedAt: Ms = -Infinity;
   readonly #currentMs: Ms;
 
   /** @param currentMs how long a result holds */
@@ -28,17 +29,26 @@ export class CheckLog {
 
   /** @returns whether a repetition would soon confirm a failure, or show its end */
   take(result: Checked): boolean {
-    if (this.last(result.sentAt) === null) this.excuse();
+    if (this.last(result.sentAt) === null) this.#firstFailure = null;
     this.recent = [...this.recent.slice(1 - KEPT), result];
     this.wasReached ||= result.outcome === 'ok' || result.outcome === 'failed';
     const isFailure = result.outcome === 'failed' || (result.outcome === 'unreachable' && this.wasReached);
-    this.#firstFailure = isFailure ? (this.#firstFailure ?? result) : null;
+    this.#firstFailure =
+      isFailure && result.sentAt >= this.#excusedAt ? (this.#firstFailure ?? result) : null;
     return this.#firstFailure !== null && result.at - this.#firstFailure.at < 4 * LASTING_MS;
   }
 
-  /** Something else explains the failures so far. */
-  excuse(): void {
+  /** Something else explains the failures of all checks that have begun by now. */
+  excuse(now: Ms): void {
     this.#firstFailure = null;
+    this.#excusedAt = now;
+  }
+
+  /** Continues a failure from before our restart, until the first result. */
+  resume(result: Omit<ClientResult, 'error'>, at: Ms): void {
+    this.wasReached = true;
+    for (const sentAt of [at - LASTING_MS, at])
+      this.take({ ...result, error: 'the last check before Quorate restarted failed', sentAt, at });
   }
 
   /** Null: there is no current result. */

@@ -32,6 +32,17 @@ export interface ClientEvidence {
 /** Members report their own health less often. */
 const MEMBER_CURRENT_MS: Ms = 3 * CLIENT_CHECK.intervalMs;
 
+/** The results that have led to a finding. */
+const RESUMED_WRITES: Readonly<Record<string, Omit<ClientResult, 'did'>>> = {
+  'write-fails': { outcome: 'failed' },
+  'some-writes-fail': { outcome: 'failed', isPartial: true },
+  'write-unreachable': { outcome: 'unreachable' },
+};
+const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
+  'requests-fail': 'failed',
+  'no-connections': 'unreachable',
+};
+
 const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
   try {
     return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
@@ -42,9 +53,13 @@ const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
 
 /**
  * Follows the checks that use a cluster as its clients do.
- * @param restored the status before our restart: checks that failed then must not look as if they had never worked
+ * @param restored the status before our restart, whose failures last until a check succeeds
  */
-export const createClientChecks = (limits: WriteLimits | undefined, restored: ClusterStatus | null) => {
+export const createClientChecks = (
+  limits: WriteLimits | undefined,
+  restored: ClusterStatus | null,
+  madeAt: Ms,
+) => {
   const checks = new Map<NodeId, CheckLog>();
   const healths = new Map<NodeId, CheckLog>();
   const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
@@ -54,8 +69,11 @@ export const createClientChecks = (limits: WriteLimits | undefined, restored: Cl
     return log;
   };
   for (const { kind, subjects } of restored?.findings ?? []) {
-    if (kind === 'no-connections') for (const node of subjects) logOf(checks, node).wasReached = true;
-    if (['write-fails', 'some-writes-fail', 'write-unreachable'].includes(kind)) writes.wasReached = true;
+    const ofWrite = RESUMED_WRITES[kind];
+    if (ofWrite !== undefined) writes.resume({ ...ofWrite, did: 'write' }, madeAt);
+    const outcome = RESUMED_CHECKS[kind];
+    if (outcome !== undefined)
+      for (const node of subjects) logOf(checks, node).resume({ outcome, did: 'read' }, madeAt);
   }
   return {
     /** @returns whether the check should be repeated soon */
@@ -81,6 +99,8 @@ export const createClientChecks = (limits: WriteLimits | undefined, restored: Cl
         sentAt,
         at,
       }),
+    /** A lost quorum explains why writes fail, so they must fail anew once it is back. */
+    excuseWrites: (now: Ms): void => writes.excuse(now),
     /** @param explains whether something that is known already explains this failure of a member */
     evidence: (
       nodes: readonly NodeId[],
@@ -95,7 +115,8 @@ export const createClientChecks = (limits: WriteLimits | undefined, restored: Cl
         for (const logs of [healths, checks]) {
           const log = logs.get(node);
           const last = log?.last(now) ?? null;
-          if (last !== null && last.outcome !== 'ok' && explains(node, last, logs === healths)) log?.excuse();
+          if (last !== null && last.outcome !== 'ok' && explains(node, last, logs === healths))
+            log?.excuse(now);
           const failure = log?.failure(now) ?? null;
           // A read that has succeeded since outranks the member's word.
           const isRefuted = own?.outcome === 'ok' && own.did === 'read' && own.sentAt > (failure?.at ?? 0);

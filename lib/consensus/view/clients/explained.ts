@@ -13,12 +13,12 @@ export const isExplained = (
   const { state, withheld } = view.liveness(node);
   if (withheld || (state !== 'up' && state !== 'recovering')) return true;
   if (outcome !== 'failed' || !view.hasQuorum) return false;
-  const { leader, cluster, alarms } = view;
+  const { leader, cluster, writes } = view;
   const role = cluster.members.find((member) => member.node === node)?.role;
   return (
     leader.state !== 'one' ||
     role === 'candidate' ||
-    (isOwnWord && alarms.length > 0) ||
+    (isOwnWord && writes.refusal !== null) ||
     cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node))
   );
 };

@@ -9,7 +9,8 @@ const LASTING_MS: Ms = 8000;
 const HOLDS_MS: Ms = 30_000;
 
 /** Follows which members keep reporting a high latency in one field. Times are monotonic. */
-export const createLatencies = (field: keyof typeof SLOW_MS) => {
+export const createLatencies = (field: keyof typeof SLOW_MS, staleMs: Readonly<Record<string, Ms>>) => {
+  const holdsMs = Math.max(HOLDS_MS, ...Object.values(staleMs));
   const slow = new Map<NodeId, { readonly from: Ms; readonly to: Ms }>();
   return {
     take: ({ node, observedAt: at, fields: { [field]: ms } }: Reading): void => {
@@ -19,12 +20,12 @@ export const createLatencies = (field: keyof typeof SLOW_MS) => {
       else
         slow.set(
           node,
-          before !== undefined && at - before.to < HOLDS_MS ? { ...before, to: at } : { from: at, to: at },
+          before !== undefined && at - before.to < holdsMs ? { ...before, to: at } : { from: at, to: at },
         );
     },
     slow: (now: Ms): NodeId[] =>
       [...slow]
-        .flatMap(([node, { from, to }]) => (to - from >= LASTING_MS && now - to < HOLDS_MS ? node : []))
+        .flatMap(([node, { from, to }]) => (to - from >= LASTING_MS && now - to < holdsMs ? node : []))
         .sort(),
   };
 };

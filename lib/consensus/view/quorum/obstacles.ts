@@ -32,9 +32,10 @@ const isCutOff = ({ cluster, outlook: { statedBy } }: ClusterSnapshot, stated: S
   return misses(leader, node) || misses(node, leader);
 };
 
-const isBehind = ({ members, leader }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
+const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
   const own = members.find((each) => each.node === node);
-  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS || own?.truncation != null) return true;
+  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
+    return true;
   const applied = known(node).writtenAt;
   const written = known(leader.node ?? node).writtenAt;
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
@@ -62,23 +63,29 @@ export const obstacleOf = (
  * Follows which members have been stuck or behind for a while. The votes already leave out those that are cut off, and
  * one that we can't read may well help.
  */
-export const createUncounted = () => {
-  let since = new Map<NodeId, Ms>();
-  return (
-    nodes: readonly NodeId[],
-    find: (node: NodeId) => MemberObstacle | null,
-    now: Ms,
-  ): ReadonlyMap<NodeId, MemberObstacle> => {
-    const found = nodes.flatMap((node) => {
-      const obstacle = find(node);
-      return obstacle === 'stuck' || obstacle === 'behind' ? [[node, obstacle] as const] : [];
-    });
-    since = new Map(found.map(([node]) => [node, since.get(node) ?? now]));
-    return new Map(
-      found.filter(
-        ([node, obstacle]) => obstacle === 'stuck' || now - (since.get(node) ?? now) >= LASTING_MS,
-      ),
-    );
+export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
+  /** When each member fell behind, and the commit index then. */
+  const fell = new Map<NodeId, { readonly at: Ms; readonly index: string | undefined }>();
+  return (view: ClusterSnapshot, clients: ClientEvidence): ReadonlyMap<NodeId, MemberObstacle> => {
+    const now = { at: view.outlook.at, index: view.commit?.index };
+    const uncounted = new Map<NodeId, MemberObstacle>();
+    for (const node of nodes) {
+      const obstacle = obstacleOf(view, known, clients, node);
+      if (obstacle === 'stuck') uncounted.set(node, obstacle);
+      if (obstacle !== 'behind') {
+        fell.delete(node);
+        continue;
+      }
+      const since = fell.get(node) ?? now;
+      fell.set(node, since);
+      // In an idle log, some systems never count the last few entries as applied.
+      const isCertain =
+        since.index !== now.index ||
+        known(node).obstacle === 'behind' ||
+        view.members.some((each) => each.node === node && each.isLagging === true);
+      if (isCertain && now.at - since.at >= LASTING_MS) uncounted.set(node, obstacle);
+    }
+    return uncounted;
   };
 };
 

@@ -10,7 +10,8 @@ import { createWatch } from '#lib/engine/watch.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 
@@ -35,6 +36,8 @@ export interface Replay {
   readonly endMs: Ms;
   /** What a member responds to a request at a given time; null: nothing. */
   readonly respond: (target: ProbeTarget, tMs: Ms) => Reply | null;
+  /** The result of a check that acts as a client. Absent: there is none, as recordings don't have them. */
+  readonly serve?: ((target: ClientTarget, tMs: Ms) => ClientResult) | undefined;
   /** Called at every moment; `at` is the monitor's monotonic time. */
   readonly inspect?: ((state: MonitorState, at: Ms, tMs: Ms) => void) | undefined;
   /** When the held connections to a host are reset. */
@@ -66,6 +69,13 @@ const EVALUATION_MS = 50;
 const STOPS_MS = 350;
 const BASE = Date.UTC(2026, 0, 1);
 
+const replyOf = (result: ClientResult | undefined): Reply => ({
+  afterMs: result?.durationMs ?? 1,
+  outcome: result?.outcome === 'ok' ? 'ok' : 'unreachable',
+  status: null,
+  body: result === undefined ? null : JSON.stringify(result),
+});
+
 const hostOf = (target: ProbeTarget): string =>
   target.kind === 'http' ? new URL(target.url).hostname : target.host;
 
@@ -73,7 +83,7 @@ const hostOf = (target: ProbeTarget): string =>
  * Replays recorded responses to the real watch; only its clock and its network are replaced. Times are relative to the
  * fault, and the replay starts 30 s before it. Returns one moment every 50 ms.
  */
-export const replayWatch = ({ config, endMs, respond, killed = [], inspect }: Replay): readonly Moment[] => {
+export const replayWatch = ({ config, endMs, respond, serve, killed = [], inspect }: Replay): readonly Moment[] => {
   const loaded = loadConfig(config, 'q.yml');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   let now = 0;
@@ -104,7 +114,7 @@ export const replayWatch = ({ config, endMs, respond, killed = [], inspect }: Re
             status,
           });
         };
-        const reply = respond(target, tMs());
+        const reply = target.kind === 'client' ? replyOf(serve?.(target, tMs())) : respond(target, tMs());
         if (reply !== null) due.push({ at: now + Math.max(1, reply.afterMs), run: () => land(reply) });
         return { expire: () => land({ outcome: 'timeout', body: null, status: null }) };
       },

@@ -1,0 +1,35 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Statement } from '../../readings/statement.ts';
+import type { ViewOptions } from '../view.ts';
+
+/** Members don't report their election timeout, and it may be much longer than the one that we assume. */
+const LONGEST_ELECTION_MS: Ms = 30_000;
+
+/** How long a member may follow a leader that has stopped. Without elections, it may do so for ever. */
+const followsSilentMs = (
+  { leadership, electionTimeoutMs, peerSilenceMs }: ViewOptions,
+  refuses: boolean,
+): Ms => {
+  if (leadership === 'named') return Math.max(2 * electionTimeoutMs, refuses ? LONGEST_ELECTION_MS : 0);
+  return leadership === 'newest-term' || leadership === 'monitors' ? peerSilenceMs : Infinity;
+};
+
+/**
+ * Whether a member's report about another one proves that it was alive after we last heard from it.
+ * @param refuses whether its port is closed, which takes stronger proof to outweigh than silence does
+ */
+export const provesLife = (
+  { peers, leader, observedAt }: Statement,
+  node: NodeId,
+  heardAt: Ms,
+  options: ViewOptions,
+  refuses = false,
+): boolean => {
+  const reports = peers.filter(({ id }) => id === node);
+  if (reports.some((peer) => peer.up === true && peer.observedAt >= heardAt + options.peerSilenceMs))
+    return true;
+  if (reports.some((peer) => peer.up === false && peer.observedAt >= heardAt)) return false;
+  return leader === node && observedAt >= heardAt + followsSilentMs(options, refuses);
+};

@@ -38,10 +38,12 @@ const isSamePlace = (a: Cause, b: Cause): boolean =>
  * when the last node did. Returns `at` if no node is silent.
  */
 const silentSince = ({ kind, subjects, others }: Cause, snapshots: readonly Snapshot[], at: Ms): Ms => {
+  const silenceOf = ({ lastHeardAt, silentMs }: Snapshot['nodes'][number]): Ms | null =>
+    lastHeardAt == null ? silentMs : at - lastHeardAt;
   // A node was alive for as long as any monitor heard it.
   const views = SILENT_KINDS.includes(kind) ? snapshots.flatMap(({ nodes }) => nodes) : [];
   const silencesOf = (node: string): Ms[] =>
-    views.flatMap(({ id, silentMs }) => (id === node ? (silentMs ?? []) : []));
+    views.flatMap((view) => (view.id === node ? (silenceOf(view) ?? []) : []));
   const silences = snapshots.flatMap(({ monitor, nodes }) =>
     others.length === 0 && subjects.includes(monitor.id)
       ? nodes
@@ -50,7 +52,7 @@ const silentSince = ({ kind, subjects, others }: Cause, snapshots: readonly Snap
           .slice(0, 1)
       : nodes
           .filter(({ id }) => subjects.includes(id) || others.includes(id))
-          .map(({ id, silentMs }) => Math.min(silentMs ?? 0, ...silencesOf(id))),
+          .map((node) => Math.min(silenceOf(node) ?? 0, ...silencesOf(node.id))),
   );
   return at - Math.max(0, ...silences);
 };

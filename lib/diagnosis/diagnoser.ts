@@ -98,6 +98,7 @@ const statusOf = (
     impacts: [],
     nameOf,
     wasHealthy: true,
+    isSplit: cluster.splitLeaders !== undefined,
   });
   // A restarted node is up. If it fails again, this diagnosis doesn't explain it.
   const failed = diagnosis.filter(({ cause }) => cause.kind !== 'restart');

@@ -18,6 +18,8 @@ export interface HeadlineInput {
   readonly nameOf: (node: string) => string;
   /** Whether the cluster was healthy when the monitor last had contact. */
   readonly wasHealthy: boolean;
+  /** Whether several parts are known to accept writes. Only that justifies the advice to stop them. Absent: false. */
+  readonly isSplit?: boolean;
 }
 
 /**
@@ -93,7 +95,7 @@ const NEXT: Readonly<Record<CauseKind, string>> = {
   'monitor-network': 'monitor-network',
   'monitor-stall': 'monitor-load',
   'leader-churn': 'elections',
-  'split-brain': 'split-brain',
+  'split-brain': 'rivals',
   'cluster-overload': 'capacity',
 };
 /** For message codes that are more specific than the kind of cause. */
@@ -210,6 +212,7 @@ export const headlineOf = (input: HeadlineInput): Headline => {
     const usual = NEXT_BY_CODE[code] ?? NEXT[first.cause.kind];
     const what = usual === 'network' && !showsNetwork(first) ? 'peers' : usual;
     const params = paramsOf(group);
+    if (what === 'rivals' && input.isSplit === true) return { code: 'next.split-brain', params };
     const isOnOneHost = WITH_HOST.includes(what) && new Set(group.map(({ cause }) => cause.place)).size === 1;
     return { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };
   };

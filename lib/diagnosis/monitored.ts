@@ -1,7 +1,7 @@
 import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
 import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
-import { heardBeforeSilence, unwitnessedMs } from '#lib/detection/nodes/monitored-node.ts';
+import { heardBeforeSilence, elapsedSilenceMs } from '#lib/detection/nodes/monitored-node.ts';
 import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import { provesHostOf } from '#lib/detection/plan.ts';
 import type { NodePlan } from '#lib/detection/plan.ts';
@@ -91,7 +91,11 @@ export const observationsOf = (state: MonitorState, now: Instant, maxMembers = I
     const node = observedNode(monitored, hosts.get(host) ?? [], clockOf(id), state, at);
     // While the monitor is offline, nodes keep their last known state, which isn't current evidence.
     if (isolatedSince === null || monitored.runtime.plan.via !== undefined)
-      return { ...node, silentMs: unwitnessedMs(monitored, at) ?? node.silentMs };
+      return {
+        ...node,
+        silentMs: elapsedSilenceMs(monitored, at) ?? node.silentMs,
+        lastHeardAt: projection().nodes.get(id)?.lastHeardAt,
+      };
     const heardAt = monitored.runtime.lastHeard();
     return { ...node, phi: null, hostAnswers: null, silentMs: heardAt === null ? null : at - heardAt };
   };

@@ -88,6 +88,19 @@ const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms
 const missedIn = (snapshot: Observation['snapshot']): Set<string> =>
   new Set(snapshot?.peers.flatMap(({ from, to, up }) => (up === false ? [`${from} ${to}`] : [])));
 
+/** Where writes need a majority, a former leader that is stuck in its old term can accept none. */
+const hasRivals = (snapshot: Observation['snapshot']): boolean => {
+  const { leader, quorum, brokenLinks = [] } = snapshot?.status ?? {};
+  if (leader == null || leader.claims.length < 2) return false;
+  const areTermsApart = new Set(leader.claims.map(({ term }) => term?.text)).size === leader.claims.length;
+  return !(
+    quorum?.rule === 'majority' &&
+    leader.state === 'one' &&
+    areTermsApart &&
+    brokenLinks.length === 0
+  );
+};
+
 const isSplit = (snapshot: Observation['snapshot']): boolean => snapshot?.status.splitLeaders !== undefined;
 
 const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Memory => {
@@ -99,7 +112,7 @@ const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Mem
     newestTerm: term,
     newTerms: [...before.newTerms, ...(isNew ? [at] : [])].filter((each) => at - each < TERMS_MS),
     leaderlessSince: leader?.state === 'none' ? (before.leaderlessSince ?? at) : null,
-    rivalsSince: isSplit(snapshot) || (leader?.claims.length ?? 0) > 1 ? (before.rivalsSince ?? at) : null,
+    rivalsSince: isSplit(snapshot) || hasRivals(snapshot) ? (before.rivalsSince ?? at) : null,
     missed: missedIn(snapshot),
   };
 };

@@ -38,6 +38,8 @@ export interface NodeSnapshot extends ScopeNode {
   readonly phi: number | null;
   readonly downLimit: number;
   readonly silentMs: Ms | null;
+  /** When a node that is down was last heard, by the wall clock. It is stored, so it outlasts a restart of the monitor. */
+  readonly lastHeardAt?: Ms | null | undefined;
   /** Whether it accepts connections; null if that wasn't tested separately from its responses. */
   readonly accepts: boolean | null;
   /** Whether anything else on its host responds; null if unknown or if nothing else runs there. */

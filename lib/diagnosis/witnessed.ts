@@ -14,7 +14,19 @@ export const witnessedSnapshots = (state: MonitorState, own: Snapshot, at: Ms): 
       const { probes, phi, silentMs, decision } = seen;
       const accepts = decision.flags.includes('withheld') ? null : (probes.at(-1)?.accepted ?? null);
       const isReporting = decision.state === 'up';
-      return [{ ...node, probes, phi, silentMs, accepts, isReporting, usualRttMs: null, hostAnswers: null }];
+      return [
+        {
+          ...node,
+          probes,
+          phi,
+          silentMs,
+          lastHeardAt: decision.state === 'down' ? node.lastHeardAt : null,
+          accepts,
+          isReporting,
+          usualRttMs: null,
+          hostAnswers: null,
+        },
+      ];
     });
     const monitor = { ...own.monitor, id: observer, canaryAnswers: true, isDelayed };
     return nodes.length === 0 ? [] : { monitor, cluster: own.cluster, nodes };

@@ -1,6 +1,8 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import { message } from '#lib/messages/message.ts';
 import type { LogUnit, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
+import { compareTerm } from '#lib/model/clusters/term.ts';
+import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberIndexes } from '../view/log/member-numbers.ts';
@@ -10,6 +12,7 @@ export type MemberLog = Pick<
   'node' | 'commitIndex' | 'lastIndex' | 'termStart' | 'observedAt'
 > & {
   readonly role: Role;
+  readonly term?: Term | null | undefined;
 };
 
 /**
@@ -87,9 +90,13 @@ export const createFormerLeaders = (options: FormerLeaderOptions): FormerLeaders
       const { since } = reign;
       const shared = reign.shared ?? sharedWith(own);
       reign = { ...reign, shared };
-      return members.flatMap(({ node, role, observedAt }) => {
+      return members.flatMap(({ node, role, term, observedAt }) => {
         if (node === own.node) return [];
         if (role === 'leader') {
+          // The next leader claims to lead before a majority confirms it, and for a moment even in the old term.
+          const order = term == null || own.term == null ? -1 : compareTerm(term, own.term);
+          const mayBeNext = order > 0 || (order === 0 && rule === 'majority');
+          if (own.role !== 'leader' || mayBeNext) return [];
           // It takes a leader up to an election timeout to notice that the others no longer follow it.
           if (unaware.has(node) || (observedAt ?? 0) < since + electionTimeoutMs) return [];
           unaware.add(node);

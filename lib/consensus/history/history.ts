@@ -38,10 +38,11 @@ const leaderOf = ({ leader }: ClusterStatus): NodeId | null => (leader?.state ==
 
 /** @param ahead how far the wall clock, on which a snapshot shows its times, is ahead of the monotonic one */
 const logsOf = ({ cluster, members }: ClusterSnapshot, ahead: Ms): MemberLog[] => {
-  const roles = new Map(cluster.members.map(({ node, role }) => [node, role]));
+  const statuses = new Map(cluster.members.map((member) => [member.node, member]));
   return members.map((member) => ({
     ...member,
-    role: roles.get(member.node) ?? 'unknown',
+    role: statuses.get(member.node)?.role ?? 'unknown',
+    term: statuses.get(member.node)?.term,
     observedAt: member.observedAt === null ? null : member.observedAt - ahead,
   }));
 };

@@ -1,6 +1,7 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A leader hands over before it stops, or is replaced afterwards. */
@@ -14,6 +15,7 @@ const isKnown = (status: ClusterStatus | null): boolean => (status?.leader?.stat
 export const createLeaderChanges = (restored: ClusterStatus | null) => {
   let wasKnown = isKnown(restored) || restored?.lineage !== undefined;
   let leader = restored?.leader?.node ?? null;
+  let term = restored?.leader?.term ?? null;
   let total = 0;
   const stoppedAt = new Map<NodeId, Ms>();
   const replacedAt = new Map<NodeId, Ms>();
@@ -26,8 +28,11 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
     /** Takes the events that led to a status. The leader that we find at first was elected at an unknown time. */
     follow: (drafts: readonly EventDraft[], status: ClusterStatus, now: Ms): EventDraft[] => {
       const elected = drafts.find(({ kind }) => kind === 'leader.elected');
-      const found = wasKnown ? undefined : elected;
-      if (elected !== undefined && wasKnown) {
+      // A leader that is back in its own term was only out of our sight.
+      const isBack = elected?.node === leader && term !== null && sameTerm(term, status.leader?.term ?? null);
+      const found = wasKnown && !isBack ? undefined : elected;
+      if (elected !== undefined) term = status.leader?.term ?? null;
+      if (elected !== found) {
         total += 1;
         if (leader !== null) replacedAt.set(leader, now);
       }
@@ -38,7 +43,9 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
       expire(restartedAt, now - WINDOW_MS);
       for (const node of replacedAt.keys()) if (stoppedAt.has(node)) restartedAt.set(node, now);
       return drafts.map((draft) =>
-        draft === found ? { ...draft, title: { ...draft.title, code: 'leader.found' } } : draft,
+        draft === found
+          ? { ...draft, title: { ...draft.title, code: isBack ? 'leader.kept' : 'leader.found' } }
+          : draft,
       );
     },
     total: (): number => total,

@@ -166,15 +166,24 @@ export const claimSpans = (
   return spans;
 };
 
+/** A member is asked again within this time. */
+const REPEATED_MS: Ms = 1500;
+
+/** Role and term aren't read atomically, so a single report may pair a claim with the term before or after its own. */
+const isTorn = ({ from, to, term }: RoleSegment, neighbors: readonly (RoleSegment | undefined)[]): boolean =>
+  to - from < REPEATED_MS && neighbors.some((each) => each?.role === 'leader' && each.term !== term);
+
 /** A term with more than one claimed leader, which violates Election Safety (Ongaro and Ousterhout 2014). */
 export const sharedTerm = (
   members: readonly MemberHistory[],
 ): { readonly term: string; readonly nodes: readonly NodeId[] } | null => {
   const claimants = new Map<string, Set<NodeId>>();
   for (const { node, segments } of members)
-    for (const { role, term } of segments)
-      if (role === 'leader' && term !== null)
+    for (const [i, segment] of segments.entries()) {
+      const { role, term } = segment;
+      if (role === 'leader' && term !== null && !isTorn(segment, [segments[i - 1], segments[i + 1]]))
         claimants.set(term, (claimants.get(term) ?? new Set()).add(node));
+    }
   for (const [term, nodes] of claimants) if (nodes.size > 1) return { term, nodes: [...nodes] };
   return null;
 };

@@ -112,11 +112,19 @@ export const heardBeforeSilence = (runtime: NodeRuntime, at: Ms): Ms | null =>
 export const unwitnessedMs = ({ witnessedAt, withheld }: MonitoredNode, at: Ms): Ms | null =>
   witnessedAt === null || withheld ? null : at - witnessedAt;
 
+/** The time since anyone heard a node. Unlike the silence that is judged, it includes our own pauses. Null: never heard. */
+export const elapsedSilenceMs = (entry: MonitoredNode, at: Ms): Ms | null => {
+  const { runtime } = entry;
+  const heardAt = runtime.plan.via === undefined ? runtime.lastHeard() : null;
+  return unwitnessedMs(entry, at) ?? (heardAt === null ? runtime.silenceMs(at) : at - heardAt);
+};
+
 /** Since when a node has been silent, by the wall clock; null: its silence is too short to be shown. */
 export const silentSince = (entry: MonitoredNode, at: Ms, atWall: Ms): Ms | null => {
   const { runtime } = entry;
   const silentMs =
-    unwitnessedMs(entry, at) ?? (heardBeforeSilence(runtime, at) === null ? null : runtime.silenceMs(at));
+    unwitnessedMs(entry, at) ??
+    (heardBeforeSilence(runtime, at) === null ? null : elapsedSilenceMs(entry, at));
   return silentMs === null ? null : Math.round(atWall - silentMs);
 };
 

@@ -26,7 +26,7 @@ import { isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import type { Decision } from './verdict.ts';
-import { heardBeforeSilence, unwitnessedMs } from './monitored-node.ts';
+import { elapsedSilenceMs, heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
 /** Evaluates nodes by their heartbeats and their silence, and emits state transitions. */
@@ -221,7 +221,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     registry.due().include(entry);
     if (decision === before) return;
     const transition = nodeTransition(runtime.plan, before, decision, {
-      silentMs: Math.round(unwitnessedMs(entry, at) ?? runtime.silenceMs(at) ?? 0),
+      silentMs: Math.round(elapsedSilenceMs(entry, at) ?? 0),
       phi: level,
       downLimit: runtime.downLimit(),
       accepts: runtime.last()?.accepted,

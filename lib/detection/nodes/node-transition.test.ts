@@ -99,8 +99,8 @@ test('every change of a verdict is an event that says in both languages what cha
       renderText(draft.title, lang).replaceAll('\u00a0', ' '),
     );
     assert.deepEqual([`${draft.kind} ${draft.severity}`, ...texts], [event, en, zh]);
-    const { state, flags, certainty, phi, downLimit } = draft.detail;
-    assert.deepEqual({ state, flags, certainty }, { ...after });
+    const { state, flags, certainty, conditions = [], phi, downLimit } = draft.detail;
+    assert.deepEqual({ state, flags, certainty, conditions }, { conditions: [], ...after });
     assert.deepEqual([phi, downLimit], [6.43, 6.41]);
   }
 });

@@ -27,6 +27,7 @@ import { useText, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
+import { Basis } from './basis.tsx';
 import { ConsumerGroups } from './consumer-groups.tsx';
 import { KeyFacts } from './key-facts.tsx';
 import { LogRulers } from './log-rulers.tsx';
@@ -142,6 +143,7 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
             : cluster.quorum !== null && t('consensus.equal-lede')}
           {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
         </p>
+        <Basis cluster={cluster} />
         <ClusterActions cluster={cluster} />
       </Lead>
       <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />

@@ -5,14 +5,43 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { refusalIn } from '#lib/model/clusters/finding.ts';
+import { CAUSES, IMPACTS, refusalIn } from '#lib/model/clusters/finding.ts';
+import type { FindingKind } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
+import { Basis } from './basis.tsx';
 import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
 
-/** Verdicts and reasons that the lanes and tables of the page don't show. */
-const OF_SETTINGS = /^(verdict\.(refuses|no-spare|known-voters)|why\.(assumes|unmonitored|unstarted))$/;
+/** The findings that the page shows by other means: in its lanes, its tables, or a sentence of their own. */
+const SHOWN: readonly string[] = [
+  'no-spare',
+  'electing',
+  'leader-unread',
+  'down',
+  'suspect',
+  'recovering',
+  'returning',
+  'unheard',
+  'withheld',
+  'disagrees',
+  'links',
+  'unread',
+  'contested',
+  'removed',
+  'maintenance',
+] satisfies FindingKind[];
+
+/** The kinds of the findings that a verdict's sentence and its reason are about. */
+const kindsOf = ({
+  findings = [],
+}: ClusterDto['verdict']): { impact?: string | undefined; cause?: string | undefined } => ({
+  impact: findings.find(({ kind }) => kind in IMPACTS)?.kind,
+  cause: findings.find(({ kind }) => kind in CAUSES)?.kind,
+});
+
+const needsWords = (kind: string | undefined): boolean => kind !== undefined && !SHOWN.includes(kind);
+
 /** Whether the verdict matters more than who leads. */
 const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
   verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0;
@@ -25,7 +54,12 @@ const useSentence = () => {
     if (isUrgent({ verdict, missingMembers })) return verdict.sentence.text;
     if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
-    if (voters.size === 0 || OF_SETTINGS.test(verdict.sentence.code)) return verdict.sentence.text;
+    const { impact } = kindsOf(verdict);
+    // A margin that the votes don't explain is limited by a setting, or by a member that doesn't count.
+    const isLimited =
+      impact === 'no-spare' && quorum !== null && quorum.alive.pessimistic > quorum.quorumSize;
+    if (voters.size === 0 || isLimited || needsWords(impact) || refusalIn(verdict) !== null)
+      return verdict.sentence.text;
     // A voter that is cut off may go on naming the leader.
     const cutOff = new Set(summary.voters.filter(({ isCutOff }) => isCutOff).map(({ node }) => node));
     const backers = members.filter(
@@ -95,11 +129,12 @@ const useLede = () => {
       else if (last !== undefined) sentences.push(t('consensus.none-shared'));
     }
     const { why } = cluster.verdict;
+    const { cause } = kindsOf(cluster.verdict);
     if (
       why !== null &&
-      why.code !== 'why.missing' &&
-      why.code !== 'why.maintenance' &&
-      (leader?.state !== 'one' || isUrgent(cluster) || OF_SETTINGS.test(why.code))
+      cause !== 'removed' &&
+      cause !== 'maintenance' &&
+      (leader?.state !== 'one' || isUrgent(cluster) || needsWords(cause))
     )
       sentences.push(why.text);
     const maintained = cluster.members.flatMap(({ node, isMaintained }) =>
@@ -131,6 +166,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       {refusal !== null && (
         <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>
       )}
+      <Basis cluster={cluster} />
       {cluster.missingMembers.length + cluster.droppedMembers.length > 0 && (
         <MissingMembers cluster={cluster} />
       )}

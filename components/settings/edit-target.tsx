@@ -17,6 +17,8 @@ import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
 import { VantageField } from './vantage-field.tsx';
 import type { Vantage } from './vantage-field.tsx';
+import { DatabaseLoginFields, WriteCheckFields } from './write-check-fields.tsx';
+import type { WriteSettings } from './write-check-fields.tsx';
 
 export const EditTarget = ({
   target,
@@ -34,6 +36,7 @@ export const EditTarget = ({
   const [zone, setZone] = useState(target.zone);
   const [vantage, setVantage] = useState<Vantage>({});
   const [sensitivity, setSensitivity] = useState<Sensitivity>({});
+  const [write, setWrite] = useState<WriteSettings>({});
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},
@@ -57,7 +60,17 @@ export const EditTarget = ({
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('put /api/targets/{target}', {
       target: target.id,
-      body: { name, ...changedPlace(), intervalMs, zone, ...check, ...vantage, ...sensitivity, credentials },
+      body: {
+        name,
+        ...changedPlace(),
+        intervalMs,
+        zone,
+        ...check,
+        ...vantage,
+        ...sensitivity,
+        ...write,
+        credentials,
+      },
     });
     onSaved();
   });
@@ -98,6 +111,16 @@ export const EditTarget = ({
         value={{ ...target, ...check }}
         onChange={(change) => setCheck({ ...check, ...change })}
       />
+      {target.writesBy !== undefined && (
+        <WriteCheckFields
+          needsRequest={target.writesBy === 'request'}
+          value={{ ...target, ...write }}
+          onChange={setWrite}
+        />
+      )}
+      {target.kind === 'patroni' && credentials !== undefined && (
+        <DatabaseLoginFields value={credentials} onChange={setCredentials} />
+      )}
       {!isScraped(target.kind) && (
         <SensitivityFields target={target} changed={sensitivity} onChange={setSensitivity} />
       )}

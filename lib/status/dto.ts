@@ -230,6 +230,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
   });
   return {
     ...row,
+    ...(cluster.basis === undefined ? {} : { basis: { ...cluster.basis, at: isoOrNull(cluster.basis.at) } }),
     tried: textOrNull(triedText(status.system), lang),
     leader:
       status.leader === null || row.leader === null

@@ -204,6 +204,19 @@ export type ReplicationGroupsDto = z.infer<typeof ReplicationGroupsSchema>;
 export const ClusterSchema = ClusterRowSchema.extend({
   /** Which versions of its system were tried on a real cluster; null: it isn’t a particular product. */
   tried: TextSchema.nullable(),
+  /** The strongest evidence that it works. Absent for a job, and for a past time. */
+  basis: z
+    .object({
+      kind: z.enum(['reported', 'connected', 'read', 'written']),
+      /** Null: there is only the word of its members. */
+      at: instant.nullable(),
+      durationMs: z.number().nullable(),
+      /** Whether the write speaks for only some shards or partitions. */
+      isPartial: z.boolean(),
+      /** Why there is no stronger evidence. */
+      error: z.string().nullable(),
+    })
+    .optional(),
   leader: ClusterRowSchema.shape.leader
     .unwrap()
     .extend({

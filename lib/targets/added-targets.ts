@@ -16,6 +16,7 @@ import { mergedCheck } from './check-settings.ts';
 import type { PrometheusTarget } from './prometheus.ts';
 import { detectionOf, mergedSensitivity } from './sensitivity-settings.ts';
 import { settingsProblem } from './settings-problem.ts';
+import { mergedWriteCheck, writeCheckOf } from './write-check-settings.ts';
 
 export interface ListedTarget extends AddedTarget {
   /** Why it isn't monitored, or only in part; null if it is. */
@@ -75,6 +76,7 @@ const sameKindAndPlace = (a: NewTarget, b: AddedTarget): boolean =>
   isDeepStrictEqual(vantageOf(a), vantageOf(b)) &&
   a.intervalMs === b.intervalMs &&
   isDeepStrictEqual(checkOf(a), checkOf(b)) &&
+  isDeepStrictEqual(writeCheckOf(a), writeCheckOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
 
 /** @throws TargetRejected if a stored secret would go to another address */
@@ -93,6 +95,9 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
       (hasCredentials(known) && edit.credentials === undefined))
   )
     throw new TargetRejected('secrets aren’t sent to a changed address; enter them again');
+  const isOtherWrite = !isDeepStrictEqual(edit.writeRequest ?? known.writeRequest, known.writeRequest);
+  if (isOtherWrite && hasCredentials(known) && edit.credentials === undefined)
+    throw new TargetRejected('secrets aren’t sent with a changed request; enter them again');
   return {
     ...known,
     name,
@@ -102,6 +107,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     credentials,
     ...mergedCheck(known, edit),
     ...mergedSensitivity(known, edit),
+    ...mergedWriteCheck(known, edit),
     intervalMs: edit.intervalMs ?? known.intervalMs,
     zone: edit.zone ?? known.zone,
     observers: edit.observers ?? known.observers,
@@ -161,6 +167,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       const added = {
         ...vantageOf(sibling ?? {}),
         ...target,
+        ...mergedWriteCheck(sibling ?? {}, target),
         ...(detectionOf(sibling ?? {}) === undefined ? {} : mergedSensitivity(sibling ?? {}, target)),
         ...(intervalMs === undefined ? {} : { intervalMs }),
         id: randomUUID().slice(0, 8),
@@ -172,7 +179,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       return added;
     }),
     /**
-     * Changes a target. Its credentials, interval, observers, conditions and sensitivity also apply to the others of its name.
+     * Changes a target. Its credentials, interval, observers, conditions, write check and sensitivity also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -194,6 +201,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
                   via,
                   ...mergedCheck(each, edit),
                   ...mergedSensitivity(each, edit),
+                  ...mergedWriteCheck(each, edit),
                 }
               : each,
         );

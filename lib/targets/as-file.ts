@@ -4,9 +4,10 @@ import { systemOf } from '#lib/systems/registry.ts';
 
 import type { AddedTarget, NewTarget } from './added-target.ts';
 import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
-import { settingsOf } from './credentials.ts';
+import { databaseSettingsOf, settingsOf } from './credentials.ts';
 import { scrapeConfigs } from './prometheus.ts';
 import { detectionOf } from './sensitivity-settings.ts';
+import { writeCheckOf } from './write-check-settings.ts';
 
 /** The observers of a target, with the keys of `quorate.yml`. */
 export const vantageOf = ({ observers = [], via = '' }: Pick<AddedTarget, 'observers' | 'via'>): object => ({
@@ -53,6 +54,8 @@ export const asFile = (targets: readonly AddedTarget[]): object => {
       return {
         name,
         system: first.kind,
+        write_check: writeCheckOf(first),
+        ...databaseSettingsOf(first.credentials),
         detection: detectionOf(first),
         ...vantageOf(first),
         ...settingsOf(first.credentials),

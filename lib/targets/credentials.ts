@@ -18,6 +18,9 @@ export const storedCredentials = z.strictObject({
   username: line,
   password: line,
   token: line,
+  /** For Patroni: the login for PostgreSQL itself. */
+  databaseUsername: line,
+  databasePassword: line,
   ca: pem,
   cert: pem,
   key: pem,
@@ -76,6 +79,13 @@ export const settingsOf = ({
         ),
       }),
 });
+
+/** The login for PostgreSQL with the keys of a cluster in `quorate.yml`. */
+export const databaseSettingsOf = ({
+  databaseUsername: username,
+  databasePassword: password,
+}: Credentials = {}): object =>
+  (username ?? password) === undefined ? {} : { postgresql: { basic_auth: { username, password } } };
 
 /** For single requests, which follow no redirects. */
 export const accessOf = ({ headers, ...login }: Credentials = {}): Access => {

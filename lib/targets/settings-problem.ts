@@ -7,6 +7,7 @@ import { hasCredentials } from './added-target.ts';
 import type { NewTarget } from './added-target.ts';
 import { vantageOf } from './as-file.ts';
 import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
+import { databaseSettingsOf } from './credentials.ts';
 import { detectionOf } from './sensitivity-settings.ts';
 
 const hasAny = (settings: object): boolean => Object.values(settings).some((value) => value !== undefined);
@@ -36,6 +37,18 @@ const sensitivityProblem = (target: NewTarget, defaults: DetectionConfig): strin
     : null;
 };
 
+const writeCheckProblem = ({ kind, writeCheck, writeRequest, credentials }: NewTarget): string | null => {
+  const write = systemOf(kind)?.clients?.write;
+  if (writeCheck === true && write === undefined) return `a target of the kind ${kind} has no write check`;
+  if (writeRequest !== undefined && write !== 'request')
+    return 'only raft and paxos take a request for the write check';
+  if (writeCheck === true && write === 'request' && writeRequest === undefined)
+    return 'the write check needs a request that writes; give its path';
+  return kind !== 'patroni' && hasAny(databaseSettingsOf(credentials))
+    ? 'only Patroni takes a login for its database'
+    : null;
+};
+
 /** Names a setting that would have no effect on a target, or that it lacks; null if there is none. */
 export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): string | null => {
   const { kind, scheme, credentials = {} } = target;
@@ -49,5 +62,5 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
     return 'only checks and metrics endpoints take an interval and a zone';
   if (isScraped(kind) && Object.keys(vantageOf(target)).length > 0)
     return 'observers don’t scrape metrics; only clusters and checks take them';
-  return checkProblem(target) ?? sensitivityProblem(target, defaults);
+  return checkProblem(target) ?? writeCheckProblem(target) ?? sensitivityProblem(target, defaults);
 };

@@ -16,3 +16,11 @@ export const withoutRefuted = (findings: readonly Finding[], facts: Facts): read
   const since = facts.now - Math.max(...refuted.map(stoodMs));
   return [...findings.filter((each) => !refuted.includes(each)), { kind: 'contradicted', since }];
 };
+
+/** The share of recent write checks that failed, in tenths, while failures come and go; otherwise 0. */
+export const failedShareOf = (findings: readonly Finding[], { clients }: Facts): number => {
+  const recent = clients?.write?.recent ?? [];
+  if (recent.length === 0 || findings.every(({ kind }) => kind !== 'some-writes-fail')) return 0;
+  const failed = recent.filter(({ outcome, isPartial }) => outcome === 'failed' && isPartial !== true);
+  return Math.round((10 * failed.length) / recent.length) / 10;
+};

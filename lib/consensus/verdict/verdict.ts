@@ -6,7 +6,7 @@ import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 import { findingsOf } from '../findings/checks.ts';
 import { lastedMs } from '../findings/facts.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
-import { withoutRefuted } from './measured.ts';
+import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
 import { effectOf, rank } from './ranking.ts';
 import { reasonOf } from './reasons.ts';
@@ -32,6 +32,7 @@ export const judge = (facts: Facts): ClusterStatus => {
   const { cluster, before, now } = facts;
   const ranking = rank(withoutRefuted(findingsOf(facts), facts));
   const level = LEVEL_OF_EFFECT[ranking.effect];
+  const failedShare = failedShareOf(ranking.impacts, facts);
   // In the order of the stored fields, since statuses are compared as text.
   const { id, name, system, protocol, ...rest } = cluster;
   const status: ClusterStatus = {
@@ -44,6 +45,7 @@ export const judge = (facts: Facts): ClusterStatus => {
     why: reasonOf(ranking, facts),
     since: before?.level === level ? before.since : now,
     ...rest,
+    ...(failedShare === 0 ? {} : { failedShare }),
     findings: [...ranking.impacts, ...ranking.causes, ...ranking.doubts].map((each) => stored(each, facts)),
   };
   return facts.view !== null && isOutage(status, before, now) ? { ...status, isOutage: true } : status;

@@ -76,6 +76,7 @@ const addedTargetDto = ({
   error,
   addedAt: iso(addedAt),
   targetCount: targets?.length ?? null,
+  writesBy: systemOf(target.kind)?.clients?.write,
 });
 
 /** Targets that were added in the UI, at a past time; null: now. */

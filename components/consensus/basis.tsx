@@ -1,0 +1,22 @@
+import { useTranslations } from '#components/translations.tsx';
+import { useTimes } from '#components/shell/use-times.ts';
+import { wholeSeconds } from '#lib/view/format/time.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
+
+/** Which evidence the verdict on a cluster rests on. */
+export const Basis = ({ cluster: { basis, verdict } }: { cluster: ClusterDto }) => {
+  const t = useTranslations();
+  const { now } = useTimes();
+  // These verdicts name their own evidence, and an earlier success would contradict them.
+  if (basis === undefined || verdict.level === 'lost' || verdict.level === 'unknown') return null;
+  const { kind, at, durationMs, isPartial, error } = basis;
+  const agoMs = Math.max(1000, wholeSeconds(now - (at === null ? now : Date.parse(at))));
+  const isSaid = [verdict.sentence, verdict.why].some((each) => each?.params.error === error);
+  return (
+    <p className="note col-start-2 mt-1 wrap-anywhere" data-testid="basis">
+      {t(`consensus.basis.${kind}`, { agoMs, tookMs: Math.ceil(durationMs ?? 0) })}
+      {isPartial && ` ${t('consensus.basis.partial')}`}
+      {error !== null && !isSaid && ` ${t('consensus.basis.error', { error })}`}
+    </p>
+  );
+};

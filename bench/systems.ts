@@ -5,6 +5,8 @@ import { parseArgs } from 'node:util';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import { enterNamespace } from './abuse/namespace.ts';
+import { GRAY_FAULTS } from './gray/faults.ts';
+import { GRAY_HEAD, proveGray } from './gray/proof.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';
 import { OPERATIONS_HEAD, proveOperations } from './real/operations-proof.ts';
 import { OPERATIONS } from './real/operations.ts';
@@ -20,25 +22,32 @@ import type { RealSystem } from './real/system.ts';
  * of them briefly, with Quorate from source.
  *
  * Then it operates the secured clusters in `bench/operations`, where the writes of their own clients are the judge.
- * `--only faults` and `--only operations` run one half, and `--operation grow` only the operations named.
+ * Last, those clusters get the gray failures in `bench/gray`. `--only faults`, `--only operations` and `--only gray` run
+ * one part. `--operation grow` and `--gray stalled-disk` choose within a part, the latter by the start of a name.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     only: { type: 'string' },
     operation: { type: 'string', multiple: true },
+    gray: { type: 'string', multiple: true },
     faults: { type: 'string' },
     built: { type: 'boolean', default: false },
   },
 });
 const FAULTS = 27;
+const grayFaults = (values.gray ?? ['']).flatMap((start) => {
+  const found = GRAY_FAULTS.filter(({ name }) => name.startsWith(start));
+  if (found.length === 0) throw new Error(`--gray takes ${GRAY_FAULTS.map(({ name }) => name).join(', ')}`);
+  return found;
+});
 
 enterNamespace(true);
 
 /** The modules of the chosen systems in a folder. */
-const load = async <Module>(name: string, half: string): Promise<Module[]> => {
+const load = async <Module>(name: string, part: string): Promise<Module[]> => {
   const folder = path.join(import.meta.dirname, name);
-  const files = (values.only ?? half) === half ? (await readdir(folder)).toSorted() : [];
+  const files = (values.only ?? part) === part ? (await readdir(folder)).toSorted() : [];
   const chosen = files.filter(
     (file) => positionals.length === 0 || positionals.includes(path.basename(file, '.ts')),
   );
@@ -119,4 +128,10 @@ for (const { secured } of operated)
   areRight =
     (await proveOperations(secured, operations, values.built, (cells) => console.log(row(cells)))) &&
     areRight;
+
+const broken = await load<{ secured: Secured }>('operations', 'gray');
+if (broken.length > 0) console.log(`\n${row(GRAY_HEAD)}\n${row(GRAY_HEAD.map(() => '---'))}`);
+for (const { secured } of broken)
+  areRight =
+    (await proveGray(secured, grayFaults, values.built, (cells) => console.log(row(cells)))) && areRight;
 process.exitCode = areRight ? 0 : 1;

@@ -43,6 +43,7 @@ const PROOFS: Readonly<
   notifications: { args: ['bench/notifications.ts', '--built'], isMarkdown: true },
   alertmanager: { args: ['bench/alertmanager.ts', '--built'], isMarkdown: true },
   etcd: { args: ['bench/etcd-leaders.ts', '20', '5'] },
+  elections: { args: ['bench/elections.ts', '--built'] },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
   kafka: {
     args: ['--test', '--conditions=react-server', 'lib/systems/kafka/real-kafka.real.test.ts'],

@@ -27,20 +27,20 @@ class KafkaClient {
           "reconnect.backoff.ms", 500));
       switch (command) {
         case "storage" -> kafka.tools.StorageTool.execute(args, System.out);
-        case "write" -> write(config, Long.parseLong(args[1]));
+        case "write" -> write(config, Long.parseLong(args[1]), args[2]);
         default -> administer(config, command, args);
       }
     });
   }
 
   /** Writes to every partition. */
-  static void write(Map<String, Object> config, long timeoutMs) throws Exception {
+  static void write(Map<String, Object> config, long timeoutMs, String value) throws Exception {
     config.putAll(Map.of("acks", "all", "enable.idempotence", false, "max.block.ms", timeoutMs));
     var end = System.currentTimeMillis() + timeoutMs;
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     try {
       for (int i = 0; i < PARTITIONS; i++)
-        producer.send(new ProducerRecord<>(TOPIC, i, "key", "value"))
+        producer.send(new ProducerRecord<>(TOPIC, i, "key", value))
             .get(end - System.currentTimeMillis(), TimeUnit.MILLISECONDS);
     } finally {
       producer.close(Duration.ZERO);
@@ -50,7 +50,7 @@ class KafkaClient {
   static void administer(Map<String, Object> config, String command, String[] args) throws Exception {
     try (var admin = Admin.create(config)) {
       var done = switch (command) {
-        case "topic" -> admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 3))).all();
+        case "topic" -> admin.createTopics(List.of(new NewTopic(args.length > 1 ? args[1] : TOPIC, PARTITIONS, (short) 3))).all();
         case "allow" -> admin.createAcls(List.of(new AclBinding(
             new ResourcePattern(ResourceType.valueOf(args[2]), args[3], PatternType.LITERAL),
             new AccessControlEntry("User:quorate", "*", AclOperation.valueOf(args[1]), AclPermissionType.ALLOW)))).all();

@@ -17,7 +17,7 @@ class ZooKeeperClient {
         connected.get(Long.parseLong(args[1]), TimeUnit.MILLISECONDS);
         client.addAuthInfo("digest", "super:super".getBytes());
         switch (command) {
-          case "write" -> client.setData("/", new byte[1], -1);
+          case "write" -> client.setData("/", args[2].getBytes(), -1);
           case "add" -> client.reconfigure(args[2], null, null, -1, null);
           case "remove" -> client.reconfigure(null, args[2], null, -1, null);
           default -> throw new IllegalArgumentException(command);

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 
-import { run, WRITE_MS } from '../real/secured-system.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -47,6 +47,7 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
         retry_interval: '1s',
         disable_update_check: true,
         ports: { http: -1, https: 8501 },
+        limits: { http_max_conns_per_client: MAX_CONNECTIONS, https_handshake_timeout: '5m' },
         cert_file: cert,
         key_file: key,
         acl: { enabled: true, default_policy: 'deny', tokens: { master, agent: master } },
@@ -61,7 +62,7 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       tls_config: { ca_file: ca },
       authorization: { credentials_file: passwordFile },
     }),
-    write: (running) => consul(running, 'kv put', ['now', String(Date.now())], WRITE_MS),
+    write: (running) => consul(running, 'kv put', ['now', `${Date.now()}${VALUE}`], WRITE_MS),
     setPassword: async (password, all) => {
       const next = randomUUID();
       if (accessor !== null) await consul(all, 'acl token delete', [`-id=${accessor}`]);
@@ -71,6 +72,20 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
         '-policy-name=quorate',
       ]);
       accessor = next;
+    },
+    gray: {
+      clientPort: 8501,
+      replicationPort: 8300,
+      leads: async (member) => (await consul([member], 'info', [])).includes('leader = true'),
+      prepare: async (all) => {
+        const credentials = randomUUID();
+        await consul(all, 'acl policy create', [
+          '-name=check',
+          '-rules=key "quorate/write-check" { policy = "write" }',
+        ]);
+        await consul(all, 'acl token create', [`-secret=${credentials}`, '-policy-name=check']);
+        return { authorization: { credentials } };
+      },
     },
     membership: {
       add: async () => undefined, // it joins by itself

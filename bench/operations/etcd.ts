@@ -1,11 +1,13 @@
 import { rm } from 'node:fs/promises';
 
-import { run, WRITE_MS } from '../real/secured-system.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
 const ETCD = process.env.ETCD ?? '/usr/bin/etcd';
 const ETCDCTL = '/usr/bin/etcdctl';
+/** etcd accepts as many clients as it may open files beyond these. */
+const RESERVED_FILES = 150;
 const client = ({ address }: Member): string => `https://${address}:2379`;
 const peer = ({ address }: Member): string => `http://${address}:2380`;
 const placeOf = (member: Member, all: readonly Member[]): string[] => [
@@ -35,6 +37,8 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
     size: 3,
     programs: (member, all) => [
       [
+        'prlimit',
+        `--nofile=${RESERVED_FILES + MAX_CONNECTIONS}`,
         ETCD,
         ...placeOf(member, all),
         `--initial-cluster-state=${isFormed ? 'existing' : 'new'}`,
@@ -64,12 +68,27 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       tls_config: { ca_file: ca },
       basic_auth: { username: 'quorate', password_file: passwordFile },
     }),
-    write: (running) => etcdctl(running, `put now ${Date.now()}`, WRITE_MS),
+    write: (running) => etcdctl(running, `put now ${VALUE}`, WRITE_MS),
     setPassword: async (password, all) => {
       await etcdctl(all, 'user delete quorate');
       await etcdctl(all, `user add quorate:${password}`);
     },
     reloadCertificate: async () => undefined, // it reads the file for every connection
+    gray: {
+      clientPort: 2379,
+      replicationPort: 2380,
+      leads: async (member) => (await etcdctl([member], 'endpoint status')).includes(', true, false,'),
+      prepare: async (all) => {
+        for (const line of [
+          `user add ${WRITER.username}:${WRITER.password}`,
+          'role add check',
+          'role grant-permission check write /quorate/write-check',
+          `user grant-role ${WRITER.username} check`,
+        ])
+          await etcdctl(all, line);
+        return { basic_auth: WRITER };
+      },
+    },
     membership: {
       add: (member, others) => etcdctl(others, `member add ${member.name} --peer-urls=${peer(member)}`),
       remove: async (member, others) => {

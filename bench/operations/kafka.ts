@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 
 import { restoreFolders } from '../java/folder-backup.ts';
 import { createJavaClient, java, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
-import { WRITE_MS } from '../real/secured-system.ts';
+import { MAX_CONNECTIONS, VALUE, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -11,6 +11,7 @@ const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 const CLASSES = `${JARS}/*`;
 /** Those of `docs/systems/kafka.md` that aren't optional. */
 const RIGHTS = ['DESCRIBE CLUSTER kafka-cluster', 'DESCRIBE TOPIC *', 'DESCRIBE_CONFIGS TOPIC *'];
+const CHECK_TOPIC = 'quorate-write-check';
 const LOGINS = {
   plain: 'plain.PlainLoginModule required username=admin password=admin user_admin=admin;',
   'scram-sha-512': 'scram.ScramLoginModule required;',
@@ -34,6 +35,7 @@ const settingsOf = (member: Member, all: readonly Member[], keyStore: string, ca
   'listener.security.protocol.map=CONTROLLER:SASL_SSL,BROKER:SASL_SSL',
   `controller.quorum.bootstrap.servers=${all.map(controllerOf).join()}`,
   'min.insync.replicas=2',
+  `max.connections.per.ip=${MAX_CONNECTIONS}`,
   'log.cleaner.dedupe.buffer.size=2097152',
   'log.index.size.max.bytes=65536',
   'ssl.keystore.type=PEM',
@@ -57,7 +59,7 @@ export const secured: Secured = (secrets) => {
   const client = createJavaClient('KafkaClient', CLASSES, secrets);
   const ask = (command: string, at: readonly Member[], ...args: string[]): Promise<void> =>
     client(command, at.map(brokerOf).join(), ...args);
-  const write = (running: readonly Member[]): Promise<void> => ask('write', running, String(WRITE_MS));
+  const write = (running: readonly Member[]): Promise<void> => ask('write', running, String(WRITE_MS), VALUE);
   /** An attempt that timed out may have taken effect. */
   const unlessDone = (error: unknown): void => {
     if (!/DuplicateVoter|VoterNotFound|BrokerIdNotRegistered/.test(String(error))) throw error;
@@ -91,6 +93,20 @@ export const secured: Secured = (secrets) => {
     }),
     write,
     setPassword: (password, all) => ask('password', all, password),
+    gray: {
+      clientPort: 9092,
+      replicationPort: 9092,
+      // The active controller. Each broker leads one of the client's partitions.
+      leads: async (member) =>
+        (await readFile(`${member.folder}/data/__cluster_metadata-0/quorum-state`, 'utf8')).includes(
+          `"leaderId":${idOf(member)},`,
+        ),
+      prepare: async (all) => {
+        await ask('topic', all, CHECK_TOPIC);
+        await ask('allow', all, 'WRITE', 'TOPIC', CHECK_TOPIC);
+        return { name: CHECK_TOPIC };
+      },
+    },
     membership: {
       add: async () => undefined, // it begins as an observer
       admit: async (member, others) =>

@@ -1,9 +1,12 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 
+import { Client } from 'pg';
+
 import { binFolder, ETCD, NEEDS, PATRONI, prepare, settingsOf } from '../real/patroni.ts';
-import { run, WRITE_MS } from '../real/secured-system.ts';
+import { run, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -27,7 +30,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
   const clientCert = `${folder}/client.pem`;
   let store: string | undefined;
   const primaryOf = (at: readonly Member[]): string =>
-    `host=${at.map(({ address }) => address).join()} user=postgres password=s sslmode=verify-ca sslrootcert=${ca} target_session_attrs=read-write`;
+    `host=${at.map(({ address }) => address).join()} connect_timeout=2 user=postgres password=s sslmode=verify-ca sslrootcert=${ca} target_session_attrs=read-write`;
   const psql = (at: readonly Member[], sql: string): Promise<string> =>
     run([`${binFolder()}/psql`, '-X', '-c', sql, primaryOf(at)], WRITE_MS);
   /** PostgreSQL must own its key. */
@@ -75,12 +78,45 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       scheme: 'https',
       tls_config: { ca_file: ca, cert_file: clientCert, key_file: key },
     }),
-    write: (running) => psql(running, 'INSERT INTO orders VALUES (now())'),
+    // The rows fill more than a block.
+    write: (running) => psql(running, 'INSERT INTO orders SELECT now() FROM generate_series(1, 250)'),
     reloadCertificate: async (member) => {
       await install(member);
       // Its certificate may have expired.
       const options = `--fail --insecure --noproxy * --cert ${clientCert} --key ${key} -X POST`;
       await run([CURL, ...options.split(' '), `https://${member.address}:8008/reload`]);
+    },
+    gray: {
+      clientPort: 5432,
+      replicationPort: 5432,
+      leads: (member) =>
+        psql([member], 'SELECT').then(
+          () => true,
+          () => false,
+        ),
+      prepare: async (all) => {
+        const { username, password } = WRITER;
+        await psql(
+          all,
+          `CREATE ROLE ${username} LOGIN PASSWORD '${password}'; CREATE SCHEMA AUTHORIZATION ${username}`,
+        );
+        return { basic_auth: WRITER };
+      },
+      // Only connections that have logged in count.
+      holdConnection: async ({ address }, signal) => {
+        const client = new Client({
+          host: address,
+          user: 'postgres',
+          password: 's',
+          ssl: { ca: await readFile(ca) },
+        });
+        try {
+          await client.on('error', () => undefined).connect();
+          await once(client, 'end', { signal });
+        } finally {
+          await client.end();
+        }
+      },
     },
     // A member registers itself, and its entry expires when it stops.
     membership: { add: async () => undefined, remove: async () => undefined },

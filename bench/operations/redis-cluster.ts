@@ -5,11 +5,13 @@ import {
   cli,
   command,
   configure,
+  grayTarget,
   REDIS,
   restoring,
   seededAt,
   userLines,
 } from '../real/redis.ts';
+import { VALUE } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 
 const PORT = 6379;
@@ -40,8 +42,9 @@ export const secured: Secured = (secrets) => ({
   },
   cluster: ([seed]) => seededAt(secrets, `${seed?.address}:${PORT}`),
   write: async ([any]) => {
-    for (const key of KEYS) await command(secrets, `${any?.address}`, PORT, `SET ${key} ${Date.now()}`);
+    for (const key of KEYS) await command(secrets, `${any?.address}`, PORT, `SET ${key} ${VALUE}`);
   },
+  gray: grayTarget(secrets, PORT, '+set +cluster|slots'),
   membership: {
     add: async () => undefined,
     admit: ({ address }, [any]) =>

@@ -5,12 +5,14 @@ import {
   cli,
   command,
   configure,
+  grayTarget,
   REDIS,
   restoring,
   seededAt,
   userLines,
 } from '../real/redis.ts';
 import type { Secrets } from '../real/secrets.ts';
+import { VALUE } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -58,8 +60,8 @@ export const secured: Secured = (secrets) => ({
     ];
   },
   cluster: ([seed]) => seededAt(secrets, `${seed?.address}:${SENTINEL}`),
-  write: async (running) =>
-    command(secrets, await masterOf(secrets, running), SERVER, `SET now ${Date.now()}`),
+  write: async (running) => command(secrets, await masterOf(secrets, running), SERVER, `SET now ${VALUE}`),
+  gray: grayTarget(secrets, SERVER, '+set'),
   membership: {
     add: async () => undefined, // it follows the master that a Sentinel names
     remove: async (member, others) => {

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 
 import { restoreFolders } from '../java/folder-backup.ts';
 import { createJavaClient, java, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
-import { WRITE_MS } from '../real/secured-system.ts';
+import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -21,7 +23,7 @@ export const secured: Secured = (secrets) => {
   const client = createJavaClient('ZooKeeperClient', CLASSES, secrets);
   const ask = (command: string, at: readonly Member[], ...args: string[]): Promise<void> =>
     client(command, at.map(clientOf).join(), String(WRITE_MS), ...args);
-  const write = (running: readonly Member[]): Promise<void> => ask('write', running);
+  const write = (running: readonly Member[]): Promise<void> => ask('write', running, VALUE);
   return {
     id: 'zookeeper',
     needs: { ...NEEDS_JAVA, [JARS]: 'the dependencies of bench/java/zookeeper.xml in ZOOKEEPER_JARS' },
@@ -34,6 +36,7 @@ export const secured: Secured = (secrets) => {
         'tickTime=2000',
         'initLimit=10',
         'syncLimit=5',
+        `maxClientCnxns=${MAX_CONNECTIONS}`,
         'reconfigEnabled=true',
         'admin.enableServer=false',
         '4lw.commands.whitelist=srvr,conf,mntr',
@@ -60,6 +63,16 @@ export const secured: Secured = (secrets) => {
       tls_config: { ca_file: secrets.ca },
     }),
     write,
+    gray: {
+      clientPort: 2281,
+      replicationPort: 2888,
+      leads: async ({ address }) => {
+        const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(WRITE_MS) });
+        socket.write('srvr');
+        return (await text(socket)).includes('Mode: leader');
+      },
+      prepare: async () => ({ basic_auth: WRITER }),
+    },
     membership: {
       add: (member, others) => ask('add', others, serverOf(member)),
       remove: (member, others) => ask('remove', others, idOf(member)),

@@ -13,6 +13,13 @@ export interface Host {
   start(command: readonly string[], folder: string): void;
   /** Sends a signal to all processes on this host, or those with `folder` in their arguments, and waits until killed ones are gone. */
   signal(signal: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT', folder?: string): Promise<void>;
+  pids(): number[];
+  /**
+   * Drops the incoming packets that match an expression of nftables.
+   * @returns a function that lets all packets in again
+   * @throws Error if the host has no namespace of its own
+   */
+  drop(match: string): () => void;
 }
 
 export interface Hosts {
@@ -24,7 +31,7 @@ export interface Hosts {
 }
 
 const MARK = 'QUORATE_HOST';
-const NFT = '/usr/sbin/nft';
+export const NFT = '/usr/sbin/nft';
 
 const netOf = (pid: number | string): string | null => {
   try {
@@ -80,9 +87,19 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
     });
     closeSync(output);
   };
+  const nft = (rules: string): void => {
+    const [program, ...args] = enter;
+    if (program === undefined) throw new Error(`${address} has no network namespace for firewall rules`);
+    execFileSync(program, [...args, NFT, rules], { stdio: 'pipe' });
+  };
   return {
     address,
     start,
+    pids: () => pidsWhere(belongs),
+    drop: (match) => {
+      nft(`table inet cut { chain in { type filter hook input priority 0; ${match} drop; }; }`);
+      return () => nft('table inet cut; delete table inet cut');
+    },
     signal: async (signal, folder = '') => {
       const pids = (): number[] => pidsWhere((pid) => belongs(pid) && startOf(pid).includes(folder));
       const ends = signal === 'SIGKILL' || signal === 'SIGTERM';
@@ -134,7 +151,6 @@ const inNamespaces = async (count: number): Promise<Hosts> => {
   run(`ip link set ${bridge} up`);
   const own = netOf('self');
   const holders: ChildProcess[] = [];
-  const enters: string[][] = [];
   const all: Host[] = [];
   for (let i = 1; i <= count; i += 1) {
     const holder = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
@@ -148,19 +164,12 @@ const inNamespaces = async (count: number): Promise<Hosts> => {
     run(`ip link set h${subnet}-${i} master ${bridge} up`);
     run([...enter, 'ip', 'addr', 'add', `${address}/24`, 'dev', 'eth0'].join(' '));
     for (const link of ['eth0', 'lo']) run([...enter, 'ip', 'link', 'set', link, 'up'].join(' '));
-    enters.push(enter);
     all.push(createHost(address, enter, (other) => other !== String(pid) && netOf(other) === net));
   }
-  const nft = (host: Host, rules: string): void =>
-    void execFileSync('nsenter', [...(enters[all.indexOf(host)] ?? []).slice(1), NFT, rules], {
-      stdio: 'pipe',
-    });
+  const repairs: (() => void)[] = [];
   /** Lets a host receive nothing from some others. */
   const block = (host: Host, from: readonly Host[]): void =>
-    nft(
-      host,
-      `table inet cut { chain in { type filter hook input priority 0; ip saddr { ${from.map(({ address }) => address).join(', ')} } drop; }; }`,
-    );
+    void repairs.push(host.drop(`ip saddr { ${from.map(({ address }) => address).join()} }`));
   const canCut = existsSync(NFT);
   return {
     all,
@@ -172,7 +181,7 @@ const inNamespaces = async (count: number): Promise<Hosts> => {
         }
       : null,
     reconnect: () => {
-      if (canCut) for (const host of all) nft(host, 'table inet cut; delete table inet cut');
+      for (const repair of repairs.splice(0)) repair();
     },
     stop: async () => {
       await Promise.all(all.map((host) => host.signal('SIGKILL')));

@@ -34,6 +34,7 @@ export const proveOperations = async (
   let isRight = true;
   try {
     await operator.begin();
+    await operator.restartQuorate();
     await operator.awaitHealthy();
     for (const { name, needs, run } of operations) {
       if (needs !== undefined && system[needs] === undefined) continue;

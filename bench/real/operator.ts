@@ -3,21 +3,19 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { ClustersDto } from '#lib/status/schema.ts';
+import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually, startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import { eventually } from '../../e2e/product.ts';
 
-import type { Hosts } from './hosts.ts';
-import { FROM_SOURCE } from './quorate.ts';
+import type { Host, Hosts } from './hosts.ts';
+import { Monitor } from './monitor.ts';
 import type { Secrets } from './secrets.ts';
 import type { SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
 import { GRACE_MS } from './write-judge.ts';
 import type { Verdict, Write } from './write-judge.ts';
 
-const SAMPLE_MS = 500;
 const WRITE_AGAIN_MS = 1000;
 const JUDGED_MS = 5000;
 export const YEAR_MS = 365 * 86_400_000;
@@ -26,7 +24,6 @@ export const YEAR_MS = 365 * 86_400_000;
 export class Operator {
   readonly system: SecuredSystem;
   readonly writes: Write[] = [];
-  readonly verdicts: Verdict[] = [];
   readonly changes: Ms[] = [];
   /** One for each host; the last is a spare. */
   readonly all: readonly Member[];
@@ -35,15 +32,14 @@ export class Operator {
   readonly #running = new Set<Member>();
   readonly #hosts: Hosts;
   readonly #secrets: Secrets;
-  readonly #isBuilt: boolean;
-  #product: Product | null = null;
+  readonly #monitor: Monitor;
   #isOver = false;
 
   constructor(system: SecuredSystem, hosts: Hosts, secrets: Secrets, isBuilt: boolean) {
     this.system = system;
     this.#hosts = hosts;
     this.#secrets = secrets;
-    this.#isBuilt = isBuilt;
+    this.#monitor = new Monitor(path.join(secrets.folder, 'quorate'), isBuilt);
     this.all = hosts.all.map(({ address }, i) => ({
       name: `m${i + 1}`,
       address,
@@ -52,6 +48,7 @@ export class Operator {
     this.members = this.all.slice(0, system.size);
   }
 
+  /** Starts the cluster and its client, but not Quorate. */
   async begin(): Promise<void> {
     this.issue(YEAR_MS);
     for (const member of this.members) await this.start(member);
@@ -59,37 +56,45 @@ export class Operator {
     const password = randomUUID();
     await this.change(async () => this.system.setPassword?.(password, this.members));
     await this.storePassword(password);
-    await this.restartQuorate();
     void this.#keepWriting();
-    void this.#keepLooking();
   }
 
+  /** After a failure the client begins with the next member, as one with a list of servers does. */
   async #keepWriting(): Promise<void> {
+    let failures = 0;
     while (!this.#isOver) {
       const from = Date.now();
-      const isAccepted =
-        this.#running.size > 0 &&
-        (await this.system.write([...this.#running]).then(
-          () => true,
-          () => false,
-        ));
-      this.writes.push({ from, to: Date.now(), isAccepted });
+      const running = [...this.#running];
+      running.push(...running.splice(0, failures % running.length));
+      try {
+        if (running.length === 0) throw new Error('no member runs');
+        await this.system.write(running);
+        this.writes.push({ from, to: Date.now(), isAccepted: true });
+      } catch (cause) {
+        failures += 1;
+        const error = messageOf(cause)
+          .replace(/^Command failed.*|\s+/g, ' ')
+          .slice(-160);
+        this.writes.push({ from, to: Date.now(), isAccepted: false, error });
+      }
       await pause(WRITE_AGAIN_MS);
     }
   }
 
-  async #keepLooking(): Promise<void> {
-    while (!this.#isOver) {
-      const shown = await this.#product?.get<ClustersDto>('/api/clusters').catch(() => null);
-      for (const { at, verdict, quorum } of shown?.clusters ?? [])
-        this.verdicts.push({
-          at: Date.parse(at),
-          level: verdict.level,
-          sentence: verdict.sentence.text,
-          margin: quorum?.margin.pessimistic ?? null,
-        });
-      await pause(SAMPLE_MS);
-    }
+  get verdicts(): readonly Verdict[] {
+    return this.#monitor.verdicts;
+  }
+
+  hostOf(member: Member): Host {
+    const host = this.#hosts.all[this.all.indexOf(member)];
+    if (host === undefined) throw new Error(`no host for ${member.name}`);
+    return host;
+  }
+
+  /** The cluster in Quorate's configuration. */
+  clusterKeys(): object {
+    const { id, cluster, size } = this.system;
+    return { name: id, system: id, ...cluster(this.all.slice(0, size)) };
   }
 
   /** Does something to the cluster, again and again until it succeeds. */
@@ -105,9 +110,8 @@ export class Operator {
 
   async start(member: Member): Promise<void> {
     mkdirSync(member.folder, { recursive: true });
-    const host = this.#hosts.all[this.all.indexOf(member)];
     for (const command of await this.system.programs(member, this.members))
-      host?.start(command, member.folder);
+      this.hostOf(member).start(command, member.folder);
     this.#running.add(member);
     this.changes.push(Date.now());
   }
@@ -115,7 +119,7 @@ export class Operator {
   async kill(member: Member): Promise<void> {
     this.changes.push(Date.now());
     this.#running.delete(member);
-    await this.#hosts.all[this.all.indexOf(member)]?.signal('SIGKILL');
+    await this.hostOf(member).signal('SIGKILL');
   }
 
   issue(validMs: Ms): void {
@@ -128,19 +132,12 @@ export class Operator {
   /** Puts the password where Quorate reads it. */
   async storePassword(password: string): Promise<void> {
     writeFileSync(this.#secrets.passwordFile, password);
-    await this.#product?.change('POST /-/reload');
+    await this.#monitor.product?.change('POST /-/reload');
   }
 
   /** It gives Quorate no grace: its first verdicts must be true, too. */
   async restartQuorate(): Promise<void> {
-    await this.#product?.stop();
-    const { id, cluster, size } = this.system;
-    this.#product = await startProduct({
-      dataDir: path.join(this.#secrets.folder, 'quorate'),
-      isConfigApart: true,
-      config: JSON.stringify({ clusters: [{ name: id, system: id, ...cluster(this.all.slice(0, size)) }] }),
-      ...(this.#isBuilt ? {} : { command: FROM_SOURCE }),
-    });
+    await this.#monitor.start({ clusters: [this.clusterKeys()] });
   }
 
   /** Waits until writes have had one outcome for so long that verdicts were judged. @returns whether they succeed */
@@ -172,12 +169,14 @@ export class Operator {
 
   /** Accepts the smaller cluster, if a member is missing. */
   async acceptSize(): Promise<void> {
-    await this.#product?.change(`POST /api/clusters/${this.system.id}/accept-size`).catch(() => undefined);
+    await this.#monitor.product
+      ?.change(`POST /api/clusters/${this.system.id}/accept-size`)
+      .catch(() => undefined);
   }
 
   async end(): Promise<void> {
     this.#isOver = true;
-    await Promise.all([this.#product?.stop(), this.#hosts.stop()]);
+    await Promise.all([this.#monitor.stop(), this.#hosts.stop()]);
     rmSync(this.#secrets.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
+import { MAX_CONNECTIONS } from './secured-system.ts';
 import type { Member } from './system.ts';
 
 export const ETCD = '/usr/bin/etcd';
@@ -51,7 +52,7 @@ export const settingsOf = ({ name, address, folder }: Member, stores: readonly s
         // A replica that can't follow the new primary copies it again.
         remove_data_directory_on_diverged_timelines: true,
         remove_data_directory_on_rewind_failure: true,
-        parameters: { max_connections: 30, shared_buffers: '16MB', wal_log_hints: 'on' },
+        parameters: { max_connections: MAX_CONNECTIONS, shared_buffers: '16MB', wal_log_hints: 'on' },
       },
     },
     initdb: [{ encoding: 'UTF8' }, 'data-checksums'],

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 
 import type { Secrets } from './secrets.ts';
-import { run, WRITE_MS } from './secured-system.ts';
-import type { SecuredSystem } from './secured-system.ts';
+import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from './secured-system.ts';
+import type { GrayTarget, SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
 
 /** What the secured Redis with Sentinel and Redis Cluster share. `REDIS` may name a `valkey-server`. */
@@ -60,6 +60,24 @@ export const restoring =
       for (const { folder } of all) copyFileSync(`${folder}/backup.rdb`, `${folder}/dump.rdb`);
     });
   };
+
+/** @param rights the commands of the write check */
+export const grayTarget = (secrets: Secrets, port: number, rights: string): GrayTarget => ({
+  clientPort: port,
+  replicationPort: port,
+  leads: async ({ address }) => (await cli(secrets, `-h ${address} -p ${port} ROLE`)).startsWith('master'),
+  prepare: async (all) => {
+    const lines = [
+      `ACL SETUSER ${WRITER.username} on >${WRITER.password} ~quorate:write-check* ${rights}`,
+      // Otherwise no write would wait for the disk.
+      'CONFIG SET appendonly yes appendfsync always',
+      `CONFIG SET maxclients ${MAX_CONNECTIONS}`,
+      'CONFIG REWRITE',
+    ];
+    for (const { address } of all) for (const line of lines) await command(secrets, address, port, line);
+    return { basic_auth: WRITER };
+  },
+});
 
 /** The cluster in Quorate's configuration. */
 export const seededAt = ({ ca, passwordFile }: Secrets, seed: string): object => ({

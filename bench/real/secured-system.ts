@@ -4,6 +4,18 @@ import { promisify } from 'node:util';
 import type { Secrets } from './secrets.ts';
 import type { Member, RealSystem } from './system.ts';
 
+/** What the faults in `bench/gray` need to know about a system. */
+export interface GrayTarget {
+  readonly clientPort: number;
+  readonly replicationPort: number;
+  /** Asks a member whether it leads. */
+  readonly leads: (member: Member) => Promise<boolean>;
+  /** Prepares the running cluster, and gives the write check the least rights. @returns the keys of `write_check` */
+  readonly prepare: (all: readonly Member[]) => Promise<object>;
+  /** Occupies one connection until the server or the signal ends it. Absent: an idle TLS connection does. */
+  readonly holdConnection?: (member: Member, signal: AbortSignal) => Promise<unknown>;
+}
+
 /** A real system with TLS and logins, its own client, and what operators do to it. Calls that fail are repeated. */
 export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
   /** How many members it starts with. */
@@ -20,6 +32,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly setPassword?: (password: string, all: readonly Member[]) => Promise<unknown>;
   /** Makes a member use the new certificate. Absent: that takes a restart. */
   readonly reloadCertificate?: (member: Member) => Promise<unknown>;
+  /** Absent: it gets no gray failures. */
+  readonly gray?: GrayTarget;
   /** Changes of membership. Absent: they aren't tried. */
   readonly membership?: {
     /** Called before the member starts. */
@@ -44,3 +58,9 @@ export const run = async ([program = '', ...args]: readonly string[], timeoutMs 
 
 /** How long a client waits for a write. */
 export const WRITE_MS = 4000;
+/** What a client writes: more than a block, so that it needs new space on a disk. */
+export const VALUE = 'x'.repeat(8192);
+/** The most connections that a member is configured to take from the clients' host. */
+export const MAX_CONNECTIONS = 50;
+/** The login of the write check. */
+export const WRITER = { username: 'writer', password: 'writer' };

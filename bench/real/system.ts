@@ -41,6 +41,8 @@ export interface RealSystem {
   readonly ask: (member: Member, all: readonly Member[], signal: AbortSignal) => Promise<Said>;
   /** The leader by what the members said, as far as they answered. By default, a majority must name it. */
   readonly leaderOf?: (said: ReadonlyMap<string, Said>) => string | null;
+  /** The terms in which a member became the leader, by its own log. */
+  readonly termsWon?: (member: Member) => number[];
   /** All members are equal. */
   readonly isLeaderless?: true;
   /** How much later than Quorate its members may name a new leader; absent: about as soon. */

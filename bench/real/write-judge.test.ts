@@ -10,7 +10,7 @@ const writes = Array.from({ length: 60 }, (_, i) => ({
   isAccepted: i < 30,
 }));
 const at = (second: number, level: string, sentence = '', changes: number[] = []) =>
-  judge({ at: second * 1000, level, sentence, margin: null }, writes, changes);
+  judge({ at: second * 1000, level, sentence, why: '', findings: [], margin: null }, writes, changes);
 
 test('a claim is wrong if all writes of the last ten seconds contradict it', () => {
   assert.deepEqual(

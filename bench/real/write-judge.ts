@@ -1,3 +1,4 @@
+import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** After writes begin or cease to succeed, or an operator does something, Quorate has this long to follow. */
@@ -8,6 +9,7 @@ export interface Write {
   readonly from: Ms;
   readonly to: Ms;
   readonly isAccepted: boolean;
+  readonly error?: string;
 }
 
 /** What Quorate showed of a cluster. */
@@ -15,12 +17,15 @@ export interface Verdict {
   readonly at: Ms;
   readonly level: string;
   readonly sentence: string;
+  readonly why: string;
+  readonly findings: readonly Pick<StoredFinding, 'kind' | 'effect' | 'subjects'>[];
   /** How many more members may fail at least; null: it doesn't say. */
   readonly margin: number | null;
 }
 
 /** Whether a verdict says that writes are accepted; null: it leaves that open. */
-const claimOf = ({ level, sentence }: Verdict): boolean | null => {
+const claimOf = ({ level, sentence, findings }: Verdict): boolean | null => {
+  if (findings.some(({ effect }) => effect === 'stops-writes')) return false;
   if (/can’t accept writes|refuses writes/.test(sentence)) return false;
   return level === 'healthy' ||
     /\bworking\b|still works|voters left|can’t (?:tolerate|lose) another/.test(sentence)

@@ -1,3 +1,7 @@
+import { readFileSync } from 'node:fs';
+
+import type { Ms } from '#lib/model/time.ts';
+
 import type { Member, RealSystem } from '../real/system.ts';
 
 const ETCD = '/usr/bin/etcd';
@@ -7,7 +11,8 @@ const peer = ({ address }: Member): string => `http://${address}:2380`;
 /** Member names by id, learned from their answers. */
 const names = new Map<string, string>();
 
-export const system: RealSystem = {
+/** etcd with this election timeout. */
+export const etcdWith = (electionMs: Ms): RealSystem => ({
   id: 'etcd',
   needs: { [ETCD]: 'etcd-server' },
   version: [ETCD, '--version'],
@@ -25,7 +30,8 @@ export const system: RealSystem = {
       '--pre-vote',
       '--enable-v2=true',
       '--logger=zap',
-      '--log-level=error',
+      `--election-timeout=${electionMs}`,
+      `--heartbeat-interval=${electionMs / 10}`,
     ],
   ],
   cluster: ([first]) => ({ seeds: first === undefined ? [] : [`${first.address}:2379`] }),
@@ -44,4 +50,11 @@ export const system: RealSystem = {
     names.set(status.header.member_id, member.name);
     return { leader: names.get(status.leader ?? '') ?? null, term: status.raftTerm };
   },
-};
+  termsWon: ({ folder }) =>
+    Array.from(
+      readFileSync(`${folder}/etcd.log`, 'utf8').matchAll(/became leader at term (\d+)/g),
+      ([, term]) => Number(term),
+    ),
+});
+
+export const system = etcdWith(1000);

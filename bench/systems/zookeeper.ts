@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 
 import type { RealSystem } from '../real/system.ts';
@@ -49,5 +50,11 @@ export const system: RealSystem = {
     const { leader_id: id, error } = (await response.json()) as { leader_id?: number; error: string | null }; // AdminServer
     return { leader: error === null && id !== undefined ? (all[id - 1]?.name ?? null) : null };
   },
+  // The upper half of a zxid is the epoch.
+  termsWon: ({ folder }) =>
+    Array.from(
+      readFileSync(`${folder}/java.log`, 'utf8').matchAll(/Have quorum of supporters.* zxid: (0x\w+)0{8}\b/g),
+      ([, epoch]) => Number(epoch),
+    ),
   faults: 54,
 };

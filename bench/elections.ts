@@ -1,0 +1,44 @@
+import { isDeepStrictEqual, parseArgs } from 'node:util';
+
+import { enterNamespace } from './abuse/namespace.ts';
+import { missingFor, startCluster, versionOf } from './real/cluster.ts';
+import { failOver } from './real/elections.ts';
+import type { LeaderFault } from './real/elections.ts';
+import { startQuorate } from './real/quorate.ts';
+import { etcdWith } from './systems/etcd.ts';
+import { system as zookeeper } from './systems/zookeeper.ts';
+
+/**
+ * Deposes the leaders of real clusters, and compares the elections that Quorate records with those in the members' logs:
+ * `node bench/elections.ts [etcd-1s|etcd-5s|zookeeper] [--failovers 30] [--built]`.
+ */
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { failovers: { type: 'string', default: '30' }, built: { type: 'boolean', default: false } },
+});
+const SYSTEMS = new Map(Object.entries({ 'etcd-1s': etcdWith(1000), 'etcd-5s': etcdWith(5000), zookeeper }));
+const TURNS: readonly LeaderFault[] = ['kill', 'kill', 'freeze', 'kill', 'kill', 'isolate'];
+const AWAY_MS = 4000;
+
+enterNamespace(true);
+
+const faults = Array.from({ length: Number(values.failovers) }, (_, i) => TURNS[i % TURNS.length] ?? 'kill');
+for (const name of positionals.length === 0 ? SYSTEMS.keys() : positionals) {
+  const system = SYSTEMS.get(name);
+  if (system === undefined) throw new Error(`${name} isn’t one of ${[...SYSTEMS.keys()].join(', ')}`);
+  if (missingFor(system).length > 0) throw new Error(`${name} needs ${missingFor(system).join(', ')}`);
+  await using running = new AsyncDisposableStack();
+  const cluster = running.adopt(await startCluster(system), (each) => each.stop());
+  const product = await startQuorate([cluster], values.built);
+  running.defer(async () => void (await product.stop()));
+  const { logged, recorded, lost, timeline } = await failOver(cluster, product, faults, AWAY_MS);
+  console.error(timeline.join('\n'));
+  const areEqual = isDeepStrictEqual(logged, recorded);
+  console.log(
+    `${name} ${versionOf(system)}: ${faults.length} failovers, ${logged.length} elections in its log, ${recorded.length} recorded with ${lost.length} losses: ${areEqual ? 'equal' : 'DIFFERENT'}`,
+  );
+  if (!areEqual) {
+    console.log(`  its log:  ${logged.join(', ')}\n  recorded: ${recorded.join(', ')}`);
+    process.exitCode = 1;
+  }
+}

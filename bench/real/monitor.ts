@@ -1,0 +1,57 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
+import type { ClustersDto } from '#lib/status/schema.ts';
+
+import { startProduct } from '../../e2e/product.ts';
+import type { Product } from '../../e2e/product.ts';
+
+import { FROM_SOURCE } from './quorate.ts';
+import type { Verdict } from './write-judge.ts';
+
+const SAMPLE_MS = 500;
+
+/** A Quorate that monitors one cluster, and the verdicts that it has shown. */
+export class Monitor {
+  readonly verdicts: Verdict[] = [];
+  product: Product | null = null;
+  readonly #dataDir: string;
+  readonly #isBuilt: boolean;
+
+  constructor(dataDir: string, isBuilt: boolean) {
+    this.#dataDir = dataDir;
+    this.#isBuilt = isBuilt;
+  }
+
+  /** Starts Quorate, or restarts it with the same data. @param config the content of `quorate.yml` */
+  async start(config: object): Promise<void> {
+    await this.stop();
+    this.product = await startProduct({
+      dataDir: this.#dataDir,
+      isConfigApart: true,
+      config: JSON.stringify(config),
+      ...(this.#isBuilt ? {} : { command: FROM_SOURCE }),
+    });
+    void this.#keepLooking(this.product);
+  }
+
+  async #keepLooking(product: Product): Promise<void> {
+    while (this.product === product) {
+      const shown = await product.get<ClustersDto>('/api/clusters').catch(() => null);
+      for (const { at, verdict, quorum } of shown?.clusters ?? [])
+        this.verdicts.push({
+          at: Date.parse(at),
+          level: verdict.level,
+          sentence: verdict.sentence.text,
+          why: verdict.why?.text ?? '',
+          findings: verdict.findings,
+          margin: quorum?.margin.pessimistic ?? null,
+        });
+      await pause(SAMPLE_MS);
+    }
+  }
+
+  async stop(): Promise<void> {
+    await this.product?.stop();
+    this.product = null;
+  }
+}

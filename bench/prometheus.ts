@@ -1,9 +1,7 @@
 import { compareExpressions, compareRequests } from './prometheus/compatibility.ts';
-import { compareDisk } from './prometheus/disk.ts';
 import { compareExporters } from './prometheus/exporters.ts';
 import { measureHeartbeats } from './prometheus/heartbeats.ts';
 import { compareQueries } from './prometheus/queries.ts';
-import { compareRemoteWrite } from './prometheus/remote-write.ts';
 import { soak } from './prometheus/soak.ts';
 import { measureStart } from './prometheus/start.ts';
 
@@ -15,8 +13,6 @@ const PARTS: Readonly<Record<string, (...args: string[]) => Promise<boolean>>> =
   exporters: compareExporters,
   soak,
   queries: compareQueries,
-  disk: compareDisk,
-  'remote-write': compareRemoteWrite,
   start: measureStart,
   heartbeats: measureHeartbeats,
   requests: compareRequests,

@@ -8,7 +8,9 @@ import { Worker } from 'node:worker_threads';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
-import { eventually, startProduct } from '../e2e/product.ts';
+import { enterNamespace, isInNamespace, ownEveryAddress } from './harness/namespace.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 import { disguises } from './abuse/addresses.ts';
 import { cleanUp } from './abuse/clean-up.ts';
 import { configurationOf, SILENT_NODE } from './abuse/configuration.ts';
@@ -24,7 +26,6 @@ import {
   wasHeard,
   watchMemory,
 } from './abuse/measure.ts';
-import { enterNamespace, isInNamespace, ownEveryAddress } from './abuse/namespace.ts';
 import { createGenerator, OpenApiSchema } from './abuse/requests.ts';
 import { countReachable, setTrap } from './abuse/trap.ts';
 import { Random } from './random.ts';

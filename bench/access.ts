@@ -16,7 +16,9 @@ import type { Route } from '#lib/http/route.ts';
 import type { Role, Scope } from '#lib/model/rights/role.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 
-import { eventually, freePort, startProduct } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 
 /**
  * Sends each route, page and push port a request of each kind of sender, on the built product with accounts, and prints

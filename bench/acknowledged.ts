@@ -7,8 +7,10 @@ import { compressSync } from 'snappy';
 
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 
-import { eventually, freePort, startProduct } from '../e2e/product.ts';
-import type { Product } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import type { Product } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 import { Random } from './random.ts';
 
 /**

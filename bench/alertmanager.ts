@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { hasAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
+import { hasAlertmanager } from './harness/alertmanager.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import { compareAmtool } from './alertmanager/amtool.ts';

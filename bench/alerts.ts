@@ -7,9 +7,11 @@ import type { Page } from '@playwright/test';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
-import { eventually, freePort, startProduct } from '../e2e/product.ts';
-import type { Product } from '../e2e/product.ts';
-import { startReceiver } from '../e2e/receiver.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import type { Product } from './harness/product.ts';
+import { startReceiver } from './harness/receiver.ts';
+import { eventually } from './harness/wait.ts';
 
 import { median } from './prometheus/peers.ts';
 

@@ -6,7 +6,8 @@ import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
-import { eventually, startProduct } from '../e2e/product.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 
 /**
  * Runs a healthy cluster on a machine with twice as many busy processes as cores. No node may become suspect or

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 
-import { enterNamespace } from './abuse/namespace.ts';
+import { enterNamespace } from './harness/namespace.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';
 import { failOver } from './real/elections.ts';
 import type { LeaderFault } from './real/elections.ts';

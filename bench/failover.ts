@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually } from '../e2e/product.ts';
-import { enterNamespace, isInNamespace } from './abuse/namespace.ts';
+import { enterNamespace, isInNamespace } from './harness/namespace.ts';
+import { eventually } from './harness/wait.ts';
 import { FAULTS } from './failover/faults.ts';
 import type { Fault } from './failover/faults.ts';
 import { ip, startWorld } from './failover/world.ts';

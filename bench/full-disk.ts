@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { ClustersDto } from '#lib/status/schema.ts';
 
-import { startEtcd } from '../e2e/etcd-cluster.ts';
-import { mountSmallDisk } from '../e2e/small-disk.ts';
+import { startEtcd } from './harness/etcd.ts';
+import { mountSmallDisk } from './harness/small-disk.ts';
 import { watchNode } from '../e2e/watched-node.ts';
 
 /** How long `QuorumLost` takes after two of three etcd members are killed, with a healthy and with a full disk. */

@@ -7,7 +7,8 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 import type { KafkaState } from '#lib/systems/kafka/testdata/kafka-node.ts';
 
-import { eventually, startProduct } from '../e2e/product.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 
 import { FROM_SOURCE } from './real/quorate.ts';
 

@@ -5,7 +5,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { NodesDto } from '#lib/status/schema.ts';
 
-import { eventually, freePort, startProduct } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 import { serve } from './prometheus/peers.ts';
 
 /** The longest turn of each thread's event loop while Quorate starts with many nodes and serves its first page, in CPU time. */

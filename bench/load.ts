@@ -7,7 +7,8 @@ import { chromium } from '@playwright/test';
 
 import type { NodesDto, StatusDto } from '#lib/status/schema.ts';
 
-import { eventually, startProduct } from '../e2e/product.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 
 /**
  * Measures CPU and memory with 1,000 heartbeat targets at 1 Hz and 1,000 targets × 100 series every 15 s, and the

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { IncidentsSchema } from '#lib/incidents/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { enterNamespace } from './abuse/namespace.ts';
+import { enterNamespace } from './harness/namespace.ts';
 import { awaitWhole, restartAll, restartWithDeadMember } from './maintenance/scenes.ts';
 import { Site } from './maintenance/site.ts';
 import { allSystems } from './maintenance/systems.ts';

@@ -11,7 +11,7 @@ import { z } from 'zod';
 
 import { serveNames } from '#lib/runtime/network/testdata/name-server.ts';
 
-import { enterNamespace, isInNamespace } from './abuse/namespace.ts';
+import { enterNamespace, isInNamespace } from './harness/namespace.ts';
 
 /** `names.ts [BUILT_CHECKOUT]`: while DNS drops the queries for 200 names, other nodes stay up and messages arrive. */
 

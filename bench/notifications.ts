@@ -10,8 +10,10 @@ import { z } from 'zod';
 
 import { serve } from '#lib/engine/testdata/servers.ts';
 
-import { eventually, freePort, startProduct } from '../e2e/product.ts';
-import type { Product } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import type { Product } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 import { Random } from './random.ts';
 import { FROM_SOURCE } from './real/quorate.ts';
 

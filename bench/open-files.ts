@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 
-import { startProduct } from '../e2e/product.ts';
+import { startProduct } from './harness/product.ts';
 
 import { serveAfter } from './limits/confined.ts';
 import { startNodes } from './limits/nodes.ts';

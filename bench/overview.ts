@@ -6,9 +6,9 @@ import { chromium } from '@playwright/test';
 
 import type { ClustersDto } from '#lib/status/schema.ts';
 
-import { eventually } from '../e2e/product.ts';
+import { enterNamespace } from './harness/namespace.ts';
+import { eventually } from './harness/wait.ts';
 
-import { enterNamespace } from './abuse/namespace.ts';
 import { startCluster } from './real/cluster.ts';
 import type { RealCluster } from './real/cluster.ts';
 import { startQuorate } from './real/quorate.ts';

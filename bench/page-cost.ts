@@ -7,7 +7,8 @@ import type { Page } from '@playwright/test';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { openPage } from '../e2e/open-page.ts';
-import { eventually, startProduct } from '../e2e/product.ts';
+import { startProduct } from './harness/product.ts';
+import { eventually } from './harness/wait.ts';
 import { pushFleet } from '../e2e/pushed-fleet.ts';
 
 /**

@@ -8,8 +8,9 @@ import { compressSync } from 'snappy';
 
 import { messageOf } from '#lib/model/message-of.ts';
 
-import { freePort, startProduct } from '../e2e/product.ts';
-import type { Product } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import type { Product } from './harness/product.ts';
 
 import { createMemoryCap, serveAfter } from './limits/confined.ts';
 import { startNodes } from './limits/nodes.ts';

@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { enterNamespace, isInNamespace } from './abuse/namespace.ts';
+import { enterNamespace, isInNamespace } from './harness/namespace.ts';
 import { createFleet } from './race/fleet.ts';
 import { startMonitors } from './race/monitors.ts';
 import { reportOf } from './race/report.ts';

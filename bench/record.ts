@@ -20,9 +20,9 @@ import type { System } from '#lib/systems/system.ts';
 import { NUMBER } from '#lib/systems/testdata/recording.ts';
 import type { Recording } from '#lib/systems/testdata/recording.ts';
 
-import { eventually } from '../e2e/product.ts';
+import { enterNamespace } from './harness/namespace.ts';
+import { eventually } from './harness/wait.ts';
 
-import { enterNamespace } from './abuse/namespace.ts';
 import { startCluster, versionOf } from './real/cluster.ts';
 import type { RealCluster } from './real/cluster.ts';
 import type { RealSystem } from './real/system.ts';

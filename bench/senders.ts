@@ -7,7 +7,8 @@ import { promisify } from 'node:util';
 
 import { z } from 'zod';
 
-import { freePort, startProduct } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
 
 import { testPropagation } from './senders/b3.ts';
 import { KAFKA_TOPIC, onPath, sendWithPrograms } from './senders/programs.ts';

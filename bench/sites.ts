@@ -1,7 +1,7 @@
 // Measures sites and their hub over TLS, between network namespaces. Arguments: `cut [SECONDS]` or `size`; by default both.
 import assert from 'node:assert/strict';
 
-import { enterNamespace, isInNamespace } from './abuse/namespace.ts';
+import { enterNamespace, isInNamespace } from './harness/namespace.ts';
 import { measureCut } from './sites/cut.ts';
 import { createLink } from './sites/link.ts';
 import { measureSizes } from './sites/size.ts';

@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { enterNamespace } from './abuse/namespace.ts';
+import { enterNamespace } from './harness/namespace.ts';
 import { GRAY_FAULTS } from './gray/faults.ts';
 import { GRAY_HEAD, proveGray } from './gray/proof.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';

@@ -7,7 +7,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { freePort, startProduct } from '../e2e/product.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
 import { median, serve } from './prometheus/peers.ts';
 import { FLEETS, writeEvents } from './year/events.ts';
 import { requestsAt } from './year/requests.ts';

@@ -3,10 +3,11 @@ import path from 'node:path';
 
 import { chromium } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { createSnippet } from '../e2e/frames.ts';
-import { eventually, startProduct } from '../e2e/product.ts';
 import { pushFleet } from '../e2e/pushed-fleet.ts';
 
 /**

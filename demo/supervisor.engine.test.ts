@@ -7,13 +7,13 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+
+import { eventually } from '#bench/harness/wait.ts';
 
 import type { SampleCluster } from './supervisor.ts';
 import { startSampleCluster } from './supervisor.ts';
 
 const STAND_IN = path.join(import.meta.dirname, 'supervisor', 'testdata');
-const WAIT_MS = 60_000;
 
 /** Creates a temporary folder, which is removed after all clusters started in it have stopped. */
 const folder = async (t: TestContext) => {
@@ -64,14 +64,6 @@ const pidOf = (cluster: SampleCluster, node: string): number => {
   return pid;
 };
 
-const until = async <T>(what: string, probe: () => Promise<T | null> | T | null): Promise<T> => {
-  for (const end = Date.now() + WAIT_MS; Date.now() < end; await sleep(20)) {
-    const found = await probe();
-    if (found !== null) return found;
-  }
-  throw new Error(`waited ${WAIT_MS} ms in vain until ${what}`);
-};
-
 const getJson = async (
   address: string,
   url: string,
@@ -96,7 +88,7 @@ test('signals, broken links and healing reach the real processes, and no process
   const kill = await cluster.inject({ kind: 'kill', node: 'kv-1' });
   assert.deepEqual([member(cluster, 'kv-1').alive, member(cluster, 'kv-1').pid], [false, null]);
   const stop = await cluster.inject({ kind: 'stop', node: 'px-2' });
-  await until('px-2 is stopped', () => (stateOf(pidOf(cluster, 'px-2')) === 'T' ? true : null));
+  await eventually('px-2 is stopped', () => (stateOf(pidOf(cluster, 'px-2')) === 'T' ? true : null));
   assert.equal(member(cluster, 'px-2').alive, true);
 
   await cluster.inject({ kind: 'partition', node: 'kv-2', peer: 'kv-3', direction: 'to' });
@@ -128,7 +120,7 @@ test('signals, broken links and healing reach the real processes, and no process
   await assert.rejects(cluster.heal(kill), /no fault/);
 
   process.kill(pidOf(cluster, 'kv-5'), 'SIGKILL');
-  await until('kv-5 is seen to be dead', () => (member(cluster, 'kv-5').alive ? null : true));
+  await eventually('kv-5 is seen to be dead', () => (member(cluster, 'kv-5').alive ? null : true));
   await cluster.inject({ kind: 'stop', node: 'web-1' });
   await cluster.healAll();
   assert.deepEqual(cluster.describe().faults, []);
@@ -176,7 +168,7 @@ test('a service writes to both groups, serves heartbeats, and goes silent when i
   const { address } = member(cluster, 'web-1');
   const metrics = async () => (await fetch(`http://${address}/metrics`)).text();
   for (const target of ['kv', 'px'])
-    await until(`web-1 writes to ${target}`, async () =>
+    await eventually(`web-1 writes to ${target}`, async () =>
       new RegExp(`service_requests_total\\{target="${target}",outcome="ok"\\} [1-9]`).test(await metrics())
         ? true
         : null,
@@ -212,7 +204,9 @@ test('addresses stay the same across runs, and processes left behind by a killed
   assert.equal(stateOf(before.pid), 'T', 'a stopped member cannot notice that its supervisor is gone');
 
   const cluster = await start(STAND_IN);
-  await until('the leftover is gone', () => ([null, 'Z', 'X'].includes(stateOf(before.pid)) ? true : null));
+  await eventually('the leftover is gone', () =>
+    [null, 'Z', 'X'].includes(stateOf(before.pid)) ? true : null,
+  );
   assert.deepEqual(cluster.config(), before.config);
 });
 
@@ -267,14 +261,14 @@ test(
       return named.find((vote) => named.filter((other) => other === vote).length > all.length / 2) ?? null;
     };
     for (const group of ['kv', 'px'] as const) {
-      const old = await until(`${group} has a leader`, () => leaderOf(group));
+      const old = await eventually(`${group} has a leader`, () => leaderOf(group));
       await cluster.inject({ kind: 'kill', node: old });
-      await until(`${group} has another leader`, async () => {
+      await eventually(`${group} has another leader`, async () => {
         const leader = await leaderOf(group);
         return leader === old ? null : leader;
       });
       const port = Number(member(cluster, old).address.split(':')[1]);
-      await until(`a span says that ${old} refuses connections`, () =>
+      await eventually(`a span says that ${old} refuses connections`, () =>
         sent.some(
           ({ status, attributes = [] }) =>
             status?.message === 'ECONNREFUSED' &&
@@ -283,11 +277,11 @@ test(
           ? true
           : null,
       );
-      await until(`a member logs the loss of ${old}`, () =>
+      await eventually(`a member logs the loss of ${old}`, () =>
         sent.some(({ body }) => body?.stringValue.includes(`leader ${old} is silent`)) ? true : null,
       );
     }
-    await until('a trace crosses a service, a leader and a follower', () => {
+    await eventually('a trace crosses a service, a leader and a follower', () => {
       const nodes = Map.groupBy(sent, ({ traceId }) => traceId);
       return [...nodes].some(
         ([traceId, items]) =>
@@ -302,7 +296,7 @@ test(
     assert.ok(members(cluster).every(({ alive }) => alive));
     const web = member(cluster, 'web-1').address;
     for (const target of ['kv', 'px'])
-      await until(`web-1 writes to ${target}`, async () => {
+      await eventually(`web-1 writes to ${target}`, async () => {
         const text = await (await fetch(`http://${web}/metrics`)).text();
         return new RegExp(`service_requests_total\\{target="${target}",outcome="ok"\\} [1-9]`).test(text)
           ? true

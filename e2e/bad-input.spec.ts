@@ -6,6 +6,9 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { StatusDto } from '#lib/status/schema.ts';
@@ -13,8 +16,6 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const servers: Server[] = [];

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { StatusDto } from '#lib/status/schema.ts';
-
-import { eventually, startProduct } from './product.ts';
 
 /** User and system time that a process has used so far, in ticks of 10 ms (proc(5)). */
 const cpuTicks = (pid: number): number => {

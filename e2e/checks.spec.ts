@@ -1,6 +1,9 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { serveDns } from '#lib/probes/testdata/dns-server.ts';
 import { serveGrpc } from '#lib/probes/testdata/grpc-server.ts';
@@ -9,8 +12,6 @@ import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 const stops: (() => unknown)[] = [];
 const stopLater = <T extends { stop(): unknown }>(server: T): T => {

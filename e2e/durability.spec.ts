@@ -4,15 +4,16 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import type { ReceivedMessage } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ClusterRowDto, ClustersDto } from '#lib/status/schema.ts';
 import { serveMetrics, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { EventDto, EventsDto } from '#lib/events/api/schema.ts';
-
-import { eventually, freePort, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { startReceiver } from './receiver.ts';
-import type { ReceivedMessage } from './receiver.ts';
 
 const KILLS = Number(process.env.QUORATE_KILLS ?? 4);
 /** How long the test compares the responses after a restart. */

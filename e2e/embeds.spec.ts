@@ -5,13 +5,13 @@ import path from 'node:path';
 import type { Frame, Page } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { faultsOf, seriousFaultsOf } from './accessibility.ts';
 import { createSnippet, createSnippets, dataOf, hostPage, PANEL_NAMES, PANELS } from './frames.ts';
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
-import type { Product } from './product.ts';
 import { expect, test } from './sample.ts';
 import { startDoor, startSite } from './servers.ts';
 import type { Site } from './servers.ts';

@@ -4,15 +4,16 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { makeCertificates, noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import type { EtcdCluster } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto, NodesDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
-import { makeCertificates, noEtcd, startEtcd } from './etcd-cluster.ts';
-import type { EtcdCluster } from './etcd-cluster.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 test.skip(noEtcd !== null, noEtcd ?? '');
 

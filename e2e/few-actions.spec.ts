@@ -1,13 +1,16 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
-import { eventually, freePort, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { startReceiver } from './receiver.ts';
 import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
 

@@ -4,6 +4,10 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
@@ -15,9 +19,7 @@ import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { isMissing, startPrometheus } from './prometheus.ts';
+import { startPrometheus } from './prometheus.ts';
 
 /** Without a configuration. Each test leaves nothing monitored, so that the next one finds the start page. */
 let product: Product;

@@ -1,13 +1,14 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClustersDto, NodesDto } from '#lib/status/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';
 import { openPage, untilAlive } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 import { pushFleet } from './pushed-fleet.ts';
 import type { PushedFleet } from './pushed-fleet.ts';
 

@@ -1,6 +1,9 @@
 import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
@@ -10,8 +13,6 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 import { BROWSERS } from './browsers.ts';
 import { requestInEveryWay } from './foreign-requests.ts';
 import { createSnippet } from './frames.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 import { startDoor, startSite } from './servers.ts';
 import type { Door, Site } from './servers.ts';
 

@@ -4,16 +4,16 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { mountSmallDisk } from '#bench/harness/small-disk.ts';
+import type { SmallDisk } from '#bench/harness/small-disk.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import { DAMAGES } from '#lib/storage/testdata/damage.ts';
 
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
 import { startSite } from './servers.ts';
-import { mountSmallDisk } from './small-disk.ts';
-import type { SmallDisk } from './small-disk.ts';
 import { ADMIN, OLD_SAMPLES, toFormerFormat, useFolder } from './used-folder.ts';
 import { watchNode } from './watched-node.ts';
 

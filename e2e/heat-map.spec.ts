@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { histogramBody, PROTOBUF_TYPE } from '#lib/metrics/exposition/testdata/families.ts';
 
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
 
 test('a scraped native histogram is a heat map in its declared unit, in Explore and on a dashboard', async ({
   page,

@@ -1,8 +1,10 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 const draft = { group: 'g', name: 'A', expr: 'up == 0' };
 const query = { expr: 'count_over_time(vector(1)[1h:10ms])', eval_time: '0s', exp_samples: [] };

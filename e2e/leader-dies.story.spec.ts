@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
 import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
@@ -9,7 +10,6 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { startSample } from './sample.ts';
 import type { Sample } from './sample.ts';
 

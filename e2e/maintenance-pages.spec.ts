@@ -5,11 +5,13 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 import { pushFleet } from './pushed-fleet.ts';
 import type { PushedFleet } from './pushed-fleet.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';

@@ -2,8 +2,10 @@ import { expect, test } from '@playwright/test';
 import type { Request } from '@playwright/test';
 import { stringify } from 'yaml';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+
 import { openPage } from './open-page.ts';
-import { freePort, startProduct } from './product.ts';
 
 const CLUSTERS = 8;
 

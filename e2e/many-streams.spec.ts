@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { expect, test } from './sample.ts';
 
 const MAX_STREAMS = 200;

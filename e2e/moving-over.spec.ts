@@ -7,11 +7,11 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { z } from 'zod';
 
+import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { backfill, startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { serveMetrics, serveWebhook } from '#lib/engine/testdata/servers.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
-import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
-
-import { eventually, startProduct } from './product.ts';
 
 const ROOT = path.join(import.meta.dirname, '..');
 const COMMAND = path.join(ROOT, 'bin/quorate.ts');

@@ -2,13 +2,14 @@ import { createServer } from 'node:http';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 /** Node names that a careless or hostile system might use. */
 const NAMES = {

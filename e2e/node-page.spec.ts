@@ -1,17 +1,19 @@
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import type { EtcdCluster } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { startNodeExporter } from '#bench/harness/prometheus.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import type { UptimeDto } from '#lib/status/profile-schema.ts';
 
 import { faultsOf } from './accessibility.ts';
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
-import type { EtcdCluster } from './etcd-cluster.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { isMissing, startNodeExporter } from './prometheus.ts';
 
 test.skip(
   noEtcd !== null || isMissing('prometheus-node-exporter'),

@@ -5,10 +5,11 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+
 import { seriousFaultsOf } from './accessibility.ts';
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
 
 const SCRIPT = path.join(import.meta.dirname, '../bin/quorate.ts');
 const SLOW = { timeout: 60_000 };

@@ -4,14 +4,16 @@ import { createServer } from 'node:http';
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
 import zh from '#lib/messages/zh.json' with { type: 'json' };
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually, freePort, startProduct } from './product.ts';
-import { startReceiver } from './receiver.ts';
 
 const MAX_TABS = 60;
 

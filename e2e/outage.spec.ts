@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { IncidentPageDto, IncidentsDto } from '#lib/incidents/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
@@ -8,7 +9,6 @@ import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { startSample } from './sample.ts';
 import type { Sample } from './sample.ts';
 

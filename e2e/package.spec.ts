@@ -6,13 +6,13 @@ import { pathToFileURL } from 'node:url';
 
 import { expect, test } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product, ProductOptions } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
-
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product, ProductOptions } from './product.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const NOBODY = 65_534;

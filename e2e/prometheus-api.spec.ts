@@ -1,8 +1,10 @@
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { get } from 'node:http';
 import { promisify } from 'node:util';
 
-import { eventually } from './product.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { expect, test } from './sample.ts';
 import type { Sample } from './sample.ts';
 
@@ -51,7 +53,7 @@ test('a request that is rejected before it reaches its route gets a JSON error, 
 });
 
 test('promtool can query Quorate like a Prometheus server', async () => {
-  test.skip(spawnSync('promtool', ['--version']).status !== 0, 'promtool is not installed');
+  test.skip(isMissing('promtool'), 'promtool is not installed');
   const run = async (...args: string[]) => (await execute('promtool', ['query', ...args])).stdout;
   await eventually('promtool shows the value', async () =>
     /^quorate_node_state\{.*node="kv-1", state="up".*\} => 1 @\[/.test(

@@ -2,6 +2,10 @@ import { hostname } from 'node:os';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { startNodeExporter } from '#bench/harness/prometheus.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
@@ -9,9 +13,7 @@ import { istioMetrics } from '#lib/infrastructure/testdata/istio.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { isMissing, startNodeExporter, startPrometheus } from './prometheus.ts';
+import { startPrometheus } from './prometheus.ts';
 import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
 

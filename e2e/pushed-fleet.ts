@@ -1,4 +1,4 @@
-import type { Product } from './product.ts';
+import type { Product } from '#bench/harness/product.ts';
 
 export interface FleetShape {
   readonly nodes: number;

@@ -1,6 +1,13 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import type { EtcdCluster } from '#bench/harness/etcd.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { startNodeExporter } from '#bench/harness/prometheus.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
@@ -12,13 +19,8 @@ import { QUORUM_RULES } from '#lib/model/clusters/node.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { faultsOf } from './accessibility.ts';
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
-import type { EtcdCluster } from './etcd-cluster.ts';
 import { layoutFaultsOf, linesOf } from './layout.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { isMissing, startNodeExporter } from './prometheus.ts';
 import { pushFleet } from './pushed-fleet.ts';
 import type { PushedFleet } from './pushed-fleet.ts';
 

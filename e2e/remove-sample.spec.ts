@@ -5,10 +5,12 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { startReceiver } from './receiver.ts';
 import { startSample } from './sample.ts';
 
 const OF_SAMPLE = /\b(?:kv|px|stock|web-\d|host-[abc])\b|quorate-sample/;

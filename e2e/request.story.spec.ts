@@ -1,7 +1,7 @@
+import { eventually } from '#bench/harness/wait.ts';
 import type { LogLinesDto } from '#lib/logs/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { expect, test } from './sample.ts';
 
 test('two clicks lead from the headline to a failed request, the hop where it failed, and that node’s log then', async ({

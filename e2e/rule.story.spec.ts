@@ -3,6 +3,8 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
@@ -10,8 +12,6 @@ import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
-import { startReceiver } from './receiver.ts';
 import { expect, test } from './sample.ts';
 
 let receiver: Awaited<ReturnType<typeof startReceiver>>;

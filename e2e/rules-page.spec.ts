@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type {
   RuleDto,
   RuleGroupDto,
@@ -12,7 +13,6 @@ import type {
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';
-import { eventually } from './product.ts';
 import { expect, test } from './sample.ts';
 import type { Sample } from './sample.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test as base } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product, ProductOptions } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { outage } from '#lib/engine/testdata/outage.ts';
-
-import { eventually, startProduct } from './product.ts';
-import type { Product, ProductOptions } from './product.ts';
 
 /** Quorate with its sample cluster, whose group `kv` has five members. */
 export interface Sample extends Product {

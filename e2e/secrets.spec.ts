@@ -3,12 +3,12 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { ReceiverDto } from '#lib/alerting/receivers/api/schema.ts';
 import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { expect, startSample, test } from './sample.ts';
 
 test('in the form, the stored part of a URL can be kept or replaced as a whole, by keyboard', async ({

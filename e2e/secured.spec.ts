@@ -6,18 +6,20 @@ import { connect } from 'node:net';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { noEtcd, startEtcd } from '#bench/harness/etcd.ts';
+import type { EtcdCluster } from '#bench/harness/etcd.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { isMissing, startProgram } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { accessOf } from '#lib/targets/credentials.ts';
 
-import { noEtcd, startEtcd } from './etcd-cluster.ts';
-import type { EtcdCluster } from './etcd-cluster.ts';
 import { openPage } from './open-page.ts';
-import { eventually, freePort, startProduct } from './product.ts';
-import type { Product } from './product.ts';
-import { isMissing, run } from './prometheus.ts';
 
 test.skip(noEtcd !== null || isMissing('redis-server'), 'apt-get install etcd-server redis-server');
 test.describe.configure({ mode: 'serial' });
@@ -38,7 +40,10 @@ const returned: string[] = [];
 test.beforeAll(async ({ browser }) => {
   const port = await freePort();
   const flags = `--bind 127.0.0.1 --port ${port} --requirepass ${SECRET}-redis --user reader on >${SECRET}-acl +info`;
-  redis = { address: `127.0.0.1:${port}`, ...run('redis-server', [...flags.split(' '), '--save', '']) };
+  redis = {
+    address: `127.0.0.1:${port}`,
+    ...startProgram(['redis-server', ...flags.split(' '), '--save', '']),
+  };
   [product, etcd, shop, other, page] = await Promise.all([
     startProduct(),
     startEtcd({ tls: true, names: ['n1', 'n2', 'n3'] }),

@@ -17,10 +17,10 @@ import { expect, test } from '@playwright/test';
 import { Agent, fetch } from 'undici';
 import type { RequestInit } from 'undici';
 
+import { makeCertificates } from '#bench/harness/etcd.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { readWebConfig } from '#lib/config/web-config.ts';
-
-import { makeCertificates } from './etcd-cluster.ts';
-import { eventually, freePort } from './product.ts';
 
 const TOKEN = 'hidden-0123456789-0123456789-0123456789';
 const ENV = { QUORATE_DEFAULT_CANARIES: 'off', QUORATE_TOKEN: TOKEN };

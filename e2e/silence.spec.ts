@@ -1,8 +1,8 @@
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually } from './product.ts';
 import { expect, test } from './sample.ts';
 
 /** The sample cluster's `max_silence`. */

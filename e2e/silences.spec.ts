@@ -1,11 +1,12 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import { startReceiver } from './receiver.ts';
 
 test('an alert is acknowledged by the link in its message, handed over and silenced by keyboard; ending the silence can be undone; the past shows it without actions', async ({
   page,

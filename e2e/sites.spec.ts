@@ -5,13 +5,13 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
 import { summaryOf } from '#lib/sites/testdata/summaries.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
-import type { Product } from './product.ts';
 import { pushFleet } from './pushed-fleet.ts';
 
 const WORKERS = 'heartbeats: [{ name: workers, push: { interval: 1s } }]\n';

@@ -1,13 +1,14 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 const ROUNDS = Number(process.env.QUORATE_STALLS ?? 1);
 /** Longer than `max_silence`: if a stall counted as silence, every node would be down. */

@@ -3,8 +3,8 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 
-import { startProduct } from './product.ts';
-import type { Product } from './product.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
 
 let product: Product;
 test.beforeAll(async () => {

@@ -8,16 +8,18 @@ import type { Page } from '@playwright/test';
 import Provider from 'oidc-provider';
 import { WebSocket } from 'ws';
 
+import { noNginx, startNginx } from '#bench/harness/nginx.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { outage } from '#lib/engine/testdata/outage.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { builtBasePath, ROOT } from '#lib/runtime/installation.ts';
 
-import { noNginx, startNginx } from './nginx.ts';
 import { openPage, untilAlive } from './open-page.ts';
 import { buildCopy } from './own-build.ts';
-import { eventually, freePort, startProduct } from './product.ts';
-import { startReceiver } from './receiver.ts';
 
 const BASE = '/quorate';
 const PASSWORD = 'correct horse battery';

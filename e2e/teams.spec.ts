@@ -1,9 +1,10 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
-import type { Product } from './product.ts';
 import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
 import { startRaft } from '#lib/engine/testdata/servers.ts';

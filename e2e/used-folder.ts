@@ -1,6 +1,9 @@
 import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { writeJsonFile } from '#lib/runtime/json-file.ts';
@@ -9,9 +12,6 @@ import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 import { openAliases } from '#lib/traces/service/aliases.ts';
 import { SqliteObjects } from '#lib/storage/state/sqlite-objects.ts';
-
-import { eventually, startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 export const ADMIN = { name: 'admin', password: 'correct horse battery' };
 export const OLD_SAMPLES = 60;

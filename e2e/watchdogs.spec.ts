@@ -1,10 +1,11 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
 
 test('a watchdog from the form fires without pings, and the URL that it showed resolves the alert; the page has the age of the canary', async ({
   page,

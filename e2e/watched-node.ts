@@ -1,10 +1,11 @@
 import { expect } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NodesDto, StatusDto } from '#lib/status/schema.ts';
 
-import { eventually, startProduct } from './product.ts';
-import { startReceiver } from './receiver.ts';
 import { startSite } from './servers.ts';
 
 /** A route that sends every alert to a webhook at once. */

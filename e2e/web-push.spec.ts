@@ -1,11 +1,12 @@
 import { expect, test } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { startPushService } from '#lib/alerting/receivers/testdata/push-service.ts';
 import type { SilencesDto } from '#lib/alerting/silences/api/schema.ts';
 
 import { openPage } from './open-page.ts';
-import { eventually, startProduct } from './product.ts';
 
 /** These run in the service worker. A browser without a screen keeps no notifications, and no test can click one. */
 const RECORD = `registration.showNotification = async (title, options) => (self.shown = { title, ...options })`;

@@ -1,9 +1,10 @@
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+
 import { openPage } from './open-page.ts';
-import { startProduct } from './product.ts';
-import type { Product } from './product.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -1,6 +1,6 @@
 import ipaddr from 'ipaddr.js';
 
-import { METADATA_NAME } from './namespace.ts';
+import { METADATA_NAME } from '../harness/namespace.ts';
 
 /** Cloud metadata and unspecified addresses, tried in every notation below. */
 const DISGUISED = ['169.254.169.254', '100.100.100.200', '0.0.0.0'];

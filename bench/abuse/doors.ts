@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
 import { disguises } from './addresses.ts';
 import type { Trap } from './trap.ts';
 

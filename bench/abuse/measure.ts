@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { HeartbeatTargetsDto, StatusDto } from '#lib/status/schema.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 /** Resident memory of a process, MB (proc(5)); 0 once it has ended. */
 export const memoryOf = (pid: number): number => {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-import { startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
+import { startAlertmanager } from '../harness/alertmanager.ts';
 
 import { COMMANDS, CONFIG } from './commands.ts';
 import type { Command } from './commands.ts';

@@ -11,7 +11,7 @@ import { startDestinations } from '#lib/alerting/receivers/testdata/destinations
 import { eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { textsIn } from '#lib/alerting/config/notify-templates.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
+import { hasAlertmanager, startAlertmanager } from '../harness/alertmanager.ts';
 
 type Destinations = Awaited<ReturnType<typeof startDestinations>>;
 

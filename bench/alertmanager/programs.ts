@@ -1,7 +1,7 @@
-import { ALERTMANAGER_URL } from '#lib/settings/testdata/alertmanager.ts';
+import { ALERTMANAGER_URL } from '../harness/alertmanager.ts';
+import { startProduct } from '../harness/product.ts';
+import type { Product } from '../harness/product.ts';
 
-import { startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
 import { FROM_SOURCE } from '../real/quorate.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
+import { startAlertmanager } from '../harness/alertmanager.ts';
 
 import { Random } from '../random.ts';
 import { judge } from './causes.ts';

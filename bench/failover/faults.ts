@@ -1,4 +1,4 @@
-import { startPostgres } from '#lib/storage/postgres/testdata/server.ts';
+import { startPostgres } from '../harness/postgres.ts';
 
 import { ip } from './world.ts';
 import type { World } from './world.ts';

@@ -8,9 +8,8 @@ import { json } from 'node:stream/consumers';
 import { request } from 'undici';
 import { z } from 'zod';
 
-import { PASSWORD, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
-
-import { eventually } from '../../e2e/product.ts';
+import { PASSWORD, startPostgres } from '../harness/postgres.ts';
+import { eventually } from '../harness/wait.ts';
 
 const QUORATE = path.join(import.meta.dirname, '../../bin/quorate.ts');
 const RULES = `groups: [{ name: app, rules: [{ alert: Broken, expr: broken == 1 }, { alert: Rising, expr: 'increase(ticks_total[5m]) > 5' }] }]`;

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { eventually } from '../../e2e/product.ts';
-import { startReceiver } from '../../e2e/receiver.ts';
+import { createHosts } from '../harness/hosts.ts';
+import { startReceiver } from '../harness/receiver.ts';
 import { delaySyncs, STALLED_MS, STRACE } from '../harness/slow-disk.ts';
+import { eventually } from '../harness/wait.ts';
 import { secured } from '../operations/etcd.ts';
 import { missingFor } from '../real/cluster.ts';
-import { createHosts } from '../real/hosts.ts';
 import { Monitor } from '../real/monitor.ts';
 import { Operator } from '../real/operator.ts';
 import { createSecrets } from '../real/secrets.ts';

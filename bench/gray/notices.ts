@@ -1,4 +1,4 @@
-import type { ReceivedMessage } from '../../e2e/receiver.ts';
+import type { ReceivedMessage } from '../harness/receiver.ts';
 
 import type { Notice } from './outcome.ts';
 

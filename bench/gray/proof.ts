@@ -4,12 +4,12 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import { startReceiver } from '../../e2e/receiver.ts';
-import { isInNamespace } from '../abuse/namespace.ts';
+import { createHosts, NFT } from '../harness/hosts.ts';
+import { isInNamespace } from '../harness/namespace.ts';
+import { startReceiver } from '../harness/receiver.ts';
 import { STRACE } from '../harness/slow-disk.ts';
+import { eventually } from '../harness/wait.ts';
 import { missingFor, versionOf } from '../real/cluster.ts';
-import { createHosts, NFT } from '../real/hosts.ts';
 import { Monitor } from '../real/monitor.ts';
 import { Operator } from '../real/operator.ts';
 import { createSecrets } from '../real/secrets.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from './wait.ts';
 
 export const STRACE = '/usr/bin/strace';
 /** Longer than any test. */

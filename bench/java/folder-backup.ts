@@ -1,7 +1,7 @@
 import { cp, rename, rm } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { SecuredSystem } from '../real/secured-system.ts';
 
 /** Copies the folder `data` of each member, and puts it back after an election and a write, which are then lost. */

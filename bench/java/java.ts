@@ -5,16 +5,13 @@ import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 
+import { JAVA, SMALL_JVM } from '../harness/java.ts';
 import type { Secrets } from '../real/secrets.ts';
 import { run } from '../real/secured-system.ts';
 
-const [JAVA, JAVAC] = ['/usr/bin/java', '/usr/bin/javac'];
+const JAVAC = '/usr/bin/javac';
 export const NEEDS_JAVA = { [JAVA]: 'default-jdk-headless', [JAVAC]: 'default-jdk-headless' };
-const SMALL = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 const SLOWEST_MS = 90_000;
-
-/** The start of a command that runs a class in a small JVM. */
-export const java = (classPath: string): string[] => [JAVA, ...SMALL, '-cp', classPath];
 
 /** Writes the members' key and certificate to one file in a folder, as Java wants them. @returns its path */
 export const writeKeyStore = async ({ key, cert }: Secrets, folder: string): Promise<string> => {
@@ -35,9 +32,16 @@ export const createJavaClient = (
   const replies = new EventEmitter();
   const start = async () => {
     const sources = [name, 'Requests'].map((each) => path.join(import.meta.dirname, `${each}.java`));
-    const options = [...SMALL.map((option) => `-J${option}`), '-proc:none', '-cp', classPath, '-d', folder];
+    const options = [
+      ...SMALL_JVM.map((option) => `-J${option}`),
+      '-proc:none',
+      '-cp',
+      classPath,
+      '-d',
+      folder,
+    ];
     await run([JAVAC, ...options, ...sources], SLOWEST_MS);
-    const child = spawn(JAVA, [...SMALL, '-cp', `${folder}:${classPath}`, name, ca], {
+    const child = spawn(JAVA, [...SMALL_JVM, '-cp', `${folder}:${classPath}`, name, ca], {
       stdio: ['pipe', 'pipe', 'ignore'],
     });
     createInterface(child.stdout).on('line', (line) => {

@@ -5,8 +5,8 @@ import { Worker } from 'node:worker_threads';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 /** Healthy nodes in a thread of their own, and a receiver for their alerts. */
 export const startNodes = async (count: number) => {

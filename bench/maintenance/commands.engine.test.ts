@@ -5,7 +5,7 @@ import { after, describe, test } from 'node:test';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import { MaintenancesSchema, StopAnswerSchema } from '#lib/maintenance/api/schema.ts';
 
-import { startProduct } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
 import { FROM_SOURCE } from '../real/quorate.ts';
 
 import { startScript, WORK } from './script.ts';

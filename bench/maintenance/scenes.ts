@@ -5,8 +5,8 @@ import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { MaintenancesSchema, StopAnswerSchema } from '#lib/maintenance/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import type { Host } from '../real/hosts.ts';
+import type { Host } from '../harness/hosts.ts';
+import { eventually } from '../harness/wait.ts';
 
 import { startScript, WORK } from './script.ts';
 import type { Script } from './script.ts';

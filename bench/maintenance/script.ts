@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 const PROGRAM = path.join(import.meta.dirname, '../../bin/quorate.ts');
 

@@ -6,11 +6,13 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 
-import { eventually, freePort, startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import { createHosts } from '../harness/hosts.ts';
+import type { Host, Hosts } from '../harness/hosts.ts';
+import { freePort } from '../harness/ports.ts';
+import { startProduct } from '../harness/product.ts';
+import type { Product } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 import { missingFor } from '../real/cluster.ts';
-import { createHosts } from '../real/hosts.ts';
-import type { Host, Hosts } from '../real/hosts.ts';
 import type { Member } from '../real/system.ts';
 import type { Write } from '../real/write-judge.ts';
 

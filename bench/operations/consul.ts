@@ -1,12 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
 
+import { CONSUL, consulCommand } from '../harness/consul.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
-const CONSUL = process.env.CONSUL ?? '/usr/bin/consul';
-const SIZE = 3;
 const POLICY = 'agent_prefix "" { policy = "read" }\noperator = "read"';
 
 export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
@@ -33,28 +31,16 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
     id: 'consul',
     needs: { [CONSUL]: 'the program of conda-forge’s package consul in CONSUL' },
     version: [CONSUL, 'version'],
-    size: SIZE,
-    programs: (member, all) => {
-      const file = `${member.folder}/consul.json`;
-      const config = {
-        server: true,
-        node_name: member.name,
-        bind_addr: member.address,
-        client_addr: member.address,
-        data_dir: `${member.folder}/data`,
-        bootstrap_expect: SIZE,
-        retry_join: all.map(({ address }) => address),
-        retry_interval: '1s',
-        disable_update_check: true,
+    size: 3,
+    programs: (member, all) => [
+      consulCommand(member, all, {
         ports: { http: -1, https: 8501 },
         limits: { http_max_conns_per_client: MAX_CONNECTIONS, https_handshake_timeout: '5m' },
         cert_file: cert,
         key_file: key,
         acl: { enabled: true, default_policy: 'deny', tokens: { master, agent: master } },
-      };
-      writeFileSync(file, JSON.stringify(config));
-      return [[CONSUL, 'agent', `-config-file=${file}`]];
-    },
+      }),
+    ],
     join: async (all) => void (await consul(all, 'acl policy create', ['-name=quorate', `-rules=${POLICY}`])),
     cluster: ([seed]) => ({
       seeds: [`${seed?.address}:8501`],

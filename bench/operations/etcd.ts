@@ -1,5 +1,6 @@
 import { rm } from 'node:fs/promises';
 
+import { etcdOn, etcdIdentity, etcdCommand } from '../harness/etcd-command.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
@@ -9,13 +10,7 @@ const ETCDCTL = '/usr/bin/etcdctl';
 /** etcd accepts as many clients as it may open files beyond these. */
 const RESERVED_FILES = 150;
 const client = ({ address }: Member): string => `https://${address}:2379`;
-const peer = ({ address }: Member): string => `http://${address}:2380`;
-const placeOf = (member: Member, all: readonly Member[]): string[] => [
-  `--name=${member.name}`,
-  `--data-dir=${member.folder}/data`,
-  `--initial-advertise-peer-urls=${peer(member)}`,
-  `--initial-cluster=${all.map((each) => `${each.name}=${peer(each)}`).join()}`,
-];
+const peer = (member: Member): string => etcdOn(member).peer;
 
 export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
   let isFormed = false;
@@ -39,12 +34,8 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       [
         'prlimit',
         `--nofile=${RESERVED_FILES + MAX_CONNECTIONS}`,
-        ETCD,
-        ...placeOf(member, all),
+        ...etcdCommand({ ...etcdOn(member), client: client(member) }, all.map(etcdOn), ETCD),
         `--initial-cluster-state=${isFormed ? 'existing' : 'new'}`,
-        `--listen-client-urls=${client(member)}`,
-        `--advertise-client-urls=${client(member)}`,
-        `--listen-peer-urls=${peer(member)}`,
         `--cert-file=${cert}`,
         `--key-file=${key}`,
         '--bcrypt-cost=4', // the client logs in for every write
@@ -110,7 +101,7 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
             'restore',
             backup,
             '--initial-cluster-token=restored',
-            ...placeOf(member, all),
+            ...etcdIdentity(etcdOn(member), all.map(etcdOn)),
           ]);
         }
       });

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 
+import { kafkaCommand } from '../harness/kafka.ts';
 import { restoreFolders } from '../java/folder-backup.ts';
-import { createJavaClient, java, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
 import { MAX_CONNECTIONS, VALUE, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
@@ -68,7 +69,7 @@ export const secured: Secured = (secrets) => {
   return {
     id: 'kafka',
     needs: { ...NEEDS_JAVA, [JARS]: 'org.apache.kafka:kafka_2.13 with its dependencies in KAFKA_JARS' },
-    version: [...java(CLASSES), 'kafka.Kafka', '--version'],
+    version: kafkaCommand(JARS, '--version'),
     size: 3,
     programs: async (member, all) => {
       const file = `${member.folder}/server.properties`;
@@ -78,7 +79,7 @@ export const secured: Secured = (secrets) => {
       const quorum = isFormed ? '--no-initial-controllers' : `--initial-controllers=${voters.join()}`;
       if (!existsSync(`${member.folder}/data`))
         await client('storage', 'format', `--config=${file}`, `--cluster-id=${uuidOf('proof')}`, quorum);
-      return [[...java(CLASSES), 'kafka.Kafka', file]];
+      return [kafkaCommand(JARS, file)];
     },
     join: async (all) => {
       for (const right of RIGHTS) await ask('allow', all, ...right.split(' '));

@@ -5,7 +5,8 @@ import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 
 import { Client } from 'pg';
 
-import { binFolder, ETCD, NEEDS, PATRONI, prepare, settingsOf } from '../real/patroni.ts';
+import { etcdOn, etcdCommand } from '../harness/etcd-command.ts';
+import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '../harness/patroni.ts';
 import { run, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
@@ -15,13 +16,8 @@ const [CURL, ETCDCTL, SETPRIV] = ['/usr/bin/curl', '/usr/bin/etcdctl', '/usr/bin
 /** Runs the configuration store beside the members' hosts, until this process ends. @returns its address */
 const startStore = ({ address }: Member, folder: string): string => {
   const host = address.replace(/\d+$/, '254');
-  const flags = [
-    `--data-dir=${folder}/store`,
-    `--listen-client-urls=http://${host}:2379`,
-    `--advertise-client-urls=http://${host}:2379`,
-    `--listen-peer-urls=http://${host}:2380`,
-  ];
-  spawn(SETPRIV, ['--pdeathsig=KILL', ETCD, ...flags], { stdio: 'ignore' }).unref();
+  const command = etcdCommand(etcdOn({ name: 'store', address: host, folder }));
+  spawn(SETPRIV, ['--pdeathsig=KILL', ...command], { stdio: 'ignore' }).unref();
   return `${host}:2379`;
 };
 
@@ -100,7 +96,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
           all,
           `CREATE ROLE ${username} LOGIN PASSWORD '${password}'; CREATE SCHEMA AUTHORIZATION ${username}`,
         );
-        return { basic_auth: WRITER };
+        return { basic_auth: WRITER, tls_config: { ca_file: ca } };
       },
       // Only connections that have logged in count.
       holdConnection: async ({ address }, signal) => {

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { connect } from 'amqplib';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import { run, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 
+import { REDIS } from '../harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
   command,
   configure,
   grayTarget,
-  REDIS,
   restoring,
   seededAt,
   userLines,
@@ -34,7 +34,7 @@ export const secured: Secured = (secrets) => ({
       'cluster-node-timeout 3000',
       `cluster-announce-ip ${member.address}`,
     ];
-    return [[REDIS, configure(secrets, member, PORT, settings)]];
+    return [configure(secrets, member, PORT, settings)];
   },
   join: async (all) => {
     const nodes = all.map(({ address }) => `${address}:${PORT}`).join(' ');

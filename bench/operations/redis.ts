@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 
+import { REDIS } from '../harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
   command,
   configure,
   grayTarget,
-  REDIS,
   restoring,
   seededAt,
   userLines,
@@ -54,10 +54,7 @@ export const secured: Secured = (secrets) => ({
       'sentinel failover-timeout cache 5000',
       ...userLines(secrets, `+info ${SENTINEL_RIGHTS}`),
     ];
-    return [
-      [REDIS, configure(secrets, member, SERVER, server)],
-      [REDIS, configure(secrets, member, SENTINEL, sentinel), '--sentinel'],
-    ];
+    return [configure(secrets, member, SERVER, server), configure(secrets, member, SENTINEL, sentinel)];
   },
   cluster: ([seed]) => seededAt(secrets, `${seed?.address}:${SENTINEL}`),
   write: async (running) => command(secrets, await masterOf(secrets, running), SERVER, `SET now ${VALUE}`),

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
+import { java } from '../harness/java.ts';
+import { zookeeperCommand } from '../harness/zookeeper.ts';
 import { restoreFolders } from '../java/folder-backup.ts';
-import { createJavaClient, java, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
 import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
@@ -30,12 +30,7 @@ export const secured: Secured = (secrets) => {
     version: [...java(CLASSES), 'org.apache.zookeeper.version.VersionInfoMain'],
     size: 3,
     programs: async (member, all) => {
-      const data = `${member.folder}/data`;
       const lines = [
-        `dataDir=${data}`,
-        'tickTime=2000',
-        'initLimit=10',
-        'syncLimit=5',
         `maxClientCnxns=${MAX_CONNECTIONS}`,
         'reconfigEnabled=true',
         'admin.enableServer=false',
@@ -48,13 +43,7 @@ export const secured: Secured = (secrets) => {
         `DigestAuthenticationProvider.superDigest=${SUPERUSER}`,
         ...all.map(serverOf),
       ];
-      // From then on, ZooKeeper keeps the file itself.
-      if (!existsSync(data)) {
-        await mkdir(data);
-        await writeFile(`${data}/myid`, idOf(member));
-        await writeFile(`${data}/zoo.cfg`, lines.join('\n'));
-      }
-      return [[...java(CLASSES), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', `${data}/zoo.cfg`]];
+      return [zookeeperCommand(CLASSES, `${member.folder}/data`, idOf(member), lines)];
     },
     join: write,
     cluster: (all) => ({

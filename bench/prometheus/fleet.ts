@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { startEtcd } from '../../e2e/etcd-cluster.ts';
-import { eventually, freePort } from '../../e2e/product.ts';
+import { startEtcd } from '../harness/etcd.ts';
+import { startNodeExporter } from '../harness/prometheus.ts';
+import { eventually } from '../harness/wait.ts';
 import { createFront } from './front.ts';
 import { loopbackHost } from './hosts.ts';
 
@@ -25,13 +25,11 @@ const seriesAt = async (address: string): Promise<number> =>
 
 /** A node exporter, and an etcd of three members that is written to. */
 const startExporters = async (running: AsyncDisposableStack) => {
-  const node = `127.0.0.1:${await freePort()}`;
-  running.use(spawn('prometheus-node-exporter', [`--web.listen-address=${node}`], { stdio: 'ignore' }));
+  const { address: node } = running.adopt(await startNodeExporter(), (started) => started.stop());
   const etcd = running.adopt(await startEtcd(), (started) => started.stop());
   const write = (): Promise<unknown[]> =>
     Promise.all(etcd.members.map((member) => etcd.post(member, '/v3/kv/put', { key: btoa(member.name) })));
   await eventually('etcd accepts writes', async () => !(await write()).includes(null));
-  await eventually('the node exporter responds', () => seriesAt(node));
   running.use(setInterval(() => void write(), WRITE_MS));
   return etcd.members.flatMap(({ address }) => [
     { job: 'node' as const, address: node },

@@ -8,7 +8,7 @@ import type { Server } from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 
-import { freePort } from '../../e2e/product.ts';
+import { freePort } from '../harness/ports.ts';
 
 const FRESH_MS = 1000;
 const SERVER_NAME = 'exporter.test';

@@ -2,7 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { NodesDto } from '#lib/status/schema.ts';
 
-import { eventually, freePort } from '../../e2e/product.ts';
+import { freePort } from '../harness/ports.ts';
+import { eventually } from '../harness/wait.ts';
 import { counterOf, median, serve, shareOfCore, shown, startQuorate } from './peers.ts';
 
 const NODES = 10_000;

@@ -1,19 +1,17 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually, freePort, startProduct } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
+import { servePrometheus, serveVictoriaMetrics } from '../harness/prometheus.ts';
 
 /** A running Quorate, Prometheus or VictoriaMetrics. */
 export interface Peer {
   readonly url: string;
   readonly pid: number;
-  /** Where it keeps its data. */
-  readonly folder: string;
   stop(): Promise<void>;
 }
 
@@ -115,7 +113,6 @@ export const startDefaultQuorate = async (config: string): Promise<Peer> => {
   return {
     url: product.url,
     pid: product.process.pid ?? 0,
-    folder: product.dataDir,
     stop: () => product.stop().then(() => undefined),
   };
 };
@@ -124,44 +121,11 @@ export const startDefaultQuorate = async (config: string): Promise<Peer> => {
 export const startQuorate = (config: string): Promise<Peer> =>
   startDefaultQuorate(`${config}self: { scrape_targets_as_nodes: false }\n`);
 
-const startProgram = async (
-  program: string,
-  config: string,
-  flagsOf: (file: string, data: string, address: string) => string[],
-): Promise<Peer> => {
-  const folder = mkdtempSync(path.join(tmpdir(), `${program}-`));
-  const [file, data] = [path.join(folder, 'prometheus.yml'), path.join(folder, 'data')];
-  writeFileSync(file, config);
-  const address = `127.0.0.1:${await freePort()}`;
-  const server = spawn(program, flagsOf(file, data, address), { stdio: ['ignore', 'ignore', 'inherit'] });
-  const exited = once(server, 'exit');
-  await eventually(`${program} is ready`, async () => (await fetch(`http://${address}/-/ready`)).ok);
-  return {
-    url: `http://${address}`,
-    pid: server.pid ?? 0,
-    folder: data,
-    stop: async () => {
-      server.kill();
-      await exited;
-      rmSync(folder, { recursive: true, force: true });
-    },
-  };
-};
-
 export const startPrometheus = (config: string): Promise<Peer> =>
-  startProgram('prometheus', config, (file, data, address) => [
-    `--config.file=${file}`,
-    `--storage.tsdb.path=${data}`,
-    `--web.listen-address=${address}`,
-    '--web.enable-remote-write-receiver',
-    '--log.level=error',
-  ]);
+  servePrometheus(config, ['--log.level=error']);
 
 export const startVictoriaMetrics = (config: string): Promise<Peer> =>
-  startProgram('victoria-metrics', config, (file, data, address) => [
-    `-promscrape.config=${file}`,
-    `-storageDataPath=${data}`,
-    `-httpListenAddr=${address}`,
+  serveVictoriaMetrics(config, [
     '-loggerLevel=ERROR',
     // Only for counting all series at the end.
     '-search.latencyOffset=1s',

@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,7 +7,8 @@ import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually, freePort } from '../../e2e/product.ts';
+import { freePort } from '../harness/ports.ts';
+import { startProgram } from '../harness/program.ts';
 
 import { cpuOf, serve } from './peers.ts';
 import { QUERIES } from './query-set.ts';
@@ -41,17 +40,12 @@ const start = async (folder: string, [program = '', ...args]: readonly string[])
     `--storage.tsdb.path=${folder}/${path.basename(program)}`,
     `--web.listen-address=${address}`,
   ];
-  const child = spawn(program, [...args, ...flags], {
-    stdio: 'ignore',
+  const server = startProgram([program, ...args, ...flags], {
     env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off' },
   });
-  const exited = once(child, 'exit');
-  await eventually(`${program} is ready`, async () => (await fetch(`http://${address}/-/ready`)).ok);
-  const stop = async (): Promise<void> => {
-    child.kill();
-    await exited;
-  };
-  return { url: `http://${address}`, pid: child.pid ?? 0, reload: () => child.kill('SIGHUP'), stop };
+  const url = `http://${address}`;
+  await server.ready(`${url}/-/ready`);
+  return { url, pid: server.pid, reload: () => server.signal('SIGHUP'), stop: () => server.stop('SIGTERM') };
 };
 type Server = Awaited<ReturnType<typeof start>>;
 

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually, startProduct } from '../../e2e/product.ts';
-import type { ProductOptions } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
+import type { ProductOptions } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 import { median, serveTargets } from './peers.ts';
 
 const ROUNDS = 5;

@@ -59,8 +59,8 @@ export const runDifferential = async (
   const comparesWork = metrics === 'numbers' && features.length === 0;
   const random = new Random(seed);
   const made = [...makeDataSet(random), ...(metrics === 'all' ? makeHistograms(random) : [])];
-  const { folder, all, send, close } = await openStore(made);
-  const peer = await startPeer(folder, null, undefined, features);
+  const { all, send, close } = await openStore(made);
+  const peer = await startPeer(null, undefined, features);
   await peer.write(all);
   const sendOurs = (text: string, at: string): Promise<PeerAnswer> =>
     send({ text, at: Math.round(Number(at) * 1000), lookbackMs: null, timeoutMs: TIMEOUT_MS });

@@ -1,16 +1,16 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import path from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 
 import { compress } from 'snappy';
 
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 
+import { isMissing } from '../harness/program.ts';
+import { servePrometheus } from '../harness/prometheus.ts';
+
 /** Whether Prometheus and promtool are installed. */
-export const hasPeer = (): boolean =>
-  ['prometheus', 'promtool'].every((command) => spawnSync(command, ['--version']).status === 0);
+export const hasPeer = (): boolean => ['prometheus', 'promtool'].every((command) => !isMissing(command));
 
 /** Whether the installed Prometheus has stable native histograms. In version 2, they have other results. */
 export const knowsHistograms = (): boolean =>
@@ -64,20 +64,6 @@ export const writeSamples = async (base: string, series: readonly SeriesPoints[]
   }
 };
 
-const freePort = (): Promise<number> =>
-  new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() =>
-        typeof address === 'object' && address !== null
-          ? resolve(address.port)
-          : reject(new Error('no port')),
-      );
-    });
-  });
-
 /**
  * Serves a new Prometheus database.
  * @param openMetrics samples that it has from the start, as text
@@ -85,48 +71,22 @@ const freePort = (): Promise<number> =>
  * @param features for `--enable-feature`
  */
 export const startPeer = async (
-  folder: string,
   openMetrics: string | null,
   settings = 'global: {}\n',
   features: readonly string[] = [],
 ): Promise<Peer> => {
-  const [text, data, config] = ['data.om', 'peer', 'peer.yml'].map((name) => path.join(folder, name));
-  if (text === undefined || data === undefined || config === undefined) throw new Error('no folder');
-  mkdirSync(data);
-  writeFileSync(config, settings);
-  if (openMetrics !== null) {
-    writeFileSync(text, openMetrics);
-    const made = spawnSync('promtool', ['tsdb', 'create-blocks-from', 'openmetrics', text, data]);
+  const flags = [
+    '--storage.tsdb.retention.time=100y',
+    '--web.enable-remote-write-receiver',
+    ...(knowsHistograms() ? ['--web.enable-otlp-receiver'] : []),
+    `--enable-feature=${['native-histograms', ...features].join(',')}`,
+  ];
+  const { address, stop } = await servePrometheus(settings, flags, (data) => {
+    if (openMetrics === null) return;
+    writeFileSync(`${data}.om`, openMetrics);
+    const made = spawnSync('promtool', ['tsdb', 'create-blocks-from', 'openmetrics', `${data}.om`, data]);
     if (made.status !== 0) throw new Error(`promtool: ${made.stderr.toString()}`);
-  }
-  const address = `127.0.0.1:${await freePort()}`;
-  const server = spawn(
-    'prometheus',
-    [
-      `--config.file=${config}`,
-      `--storage.tsdb.path=${data}`,
-      '--storage.tsdb.retention.time=100y',
-      `--web.listen-address=${address}`,
-      '--web.enable-remote-write-receiver',
-      ...(knowsHistograms() ? ['--web.enable-otlp-receiver'] : []),
-      `--enable-feature=${['native-histograms', ...features].join(',')}`,
-      '--log.level=error',
-    ],
-    { stdio: 'ignore' },
-  );
-  const ended = new Promise<void>((resolve) => server.once('exit', () => resolve()));
-  process.once('exit', () => server.kill());
-  const isReady = async (): Promise<boolean> => {
-    try {
-      return (await fetch(`http://${address}/-/ready`)).ok;
-    } catch {
-      return false;
-    }
-  };
-  while (!(await isReady())) {
-    if (server.exitCode !== null) throw new Error(`prometheus ended with ${server.exitCode}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  });
   const build = (await (await fetch(`http://${address}/api/v1/status/buildinfo`)).json()) as {
     data: { version: string };
   }; // Prometheus's documented shape
@@ -145,9 +105,6 @@ export const startPeer = async (
       return { status: response.status, body: await response.json() };
     },
     write: (series) => writeSamples(`http://${address}`, series),
-    stop: async () => {
-      server.kill();
-      await ended;
-    },
+    stop,
   };
 };

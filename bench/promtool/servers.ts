@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
@@ -190,9 +190,7 @@ scrape_configs:
     static_configs: [{ targets: ["gone:1"] }]
     relabel_configs: [{ action: drop }]
 `;
-  const data = path.join(folder, 'theirs');
-  mkdirSync(data);
-  const peer = await startPeer(data, null, config, ['exemplar-storage']);
+  const peer = await startPeer(null, config, ['exemplar-storage']);
   const quorate = await startQuorate({ config });
   const api = await serveApi();
   const [ours, theirs] = [`http://${api.address}`, `http://${peer.address}`];

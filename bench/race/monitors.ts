@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { openSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -10,7 +9,7 @@ import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
+import { startProgram } from '../harness/program.ts';
 
 /** Runs Quorate, and Prometheus with the blackbox exporter and Alertmanager. Their ports are free in the namespace. */
 
@@ -107,15 +106,11 @@ export const startMonitors = async (
   const run = async (ready: string, program: string, ...args: string[]): Promise<void> => {
     const log = path.join(folder, `${path.basename(program)}.log`);
     const output = openSync(log, 'w');
-    spawn(program, args, { cwd: folder, stdio: ['ignore', output, output] }).once('exit', () => {
+    const started = startProgram([program, ...args], { cwd: folder, stdio: ['ignore', output, output] });
+    void started.ended.then(() => {
       throw new Error(`${program} has ended; see ${log}`);
     });
-    await eventually(`${program} is ready`, () =>
-      fetch(`http://127.0.0.1${ready}`).then(
-        ({ ok }) => ok,
-        () => false,
-      ),
-    );
+    await started.ready(`http://127.0.0.1${ready}`);
   };
   const blackbox = file('blackbox.yml', { modules: { http_2xx: { prober: 'http' } } });
   const alertmanager = file('alertmanager.yml', NOTIFY);

@@ -4,8 +4,8 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { createHosts } from './hosts.ts';
-import type { Host } from './hosts.ts';
+import { createHosts } from '../harness/hosts.ts';
+import type { Host } from '../harness/hosts.ts';
 import type { Member, RealSystem } from './system.ts';
 
 /** A running cluster of a real system. */

@@ -4,8 +4,8 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 import type { RealCluster } from './cluster.ts';
 import { followTruth } from './truth.ts';
@@ -41,11 +41,16 @@ export const failOver = async (
   const nameOf = (node: string | null | undefined): string | undefined =>
     members.find(({ name, address }) => node === name || node?.startsWith(`${address}:`))?.name;
   const healthyLeader = (): Promise<string> =>
-    eventually('all is well', async () => {
-      if (!truth.areAllWell()) return null;
-      const { verdict, leader } = await product.get<ClusterDto>(`/api/clusters/${system.id}`);
-      return verdict.level === 'healthy' && nameOf(leader?.node) === truth.leader() && truth.leader();
-    });
+    eventually(
+      'all is well',
+      async () => {
+        if (!truth.areAllWell()) return null;
+        const { verdict, leader } = await product.get<ClusterDto>(`/api/clusters/${system.id}`);
+        return verdict.level === 'healthy' && nameOf(leader?.node) === truth.leader() && truth.leader();
+      },
+      120_000,
+      250,
+    );
   const logged = (): string[] =>
     members
       .flatMap((member) => (system.termsWon?.(member) ?? []).map((term) => ({ name: member.name, term })))

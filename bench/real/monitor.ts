@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { ClustersDto } from '#lib/status/schema.ts';
 
-import { startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
+import type { Product } from '../harness/product.ts';
 
 import { FROM_SOURCE } from './quorate.ts';
 import type { Verdict } from './write-judge.ts';

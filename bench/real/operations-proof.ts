@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import { missingFor, versionOf } from './cluster.ts';
-import { createHosts } from './hosts.ts';
+import { createHosts } from '../harness/hosts.ts';
 import type { Operation } from './operations.ts';
 import { Operator } from './operator.ts';
 import { createSecrets } from './secrets.ts';

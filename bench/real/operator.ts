@@ -6,9 +6,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
+import type { Host, Hosts } from '../harness/hosts.ts';
+import { eventually } from '../harness/wait.ts';
 
-import type { Host, Hosts } from './hosts.ts';
 import { Monitor } from './monitor.ts';
 import type { Secrets } from './secrets.ts';
 import type { SecuredSystem } from './secured-system.ts';

@@ -5,8 +5,8 @@ import type { ClusterDto, ClustersDto } from '#lib/status/schema.ts';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { eventually } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 import type { RealCluster } from './cluster.ts';
 import { BEHIND_MS, isBlind, isFalseAlarm, wrongIn } from './judge.ts';

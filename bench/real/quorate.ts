@@ -1,7 +1,7 @@
 import path from 'node:path';
 
-import { startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
+import type { Product } from '../harness/product.ts';
 
 import type { RealCluster } from './cluster.ts';
 

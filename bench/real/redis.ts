@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 
+import { redisCommand, REDIS } from '../harness/redis.ts';
 import type { Secrets } from './secrets.ts';
 import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from './secured-system.ts';
 import type { GrayTarget, SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
 
-/** What the secured Redis with Sentinel and Redis Cluster share. `REDIS` may name a `valkey-server`. */
+/** What the secured Redis with Sentinel and Redis Cluster share. */
 
-export const REDIS = process.env.REDIS ?? '/usr/bin/redis-server';
 const CLI = REDIS.replace(/server$/, 'cli');
 export const ADMIN_PASSWORD = 'admin';
 
@@ -23,14 +23,13 @@ export const cli = ({ ca }: Secrets, line: string, timeoutMs = WRITE_MS): Promis
 export const command = async (secrets: Secrets, host: string, port: number, line: string): Promise<void> =>
   assert.equal(await cli(secrets, `-c -h ${host} -p ${port} ${line}`), 'OK');
 
-/** Writes the configuration of a server or Sentinel once: it rewrites the file itself. @returns the file */
+/** The command of a server or Sentinel that wants TLS and a password. */
 export const configure = (
   { ca, cert, key }: Secrets,
   { address, folder }: Member,
   port: number,
   more: readonly string[],
-): string => {
-  const file = `${folder}/${port}.conf`;
+): string[] => {
   const tls = [
     `tls-port ${port}`,
     `tls-cert-file ${cert}`,
@@ -39,9 +38,7 @@ export const configure = (
     'tls-auth-clients no',
     'tls-replication yes',
   ];
-  const own = [`dir ${folder}`, `bind ${address}`, 'port 0', `requirepass ${ADMIN_PASSWORD}`];
-  if (!existsSync(file)) writeFileSync(file, [...own, ...tls, ...more, ''].join('\n'));
-  return file;
+  return redisCommand(folder, address, port, ['port 0', `requirepass ${ADMIN_PASSWORD}`, ...tls, ...more]);
 };
 
 /** Quorate's user in the configuration of a member that joins later: Redis doesn't replicate users. */

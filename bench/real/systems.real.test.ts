@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 
-import type { Product } from '../../e2e/product.ts';
+import type { Product } from '../harness/product.ts';
 import { system as etcd } from '../systems/etcd.ts';
 import { system as redis } from '../systems/redis.ts';
 import { system as zookeeper } from '../systems/zookeeper.ts';

@@ -16,7 +16,7 @@ import { assertStateNotLeftBehind } from '#lib/data-folder/left-behind.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';
-import { NO_POSTGRES, PASSWORD, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
+import { NO_POSTGRES, PASSWORD, startPostgres } from '../harness/postgres.ts';
 
 import { assertOpensWhole } from './opens-whole.ts';
 import { createClient, RECORDINGS, startScene } from './scene.ts';

@@ -10,8 +10,8 @@ import { gzipSync } from 'node:zlib';
 import { create } from 'tar';
 
 import { eventually } from '#lib/engine/testdata/quorate.ts';
-import { serve } from '#lib/engine/testdata/servers.ts';
-import { NO_POSTGRES, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
+import { freePort } from '../harness/ports.ts';
+import { NO_POSTGRES, startPostgres } from '../harness/postgres.ts';
 
 import { storeAccounts, storeEverything } from './contents.ts';
 import { commandLine, configNames, interfaceNames, metricNames } from './interfaces.ts';
@@ -59,12 +59,11 @@ ${database === null ? '' : `storage: { postgres: { url: '${database}' } }`}
   await writeFile(inWork('behind'), '');
   await mkdir(inWork('out'));
 
-  const free = await serve(() => undefined);
-  await free.stop();
-  const url = `http://${free.address}`;
+  const listen = `127.0.0.1:${await freePort()}`;
+  const url = `http://${listen}`;
   const server = spawn(
     process.execPath,
-    [quorate, '--listen', free.address, '--data', data, '--config', inWork('quorate.yml'), ...flags],
+    [quorate, '--listen', listen, '--data', data, '--config', inWork('quorate.yml'), ...flags],
     {
       env: {
         ...process.env,

@@ -1,12 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
-import { eventually, freePort } from '../../e2e/product.ts';
+import { kafkaCommand, prepareKafka } from '../harness/kafka.ts';
+import { freePort } from '../harness/ports.ts';
+import { startProgram } from '../harness/program.ts';
 
 import { compareLines } from './stored-lines.ts';
 import type { Delivery } from './stored-lines.ts';
@@ -61,30 +63,6 @@ const isOpen = (port: number): Promise<boolean> =>
     socket.once('connect', () => socket.destroy());
   });
 
-const startKafka = async (folder: string, jars: string, port: number, controller: number) => {
-  const data = path.join(folder, 'data');
-  await mkdir(data, { recursive: true });
-  const id = Buffer.from('quorate-proof-01').toString('base64url');
-  await writeFile(
-    path.join(data, 'meta.properties'),
-    `version=1\ncluster.id=${id}\nnode.id=1\ndirectory.id=${id}\n`,
-  );
-  const settings = [
-    'process.roles=controller,broker',
-    'node.id=1',
-    `log.dirs=${data}`,
-    'offsets.topic.replication.factor=1',
-    `listeners=CONTROLLER://${HOST}:${controller},PLAINTEXT://${HOST}:${port}`,
-    'controller.listener.names=CONTROLLER',
-    'listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
-    `controller.quorum.voters=1@${HOST}:${controller}`,
-  ];
-  const file = path.join(folder, 'server.properties');
-  await writeFile(file, settings.join('\n'));
-  const options = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', path.join(jars, '*')];
-  return spawn('java', [...options, 'kafka.Kafka', file], { stdio: 'ignore', cwd: folder });
-};
-
 /** Compares the lines of a program once all have arrived, or once it is too late. */
 const deliveryOf = async ({ url }: Receiver, app: string, count: number): Promise<Delivery> => {
   for (const end = Date.now() + DEADLINE_MS; ;) {
@@ -111,29 +89,29 @@ input(type="imuxsock" Socket="${socket}" RateLimit.Interval="0" FlowControl="on"
 *.* action(type="omfwd" target="${HOST}" port="${receiver.syslogPort}" protocol="tcp" TCP_Framing="octet-counted" template="RSYSLOG_SyslogProtocol23Format")
 `,
   );
-  const daemon = spawn('rsyslogd', ['-n', '-f', config, '-i', path.join(folder, 'rsyslog.pid')], {
-    stdio: 'ignore',
-  });
+  const daemon = startProgram(['rsyslogd', '-n', '-f', config, '-i', path.join(folder, 'rsyslog.pid')]);
   try {
-    await eventually('the socket of rsyslogd', () => existsSync(socket));
+    await daemon.ready(() => existsSync(socket));
     await run('logger', ['--socket', socket, '--tag', 'rsyslog', '--size', '2000'], inputOf(count));
     return await deliveryOf(receiver, 'rsyslog', count);
   } finally {
-    daemon.kill('SIGKILL');
+    await daemon.stop();
   }
 };
 
 const sendWithKcat = async (receiver: Receiver, folder: string, count: number): Promise<Delivery> => {
   if (!existsSync(KAFKA_JARS)) return { missing: '`KAFKA_JARS` names no folder with Kafka’s jars' };
   const { kafkaPort } = receiver;
-  const kafka = await startKafka(path.join(folder, 'kafka'), KAFKA_JARS, kafkaPort, await freePort());
+  const node = { id: 1, broker: `${HOST}:${kafkaPort}`, controller: `${HOST}:${await freePort()}` };
+  const file = prepareKafka(path.join(folder, 'kafka'), node, [node], ['offsets.topic.replication.factor=1']);
+  const kafka = startProgram(kafkaCommand(KAFKA_JARS, file));
   try {
-    await eventually('Kafka’s port', () => isOpen(kafkaPort));
+    await kafka.ready(() => isOpen(kafkaPort));
     const to = ['-b', `${HOST}:${kafkaPort}`, '-t', KAFKA_TOPIC];
     await run('kcat', ['-P', ...to, '-X', `message.timeout.ms=${DEADLINE_MS}`], inputOf(count));
     return await deliveryOf(receiver, KAFKA_TOPIC, count);
   } finally {
-    kafka.kill('SIGKILL');
+    await kafka.stop();
   }
 };
 

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually, startProduct } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
+import { startReceiver } from '../harness/receiver.ts';
+import { eventually } from '../harness/wait.ts';
 import { pushFleet } from '../../e2e/pushed-fleet.ts';
-import { startReceiver } from '../../e2e/receiver.ts';
 import { startHub, timeUntil } from './hub.ts';
 import type { Link } from './link.ts';
 

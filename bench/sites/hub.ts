@@ -13,7 +13,7 @@ import { NewReporterSchema } from '#lib/accounts/api/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { SitesSchema } from '#lib/sites/api/schema.ts';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import { HUB_ADDRESSES } from './link.ts';
 import type { Link } from './link.ts';
 

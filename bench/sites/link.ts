@@ -1,7 +1,7 @@
 import { execSync, spawn } from 'node:child_process';
 import { readFileSync, readlinkSync } from 'node:fs';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 
 /** Sites reach the hub by one link. The benchmark has another, which is neither cut nor counted. */
 export const HUB_ADDRESSES = { wan: '10.78.1.2', admin: '10.78.2.2' } as const;

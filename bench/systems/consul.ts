@@ -1,26 +1,12 @@
+import { CONSUL, consulCommand } from '../harness/consul.ts';
 import type { RealSystem } from '../real/system.ts';
-
-const CONSUL = process.env.CONSUL ?? '/usr/bin/consul';
 
 export const system: RealSystem = {
   id: 'consul',
   needs: { [CONSUL]: 'the program of conda-forge’s package consul in CONSUL' },
   version: [CONSUL, 'version'],
   members: ['consul1', 'consul2', 'consul3'],
-  programs: ({ name, address, folder }, all) => [
-    [
-      CONSUL,
-      'agent',
-      '-server',
-      `-node=${name}`,
-      `-bind=${address}`,
-      `-client=${address}`,
-      `-data-dir=${folder}/data`,
-      `-bootstrap-expect=${all.length}`,
-      ...all.map((member) => `-retry-join=${member.address}`),
-      '-retry-interval=1s',
-    ],
-  ],
+  programs: (member, all) => [consulCommand(member, all)],
   cluster: (all) => ({ seeds: all.slice(-1).map(({ address }) => `${address}:8500`) }),
   ask: async ({ address }, all, signal) => {
     const headers = { connection: 'close' };

@@ -2,11 +2,8 @@ import { readFileSync } from 'node:fs';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Member, RealSystem } from '../real/system.ts';
-
-const ETCD = '/usr/bin/etcd';
-const client = ({ address }: Member): string => `http://${address}:2379`;
-const peer = ({ address }: Member): string => `http://${address}:2380`;
+import { ETCD, etcdOn, etcdCommand } from '../harness/etcd-command.ts';
+import type { RealSystem } from '../real/system.ts';
 
 /** Member names by id, learned from their answers. */
 const names = new Map<string, string>();
@@ -19,14 +16,7 @@ export const etcdWith = (electionMs: Ms): RealSystem => ({
   members: ['n1', 'n2', 'n3'],
   programs: (member, all) => [
     [
-      ETCD,
-      `--name=${member.name}`,
-      `--data-dir=${member.folder}/data`,
-      `--listen-client-urls=${client(member)}`,
-      `--advertise-client-urls=${client(member)}`,
-      `--listen-peer-urls=${peer(member)}`,
-      `--initial-advertise-peer-urls=${peer(member)}`,
-      `--initial-cluster=${all.map((each) => `${each.name}=${peer(each)}`).join()}`,
+      ...etcdCommand(etcdOn(member), all.map(etcdOn)),
       '--pre-vote',
       '--enable-v2=true',
       '--logger=zap',
@@ -36,7 +26,7 @@ export const etcdWith = (electionMs: Ms): RealSystem => ({
   ],
   cluster: ([first]) => ({ seeds: first === undefined ? [] : [`${first.address}:2379`] }),
   ask: async (member, _all, signal) => {
-    const response = await fetch(`${client(member)}/v3/maintenance/status`, {
+    const response = await fetch(`${etcdOn(member).client}/v3/maintenance/status`, {
       method: 'POST',
       body: '{}',
       signal,

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { createConnection } from 'mysql2';
 import type { RowDataPacket } from 'mysql2';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem, Said } from '../real/system.ts';
 
 const [SERVER, INSTALL] = ['/usr/sbin/mariadbd', '/usr/bin/mariadb-install-db'];

@@ -1,18 +1,21 @@
 import { once } from 'node:events';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import path from 'node:path';
 
+import { JAVA } from '../harness/java.ts';
+import { kafkaCommand, prepareKafka } from '../harness/kafka.ts';
 import type { Member, RealSystem } from '../real/system.ts';
 
-const JAVA = '/usr/bin/java';
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
-const JAVA_OPTIONS = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', path.join(JARS, '*')];
 /** An ApiVersions request without a client id. */
 const PING = Buffer.from([0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 0xff, 0xff]);
 
-const idOf = ({ name }: Member, all: readonly Member[]): number =>
-  all.findIndex((member) => member.name === name) + 1;
+const nodeOf = ({ address }: Member, i: number) => ({
+  id: i + 1,
+  controller: `${address}:9093`,
+  broker: `${address}:9092`,
+});
 
 /** Throws if a node doesn't respond. */
 const ping = async (host: string, signal: AbortSignal): Promise<void> => {
@@ -31,31 +34,11 @@ export const system: RealSystem = {
     [JAVA]: 'default-jre-headless',
     [JARS]: 'org.apache.kafka:kafka_2.13 with its dependencies in KAFKA_JARS',
   },
-  version: [JAVA, ...JAVA_OPTIONS, 'kafka.Kafka', '--version'],
+  version: kafkaCommand(JARS, '--version'),
   members: ['kafka-1', 'kafka-2', 'kafka-3'],
-  programs: async (member, all) => {
-    const { address, folder } = member;
-    const id = idOf(member, all);
-    const data = path.join(folder, 'data');
-    const directory = Buffer.from(`quorate-proof-${String(id).padStart(2, '0')}`).toString('base64url');
-    await mkdir(data, { recursive: true });
-    await writeFile(
-      path.join(data, 'meta.properties'),
-      `version=1\ncluster.id=cXVvcmF0ZS10ZXN0LTAwMQ\nnode.id=${id}\ndirectory.id=${directory}\n`,
-    );
-    // Timeouts are the defaults.
-    const lines = [
-      'process.roles=controller,broker',
-      `node.id=${id}`,
-      `log.dirs=${data}`,
-      `listeners=CONTROLLER://${address}:9093,PLAINTEXT://${address}:9092`,
-      'controller.listener.names=CONTROLLER',
-      'listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
-      `controller.quorum.voters=${all.map((each, i) => `${i + 1}@${each.address}:9093`).join()}`,
-    ];
-    await writeFile(path.join(folder, 'server.properties'), lines.join('\n'));
-    return [[JAVA, ...JAVA_OPTIONS, 'kafka.Kafka', path.join(folder, 'server.properties')]];
-  },
+  programs: (member, all) => [
+    kafkaCommand(JARS, prepareKafka(member.folder, nodeOf(member, all.indexOf(member)), all.map(nodeOf))),
+  ],
   cluster: (all) => ({
     members: all.map(({ name, address }) => ({ node: name, address: `${address}:9093` })),
   }),

@@ -1,15 +1,16 @@
-import { execFileSync, spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { request } from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 
-import { eventually } from '../../e2e/product.ts';
+import { ETCD, etcdOn, etcdCommand } from '../harness/etcd-command.ts';
+import { apiServerCommand } from '../harness/kubernetes.ts';
+import { startProgram } from '../harness/program.ts';
+import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem } from '../real/system.ts';
 
 const SCHEDULER = process.env.KUBE_SCHEDULER ?? '/usr/bin/kube-scheduler';
 const API_SERVER = path.join(path.dirname(SCHEDULER), 'kube-apiserver');
-const ETCD = '/usr/bin/etcd';
 const TOKEN = 'quorate';
 
 const get = async (url: string, signal: AbortSignal): Promise<string> => {
@@ -28,23 +29,9 @@ let started: Promise<void> | null = null;
 const startApi = async (member: Member): Promise<void> => {
   const [folder, address] = [path.join(path.dirname(member.folder), 'api'), apiOf(member)];
   await mkdir(folder, { recursive: true });
-  await writeFile(path.join(folder, 'tokens.csv'), `${TOKEN},admin,1,system:masters\n`);
-  execFileSync('openssl', ['genrsa', '-out', path.join(folder, 'key.pem'), '2048'], { stdio: 'ignore' });
-  const run = (program: string, args: readonly string[]): void =>
-    void spawn(program, args, { cwd: folder, stdio: 'ignore' });
-  const etcd = `http://${address}:2379`;
-  run(ETCD, [`--listen-client-urls=${etcd}`, `--advertise-client-urls=${etcd}`]);
-  run(API_SERVER, [
-    `--etcd-servers=${etcd}`,
-    `--bind-address=${address}`,
-    '--cert-dir=certs',
-    '--token-auth-file=tokens.csv',
-    '--authorization-mode=RBAC',
-    '--service-account-issuer=https://api',
-    '--service-account-key-file=key.pem',
-    '--service-account-signing-key-file=key.pem',
-    '--service-cluster-ip-range=10.96.0.0/24',
-  ]);
+  const store = etcdOn({ name: 'store', address, folder });
+  startProgram(etcdCommand(store));
+  startProgram([...apiServerCommand(API_SERVER, folder, store.client, TOKEN), `--bind-address=${address}`]);
   await eventually(
     'the API server is ready',
     async () => (await get(`https://${address}:6443/readyz`, AbortSignal.timeout(5000))) === 'ok',

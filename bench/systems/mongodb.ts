@@ -8,7 +8,7 @@ import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectMongo } from '#lib/systems/mongodb/network/connection.ts';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { RealSystem } from '../real/system.ts';
 
 const MONGOD = process.env.MONGOD ?? '/usr/bin/mongod';

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { createConnection } from 'mysql2';
 import type { RowDataPacket } from 'mysql2';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem, Said } from '../real/system.ts';
 
 /** Debian's `mysqld` is MariaDB, so there is no default. */

@@ -1,7 +1,6 @@
-import { ETCD, NEEDS, PATRONI, prepare, settingsOf } from '../real/patroni.ts';
-import type { Member, RealSystem, Said } from '../real/system.ts';
-
-const peer = ({ address }: Member): string => `http://${address}:2380`;
+import { etcdOn, etcdCommand } from '../harness/etcd-command.ts';
+import { NEEDS, PATRONI, prepare, settingsOf } from '../harness/patroni.ts';
+import type { RealSystem, Said } from '../real/system.ts';
 
 /** Without its majority, the store doesn't answer, which mustn't hold up what the member itself says. */
 const STORE_MS = 200;
@@ -23,21 +22,9 @@ export const system: RealSystem = {
   version: [PATRONI, '--version'],
   members: ['pg1', 'pg2', 'pg3'],
   programs: async (member, all) => {
-    const { name, address, folder } = member;
     const stores = all.map((each) => `${each.address}:2379`);
     return [
-      [
-        ETCD,
-        `--name=${name}`,
-        `--data-dir=${folder}/etcd`,
-        `--listen-client-urls=http://${address}:2379`,
-        `--advertise-client-urls=http://${address}:2379`,
-        `--listen-peer-urls=${peer(member)}`,
-        `--initial-advertise-peer-urls=${peer(member)}`,
-        `--initial-cluster=${all.map((each) => `${each.name}=${peer(each)}`).join()}`,
-        '--pre-vote',
-        '--log-level=error',
-      ],
+      [...etcdCommand(etcdOn(member), all.map(etcdOn)), '--pre-vote', '--log-level=error'],
       await prepare(member, settingsOf(member, stores)),
     ];
   },

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem } from '../real/system.ts';
 
 const SERVER = '/usr/lib/rabbitmq/bin/rabbitmq-server';

@@ -1,11 +1,8 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 
-import type { Member, RealSystem, Said } from '../real/system.ts';
-
-const REDIS = '/usr/bin/redis-server';
+import { redisCommand, REDIS } from '../harness/redis.ts';
+import type { RealSystem, Said } from '../real/system.ts';
 
 /** The reply to one command, without the lengths in it. */
 const reply = async (
@@ -43,31 +40,22 @@ export const system: RealSystem = {
   needs: { [REDIS]: 'redis-server' },
   version: [REDIS, '--version'],
   members: ['r1', 'r2', 'r3'],
-  programs: async ({ name, address, folder }: Member, all) => {
-    const [first] = all;
-    const files = { server: `${folder}/redis.conf`, sentinel: `${folder}/sentinel.conf` };
-    // Both programs rewrite their own file.
-    if (first !== undefined && !existsSync(files.server)) {
-      const own = [`dir ${folder}`, 'protected-mode no', `bind ${address}`];
-      const follows = name === first.name ? [] : [`replicaof ${first.address} 6379`];
+  programs: ({ name, address, folder }, [first]) => [
+    redisCommand(folder, address, 6379, [
+      'protected-mode no',
       // On loopback, connections come from another address than the server's.
-      const announced = `replica-announce-ip ${address}`;
-      await writeFile(files.server, [...own, announced, 'port 6379', 'save ""', ...follows, ''].join('\n'));
-      const group = [
-        `sentinel monitor cache ${first.address} 6379 2`,
-        'sentinel down-after-milliseconds cache 1000',
-        'sentinel failover-timeout cache 5000',
-      ];
-      await writeFile(
-        files.sentinel,
-        [...own, `sentinel announce-ip ${address}`, 'port 26379', ...group, ''].join('\n'),
-      );
-    }
-    return [
-      [REDIS, files.server],
-      [REDIS, files.sentinel, '--sentinel'],
-    ];
-  },
+      `replica-announce-ip ${address}`,
+      'save ""',
+      ...(name === first?.name ? [] : [`replicaof ${first?.address} 6379`]),
+    ]),
+    redisCommand(folder, address, 26_379, [
+      'protected-mode no',
+      `sentinel announce-ip ${address}`,
+      `sentinel monitor cache ${first?.address} 6379 2`,
+      'sentinel down-after-milliseconds cache 1000',
+      'sentinel failover-timeout cache 5000',
+    ]),
+  ],
   cluster: (all) => ({ seeds: all.slice(-1).map(({ address }) => `${address}:26379`) }),
   ask: async ({ name, address }, all, signal) => {
     const [role] = await reply(address, 6379, 'ROLE', signal);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import { eventually } from '../../e2e/product.ts';
+import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem } from '../real/system.ts';
 
 const VAULT = process.env.VAULT ?? '/usr/bin/vault';

@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 
+import { JAVA } from '../harness/java.ts';
+import { zookeeperCommand } from '../harness/zookeeper.ts';
 import type { RealSystem } from '../real/system.ts';
 
-const JAVA = '/usr/bin/java';
 const JARS = ['zookeeper', 'servlet-api', 'slf4j-simple'].map((name) => `/usr/share/java/${name}.jar`);
-const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
 export const system: RealSystem = {
   id: 'zookeeper',
@@ -15,32 +14,13 @@ export const system: RealSystem = {
   },
   version: [JAVA, '-cp', JARS.join(':'), 'org.apache.zookeeper.version.VersionInfoMain'],
   members: ['zk1', 'zk2', 'zk3'],
-  programs: async ({ name, address, folder }, all) => {
-    const id = all.findIndex((member) => member.name === name) + 1;
-    await writeFile(`${folder}/myid`, String(id));
-    // Timeouts and allowed commands are the defaults.
-    const lines = [
-      `dataDir=${folder}`,
-      'tickTime=2000',
-      'initLimit=10',
-      'syncLimit=5',
-      `admin.serverAddress=${address}`,
-      ...all.map((member, i) => `server.${i + 1}=${member.address}:2888:3888;${member.address}:2181`),
-    ];
-    await writeFile(`${folder}/zoo.cfg`, lines.join('\n'));
-    return [
-      [
-        JAVA,
-        '-Xmx128m',
-        '-XX:+UseSerialGC',
-        '-XX:TieredStopAtLevel=1',
-        '-cp',
-        JARS.join(':'),
-        MAIN,
-        `${folder}/zoo.cfg`,
-      ],
-    ];
-  },
+  // The allowed commands are the defaults.
+  programs: (member, all) => [
+    zookeeperCommand(JARS.join(':'), `${member.folder}/data`, String(all.indexOf(member) + 1), [
+      `admin.serverAddress=${member.address}`,
+      ...all.map(({ address }, i) => `server.${i + 1}=${address}:2888:3888;${address}:2181`),
+    ]),
+  ],
   cluster: ([first]) => ({ seeds: first === undefined ? [] : [`${first.address}:2181`] }),
   ask: async ({ address }, all, signal) => {
     const response = await fetch(`http://${address}:8080/commands/leader`, {

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { encodeOtlpProtobuf } from '#lib/traces/otlp/encode-protobuf.ts';
 import type { Span } from '#lib/traces/span.ts';
 
-import { freePort } from '../../e2e/product.ts';
+import { freePort } from '../harness/ports.ts';
 import { Random } from '../random.ts';
 import { Shop } from './shop.ts';
 

@@ -4,7 +4,7 @@ import type { CDPSession, Page } from '@playwright/test';
 import { otlpJson } from '#lib/traces/testdata/otlp.ts';
 import { makeSpan } from '#lib/traces/testdata/spans.ts';
 
-import { startProduct } from '../../e2e/product.ts';
+import { startProduct } from '../harness/product.ts';
 
 const PER_REQUEST = 5000;
 /** A busy machine reads a large trace slowly. */

@@ -1,24 +1,26 @@
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProgram, skipWithout } from '#bench/harness/program.ts';
+import { redisCommand, REDIS } from '#bench/harness/redis.ts';
 import { eventually, read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
-import { serve } from '#lib/engine/testdata/servers.ts';
 import { ClusterSchema } from '#lib/status/schema.ts';
 
 import { startObserver } from './testdata/observer.ts';
 
-const skip = spawnSync('redis-server', ['--version']).status === 0 ? false : 'needs redis-server';
+const skip = skipWithout(REDIS);
 const firing = async (): Promise<string> =>
   (await send(`GET /api/v1/query?query=${encodeURIComponent('ALERTS{alertstate="firing"}')}`)).text();
 
 void test('Redis is read through an observer, and its alerts outlast the observer', { skip }, async (t) => {
-  const free = await serve(() => {});
-  await free.stop();
-  const { address } = free;
-  const redis = spawn('redis-server', ['-'], { stdio: ['pipe', 'ignore', 'inherit'] });
-  redis.stdin.end(`bind 127.0.0.1\nport ${address.split(':')[1]}\nrequirepass secret\nsave ""\n`);
-  t.after(() => redis.kill());
+  const port = await freePort();
+  const address = `127.0.0.1:${port}`;
+  const folder = mkdtempSync(`${tmpdir()}/quorate-redis-`);
+  const redis = startProgram(redisCommand(folder, '127.0.0.1', port, ['requirepass secret', 'save ""']));
+  t.after(() => redis.stop().then(() => rmSync(folder, { recursive: true })));
   const cluster = {
     name: 'cache',
     system: 'redis',
@@ -32,7 +34,7 @@ void test('Redis is read through an observer, and its alerts outlast the observe
   const status = () => read(ClusterSchema, 'GET /api/clusters/cache');
   await eventually('its master', async () => (await status()).leader?.state === 'one');
 
-  redis.kill('SIGKILL');
+  await redis.stop();
   await eventually('the alert', async () => (await firing()).includes('QuorumLost'));
   assert.ok((await send('DELETE /api/observers/oslo')).ok);
   await eventually('the silence', async () => (await status()).verdict.level === 'unknown');

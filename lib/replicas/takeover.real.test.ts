@@ -7,11 +7,13 @@ import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { test } from 'node:test';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
-import { NO_POSTGRES, startPostgres } from '#lib/storage/postgres/testdata/server.ts';
 
-import { eventually, freePort, startProduct } from '../../e2e/product.ts';
-import type { Product } from '../../e2e/product.ts';
 import type { ReplicaDto } from './api/schema.ts';
 
 const PUSH_TOKEN = 'a-long-token-for-pushes';

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { Worker } from 'node:worker_threads';
 
+import { eventually } from '#bench/harness/wait.ts';
+
 import { createHost } from './host.ts';
 import { createLoopCounters } from './loop-heartbeat.ts';
 import type { Remote } from './rpc.ts';
@@ -23,12 +25,7 @@ const start = async () => {
   const thread = await host.start({ name: 'data', options: () => ({}) }, () => new Worker(file), []);
   return { thread, remote: serviceOf<Remote<Echo>>('test', thread.remote), restarted };
 };
-const until = async (holds: () => boolean): Promise<void> => {
-  for (const end = performance.now() + 60_000; !holds();) {
-    assert.ok(performance.now() < end, 'not seen within a minute');
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
-};
+const until = (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 10);
 
 test('rejects calls in flight when a thread dies, and restarts it', async () => {
   const { thread, remote, restarted } = await start();

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
-import { setTimeout as pause } from 'node:timers/promises';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
@@ -13,14 +13,6 @@ import { createConfigManager, readConfig } from './config-manager.ts';
 
 const jobs = (...names: readonly string[]): string =>
   `scrape_configs: [${names.map((name) => `{ job_name: ${name} }`).join(', ')}]\n`;
-
-const eventually = async (what: string, check: () => boolean): Promise<void> => {
-  const end = performance.now() + 60_000;
-  while (!check()) {
-    if (performance.now() > end) assert.fail(`not seen: ${what}`);
-    await pause(10);
-  }
-};
 
 /** Starts with a valid `quorate.yml` in a new folder. */
 const start = async (t: TestContext, text: string, others: Readonly<Record<string, string>> = {}) => {

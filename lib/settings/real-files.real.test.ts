@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { isMissing } from '#bench/harness/program.ts';
 import { problemText } from '#lib/config/problem.ts';
 
 import type { Config } from './config.ts';
@@ -24,7 +25,6 @@ for (const [name, text] of [
 ] as const)
   writeFileSync(path.join(folder, name), text);
 
-const isMissing = (command: string): boolean => spawnSync(command, ['--version']).error !== undefined;
 const load = (text: string): Config => {
   const loaded = loadConfig(text, path.join(folder, 'q.yml'));
   assert.ok(loaded.ok, loaded.ok ? '' : loaded.problems.map(problemText).join('\n'));

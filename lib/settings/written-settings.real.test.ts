@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { skipWithout } from '#bench/harness/program.ts';
 import { problemText } from '#lib/config/problem.ts';
 import type { ScrapeJob } from '#lib/metrics/config/scrape-jobs.ts';
 
@@ -63,9 +64,9 @@ test('a setting means the same, however it is written', () => {
     assert.partialDeepStrictEqual(scrapeOf(settings), meaning, settings);
 });
 
-const isMissing = spawnSync('promtool', ['--version']).error !== undefined;
+const skip = skipWithout('promtool');
 
-test('Prometheus accepts each of these ways', { skip: isMissing }, () => {
+test('Prometheus accepts each of these ways', { skip }, () => {
   const file = path.join(folder, 'prometheus.yml');
   const jobs = WRITTEN.map(([settings], i) => `  - job_name: job-${i}\n    ${settings}\n`);
   writeFileSync(file, `scrape_configs:\n${jobs.join('')}`);

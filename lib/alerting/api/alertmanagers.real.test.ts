@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
 
 interface Received {
   readonly labels: Readonly<Record<string, string>>;

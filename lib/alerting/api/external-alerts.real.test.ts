@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 
+import { skipWithout } from '#bench/harness/program.ts';
+import { servePrometheus } from '#bench/harness/prometheus.ts';
 import { handle } from '#lib/engine/api/router.ts';
 import { answer, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve, serveWebhook } from '#lib/engine/testdata/servers.ts';
@@ -139,33 +138,22 @@ test('one alert with far too many labels doesn’t keep the others of its batch 
   await eventually('the other one is shown', async () => (await namesNow()).includes('Beside'));
 });
 
-const isMissing = spawnSync('prometheus', ['--version']).error !== undefined;
+const skip = skipWithout('prometheus');
 
-test('a Prometheus server can use Quorate as its Alertmanager', { skip: isMissing }, async (t) => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'quorate-prometheus-'));
-  const write = (name: string, content: object): void =>
-    writeFileSync(path.join(folder, name), JSON.stringify(content));
-  write('prometheus.yml', {
-    global: { evaluation_interval: '1s', external_labels: { region: 'eu' } },
-    rule_files: ['rules.yml'],
-    alerting: { alertmanagers: [{ static_configs: [{ targets: [server.address] }] }] },
-  });
-  write('rules.yml', { groups: [{ name: 'g', rules: [{ alert: 'Always', expr: 'vector(1)' }] }] });
-  const child = spawn(
-    'prometheus',
-    [
-      `--config.file=${folder}/prometheus.yml`,
-      `--storage.tsdb.path=${folder}/data`,
-      '--web.listen-address=127.0.0.1:0',
-      '--rules.alert.resend-delay=1s', // it knows its Alertmanager only after five seconds
-    ],
-    { stdio: 'ignore' },
+test('a Prometheus server can use Quorate as its Alertmanager', { skip }, async (t) => {
+  const rules = path.join(quorate.folder, 'theirs.yml');
+  writeFileSync(
+    rules,
+    JSON.stringify({ groups: [{ name: 'g', rules: [{ alert: 'Always', expr: 'vector(1)' }] }] }),
   );
-  t.after(async () => {
-    child.kill('SIGKILL');
-    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
-    rmSync(folder, { recursive: true, force: true });
-  });
+  const config = {
+    global: { evaluation_interval: '1s', external_labels: { region: 'eu' } },
+    rule_files: [rules],
+    alerting: { alertmanagers: [{ static_configs: [{ targets: [server.address] }] }] },
+  };
+  // It knows its Alertmanager only after five seconds.
+  const prometheus = await servePrometheus(JSON.stringify(config), ['--rules.alert.resend-delay=1s']);
+  t.after(prometheus.stop);
   await eventually('its alert arrives', async () => (await namesNow()).includes('Always'));
   const { alerts } = await read(AlertsSchema, 'GET /api/alerts');
   assert.deepEqual(alerts.find(({ rule }) => rule === 'Always')?.labels, {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -11,8 +11,10 @@ import { promisify } from 'node:util';
 
 import fc from 'fast-check';
 
+import { ALERTMANAGER_URL, hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { loadConfig } from '#lib/settings/load.ts';
-import { ALERTMANAGER_URL, hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
 
 import { createDispatcher } from '../notify/dispatch.ts';
 import { createInhibitor } from '../notify/inhibit.ts';
@@ -25,7 +27,6 @@ import type { NotifyConfig } from './notify.ts';
 /** Compares the `notify` block with an installed Alertmanager: routes of alerts, and messages to receivers. */
 
 const run = promisify(execFile);
-const isMissing = (command: string): boolean => spawnSync(command, ['--version']).error !== undefined;
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-alertmanager-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -127,14 +128,6 @@ const listen = async (t: TestContext, onBody: (text: string) => void): Promise<n
   });
   const address = server.address();
   return typeof address === 'object' && address !== null ? address.port : 0;
-};
-
-const eventually = async (what: string, check: () => boolean | Promise<boolean>): Promise<void> => {
-  const until = Date.now() + 60_000;
-  while (!(await check())) {
-    if (Date.now() > until) assert.fail(`not seen: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
 };
 
 /** @returns its address */

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import { parse } from 'yaml';
 
+import { skipWithout } from '#bench/harness/program.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { alertmanagerView } from './alertmanager.ts';
@@ -105,9 +106,9 @@ test('the configuration that clients are shown routes every alert to the same gr
     );
 });
 
-const isMissing = spawnSync('amtool', ['--version']).error !== undefined;
+const skip = skipWithout('amtool');
 
-test('Alertmanager accepts the configuration, and routes alerts alike', { skip: isMissing }, (t) => {
+test('Alertmanager accepts the configuration, and routes alerts alike', { skip }, (t) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-amtool-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = path.join(folder, 'alertmanager.yml');

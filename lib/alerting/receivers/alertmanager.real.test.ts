@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
+import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
 
 import { firing, resolved, startVendor } from './testdata/vendor.ts';
 

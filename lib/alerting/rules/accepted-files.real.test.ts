@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { isMissing } from '#bench/harness/program.ts';
+
 import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
 import { ruleProblemText } from './problem.ts';
@@ -86,29 +88,25 @@ test('refuses what Prometheus refuses, with the place and the reason', () => {
   }
 });
 
-test(
-  'promtool agrees about each of these files',
-  { skip: spawnSync('promtool', ['--version']).error !== undefined },
-  (t) => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'quorate-accepted-'));
-    t.after(() => rmSync(folder, { recursive: true }));
-    const texts = [...ACCEPTED, ...REFUSED.map(([text]) => text)];
-    const files = texts.map((text, i) => {
-      const file = path.join(folder, `${i}.yml`);
-      writeFileSync(file, text);
-      return file;
-    });
-    const { stdout, stderr } = spawnSync('promtool', ['check', 'rules', '--lint=none', ...files], {
-      encoding: 'utf8',
-    });
-    const verdicts = `${stdout}${stderr}`;
-    const refused = texts.filter(
-      (_text, i) => new RegExp(`${i}\\.yml\\n[^]*?(SUCCESS|FAILED)`).exec(verdicts)?.[1] !== 'SUCCESS',
-    );
-    assert.deepEqual(
-      refused,
-      REFUSED.map(([text]) => text),
-      verdicts,
-    );
-  },
-);
+test('promtool agrees about each of these files', { skip: isMissing('promtool') }, (t) => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorate-accepted-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const texts = [...ACCEPTED, ...REFUSED.map(([text]) => text)];
+  const files = texts.map((text, i) => {
+    const file = path.join(folder, `${i}.yml`);
+    writeFileSync(file, text);
+    return file;
+  });
+  const { stdout, stderr } = spawnSync('promtool', ['check', 'rules', '--lint=none', ...files], {
+    encoding: 'utf8',
+  });
+  const verdicts = `${stdout}${stderr}`;
+  const refused = texts.filter(
+    (_text, i) => new RegExp(`${i}\\.yml\\n[^]*?(SUCCESS|FAILED)`).exec(verdicts)?.[1] !== 'SUCCESS',
+  );
+  assert.deepEqual(
+    refused,
+    REFUSED.map(([text]) => text),
+    verdicts,
+  );
+});

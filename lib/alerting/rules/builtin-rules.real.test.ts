@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { isMissing } from '#bench/harness/program.ts';
+
 import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
@@ -22,7 +24,7 @@ const exported = readFileSync(path.join(folder, 'builtin.rules.yml'), 'utf8');
 const all = builtinGroups(new Set(SYSTEMS.map(({ id }) => id)));
 const rules = all.flatMap((group) => group.rules);
 const GENERAL_TESTS = [...Object.values(TESTS), ...OWN_RULES.map(({ tests }) => tests)];
-const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+const hasPromtool = !isMissing('promtool');
 
 void test('the built-in rules export to the checked-in file, and the file parses back to the same rules', () => {
   assert.equal(toYaml([builtinRules]), exported);

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { isMissing } from '#bench/harness/program.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import { readRuleFile } from './file.ts';
@@ -18,7 +19,7 @@ import type { RuleGroup } from './rule.ts';
 import { ruleToYaml, toYaml } from './to-yaml.ts';
 
 const options = { source: 'file', intervalMs: 60_000, checkExpr } as const;
-const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+const hasPromtool = !isMissing('promtool');
 
 const groupsOf = (text: string): readonly RuleGroup[] => {
   const read = readRuleFile(text, 'r.yml', options);

@@ -3,10 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import { z } from 'zod';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { FaultCommand } from '#demo/description.ts';
 import { startSampleCluster } from '#demo/supervisor.ts';
 import type { SampleCluster } from '#demo/supervisor.ts';
@@ -63,10 +63,8 @@ const said = (): string =>
   status()
     ?.diagnosis?.news.map(({ code, params }) => `${code} ${params.nodes}`)
     .join('; ') ?? 'nothing';
-const until = async (what: string, isSo: () => boolean): Promise<void> => {
-  for (const end = Date.now() + WAIT_MS; !isSo(); await sleep(50))
-    assert.ok(Date.now() < end, `waited in vain until ${what}; it says ${said()}`);
-};
+const until = (what: string, isSo: () => boolean) =>
+  eventually(() => `${what}; it says ${said()}`, isSo, WAIT_MS);
 
 const isNamed = (name: string, fault: FaultCommand, want: string): void => {
   test(name, async () => {
@@ -110,9 +108,9 @@ test('a slow member responds late until the fault is healed', async () => {
 test('a member that loses all messages hears no peer until the fault is healed', async () => {
   const hears = async (): Promise<boolean[]> => (await statusOf('kv-4')).peers.map(({ up }) => up);
   const id = await sample.inject({ kind: 'drop', node: 'kv-4', value: 100 });
-  while ((await hears()).includes(true)) await sleep(50);
+  await eventually('no peer hears it', async () => !(await hears()).includes(true));
   await sample.heal(id);
-  while ((await hears()).includes(false)) await sleep(50);
+  await eventually('every peer hears it', async () => !(await hears()).includes(false));
 });
 
 isNamed(

@@ -8,6 +8,9 @@ import { after, test } from 'node:test';
 import type { V1ClusterRole, V1PodSpec } from '@kubernetes/client-node';
 import { parse } from 'yaml';
 
+import { startApi, TOKEN } from '#bench/harness/kubernetes.ts';
+import { skipWithout } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
@@ -17,7 +20,6 @@ import { objectsFor } from './attached-metadata.ts';
 import { RESOURCES } from './objects.ts';
 import { ROLES } from './targets.ts';
 import type { KubernetesRole } from './targets.ts';
-import { eventually, skipWithout, startApi, TOKEN } from './testdata/api-server.ts';
 
 const CHART = path.join(ROOT, 'deploy/chart');
 const ATTACHED = { node: true, namespace: true, deployment: true, job: true, cronjob: true };

@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
+import { startApi, TOKEN } from '#bench/harness/kubernetes.ts';
+import { skipWithout } from '#bench/harness/program.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from '../discoveries.ts';
 import type { DiscoveryConfig } from '../discovery.ts';
-import { eventually, skipWithout, startApi, TOKEN } from './testdata/api-server.ts';
 
 const access: Access = {
   authorization: `Bearer ${TOKEN}`,

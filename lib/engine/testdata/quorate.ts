@@ -3,10 +3,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { setTimeout as pause } from 'node:timers/promises';
 
 import type { z } from 'zod';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';
 
 import { handle } from '../api/router.ts';
@@ -104,24 +104,7 @@ export const assertRejected = async (rejections: readonly Rejection[]): Promise<
 /** Only what fails, or runs on a very busy machine, takes so long. */
 const PATIENCE_MS = 55_000;
 
-/** Waits until `check` returns a value, and doesn't throw. The last error is the reason if it never does. */
-export const eventually = async <T>(
-  what: string,
-  check: () => Promise<T | null | undefined | false>,
-): Promise<T> => {
-  const end = performance.now() + PATIENCE_MS;
-  let cause: unknown;
-  while (performance.now() < end) {
-    try {
-      const found = await check();
-      if (found !== null && found !== undefined && found !== false) return found;
-    } catch (thrown) {
-      cause = thrown;
-    }
-    await pause(20);
-  }
-  throw new Error(`not seen: ${what}`, { cause });
-};
+export { eventually };
 
 export interface Quorate {
   readonly folder: string;

@@ -1,11 +1,8 @@
-import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { TestContext } from 'node:test';
@@ -13,6 +10,8 @@ import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 
 import { z } from 'zod';
+
+import { startServer, isMissing } from '#bench/harness/program.ts';
 
 const PROGRAMS = {
   clickhouse: {
@@ -64,7 +63,7 @@ const serve = async (context: TestContext, answer: (request: Request) => Promise
 
 /** Whether the real program is on the PATH. */
 export const isInstalled = (type: StoreType): boolean =>
-  spawnSync(PROGRAMS[type].command, ['--version']).error === undefined;
+  !isMissing(PROGRAMS[type].command);
 
 /** Responds as the real program did to exactly the same requests, and to others with 400. @returns its URL */
 export const replayStore = async (context: TestContext, type: StoreType): Promise<string> => {
@@ -79,26 +78,14 @@ export const replayStore = async (context: TestContext, type: StoreType): Promis
 
 /** Starts the real program. With `RECORD=1`, its responses are saved for `replayStore`. @returns its URL */
 export const startStore = async (context: TestContext, type: StoreType): Promise<string> => {
-  const folder = await mkdtemp(path.join(tmpdir(), `${type}-`));
-  const spare = createServer();
-  const port = await listen(spare);
-  await once(spare.close(), 'close');
   const { command, argumentsOf } = PROGRAMS[type];
-  const env = { ...process.env, CLICKHOUSE_WATCHDOG_ENABLE: '0' }; // one process, which can be stopped
-  const child = spawn(command, argumentsOf(port), { cwd: folder, env, stdio: 'ignore' });
-  const exited = once(child, 'exit');
+  const env = ['env', 'CLICKHOUSE_WATCHDOG_ENABLE=0']; // one process, which can be stopped
+  const { url: origin, stop } = await startServer('/', ({ port }) => [...env, command, ...argumentsOf(port)]);
   const recording: Recording = {};
   context.after(async () => {
-    child.kill('SIGKILL');
-    await exited;
-    await rm(folder, { recursive: true });
+    await stop();
     if (process.env.RECORD === '1') await writeFile(fileOf(type), `${JSON.stringify(recording, null, 1)}\n`);
   });
-  const origin = `http://127.0.0.1:${port}`;
-  while ((await fetch(origin).catch(() => null)) === null) {
-    assert.equal(child.exitCode, null, `${command} has ended`);
-    await setTimeout(50);
-  }
   return serve(context, async ({ key, url, init }) => {
     const response = await fetch(`${origin}${url}`, init);
     const answer = { status: response.status, body: await response.text() };

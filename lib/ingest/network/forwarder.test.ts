@@ -11,6 +11,7 @@ import type { TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { parseLokiJson } from '#lib/logs/formats/loki.ts';
@@ -97,13 +98,8 @@ const start = <Item, Type extends string>(
   };
   context.after(stop);
   /** Waits until the first destination is as expected. */
-  const until = async (isAsExpected: (status: ForwardStatus) => boolean): Promise<ForwardStatus> => {
-    for (;;) {
-      const [status] = forwarder.status();
-      if (status !== undefined && isAsExpected(status)) return status;
-      await setTimeout(1);
-    }
-  };
+  const until = (isAsExpected: (status: ForwardStatus) => boolean): Promise<ForwardStatus> =>
+    eventually(String(isAsExpected), () => forwarder.status().slice(0, 1).find(isAsExpected), 60_000, 1);
   return { ...forwarder, stop, until };
 };
 

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { createSocket } from 'node:dgram';
 import { connect, constants } from 'node:http2';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
+import { freePort } from '#bench/harness/ports.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { receivedBody } from '#lib/runtime/push-body.ts';
@@ -19,13 +18,7 @@ import { createPushReceiver } from '../push-receiver.ts';
 import { createPushListeners, LOCAL_SENDERS } from './push-listeners.ts';
 import { listenSyslog } from './syslog-listener.ts';
 
-const freePort = async (): Promise<HostPort> => {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return toHostPort(`127.0.0.1:${port}`);
-};
+const freeAddress = async (): Promise<HostPort> => toHostPort(`127.0.0.1:${await freePort()}`);
 
 const STORED: PushResponse = {
   status: 200,
@@ -42,7 +35,7 @@ const start = async (t: TestContext, protocol: 'http' | 'grpc', response: PushRe
     requests.push(request);
     return response;
   }, LOCAL_SENDERS);
-  const address = await freePort();
+  const address = await freeAddress();
   await listeners.listen({ http: [], grpc: [], syslog: [], kafka: [], [protocol]: [address] });
   t.after(listeners.close);
   return { address, listeners, requests };
@@ -87,7 +80,7 @@ test('while too much arrives at the same time, senders are asked to come back', 
   ]);
   const listeners = createPushListeners(receiver.receive, LOCAL_SENDERS);
   t.after(listeners.close);
-  const address = await freePort();
+  const address = await freeAddress();
   await listeners.listen({ http: [address], grpc: [], syslog: [], kafka: [] });
   const send = (body: string): Promise<Response> =>
     fetch(`http://${address}/v1/traces`, {
@@ -102,7 +95,7 @@ test('while too much arrives at the same time, senders are asked to come back', 
 });
 
 test('syslog datagrams that can’t wait for the disk are counted', async (t) => {
-  const address = await freePort();
+  const address = await freeAddress();
   const disk = Promise.withResolvers<void>();
   const refused = Promise.withResolvers<PushRequest>();
   let isBusy = false;
@@ -149,7 +142,7 @@ test('other machines can reach HTTP only while it asks for tokens, and syslog, w
     refusalOf,
   });
   t.after(listeners.close);
-  const port = portOf(await freePort(), 0);
+  const port = portOf(await freeAddress(), 0);
   const sources = {
     http: [toHostPort(`0.0.0.0:${port}`)],
     grpc: [],

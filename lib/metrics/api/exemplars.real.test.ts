@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 const seconds = Math.floor(Date.now() / 1000) - 10;
 const target = await serveMetrics(

@@ -8,13 +8,13 @@ import { after, test } from 'node:test';
 import { compress } from 'snappy';
 import { z } from 'zod';
 
+import { backfill, startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { ImportCountsSchema, NOTHING_IMPORTED } from '#lib/model/series/history-import.ts';
 import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 import { DAY_MS } from '#lib/model/time.ts';
-import { backfill, startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
 import { encodeWriteRequest } from '../remote-write/encode-request.ts';

@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -8,6 +6,9 @@ import { after, test } from 'node:test';
 
 import { uncompress } from 'snappy';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProgram } from '#bench/harness/program.ts';
+import { prometheusCommand } from '#bench/harness/prometheus.ts';
 import { hasPeer } from '#bench/promql/peer.ts';
 import { answer, eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
@@ -62,31 +63,14 @@ const old = await receiver((type, nth) =>
 );
 const modern = await receiver(() => [204, { 'x-prometheus-remote-write-samples-written': '1' }]);
 
-const port = await new Promise<number>((resolve) => {
-  void serve(() => undefined).then(async (free) => {
-    await free.stop();
-    resolve(Number(free.address.split(':')[1]));
-  });
-});
+const port = await freePort();
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-receiver-'));
 writeFileSync(path.join(folder, 'prometheus.yml'), '{}\n');
 
 /** A real Prometheus on a fixed address. @returns ends it like a crash */
-const startReceiver = (): (() => Promise<void>) => {
-  const server = spawn(
-    'prometheus',
-    [
-      `--config.file=${folder}/prometheus.yml`,
-      `--storage.tsdb.path=${folder}/data`,
-      `--web.listen-address=127.0.0.1:${port}`,
-      '--web.enable-remote-write-receiver',
-    ],
-    { stdio: 'ignore' },
-  );
-  return async () => {
-    if (server.kill('SIGKILL')) await once(server, 'exit');
-  };
-};
+const startReceiver = (): (() => Promise<void>) =>
+  startProgram([...prometheusCommand(folder, `127.0.0.1:${port}`), '--web.enable-remote-write-receiver'])
+    .stop;
 let crash = hasPeer() ? startReceiver() : async () => undefined;
 
 const quorate = await startQuorate({

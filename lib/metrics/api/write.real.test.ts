@@ -6,10 +6,10 @@ import { after, test } from 'node:test';
 
 import { compress } from 'snappy';
 
+import { startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { respondToApi } from '#lib/engine/api/listener.ts';
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { histogramBody, PROTOBUF_TYPE } from '../exposition/testdata/families.ts';
 import { encodeWriteRequest } from '../remote-write/encode-request.ts';

@@ -3,13 +3,13 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { CUSTOM_SCHEMA } from '#lib/model/series/histogram.ts';
 import type { Buckets, Histogram } from '#lib/model/series/histogram.ts';
 import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
 import { formatValue } from '#lib/model/series/format-value.ts';
-import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 
 import { chunksOf } from './chunks.ts';
 import { encodeChunkedResponse } from './messages.ts';

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { DEFAULT_EXPOSITION } from '#lib/metrics/exposition/settings.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -231,9 +232,7 @@ const startSlow = (cpuMs: (skewMs: number) => number) => {
   return {
     counters: loop.counters,
     wait: (ms: number) => void (skew += ms),
-    seen: async (isSo: () => boolean): Promise<void> => {
-      while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 1));
-    },
+    seen: (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 1),
     stop: () => {
       stopping.abort();
       return running;
@@ -291,9 +290,7 @@ test('scrapes other targets while it ingests a long response', async () => {
   });
   loop.sync(['long', 'short'].map((job) => targetOf(`http://${job}/metrics`, { job, intervalMs: 10 })));
   const running = loop.run(stopping.signal);
-  const seen = async (isSo: () => boolean): Promise<void> => {
-    while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 1));
-  };
+  const seen = (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 1);
   await seen(() => loop.counters.scrapes >= 5 && loop.counters.skipped >= 5);
   assert.equal(good.get('long'), undefined, 'half an answer is none');
   gate.resolve();

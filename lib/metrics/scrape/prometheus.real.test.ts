@@ -4,11 +4,11 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 
+import { startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { formatValue } from '#lib/model/series/format-value.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { runSync } from '#lib/model/task.ts';
 import { printLabels } from '#lib/query/promql/label-set.ts';
-import { startPrometheus, versionOf } from '#lib/query/promql/testdata/installed-prometheus.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { federationText } from '../exposition/format.ts';

@@ -6,6 +6,7 @@ import type { TestContext } from 'node:test';
 
 import { Registry } from 'prom-client';
 
+import { eventually } from '#bench/harness/wait.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { createHead } from '#lib/metrics/tsdb/head.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -44,9 +45,7 @@ const setUp = async (t: TestContext, bound = 10) => {
     http.closeAllConnections();
     http.close();
   });
-  const until = async (isSo: () => boolean): Promise<void> => {
-    while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 2));
-  };
+  const until = (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 2);
   return {
     server,
     base,

@@ -3,11 +3,10 @@ import { test } from 'node:test';
 
 import { compress } from 'snappy';
 
+import { startPrometheus } from '#bench/harness/prometheus.ts';
 import { hasPeer } from '#bench/promql/peer.ts';
 import { answer, eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
-
-import { startPrometheus } from '../promql/testdata/installed-prometheus.ts';
 
 interface Vector {
   readonly data: {

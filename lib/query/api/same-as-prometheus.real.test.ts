@@ -59,13 +59,12 @@ describe('responses are like those of an installed Prometheus', { skip: !hasPeer
     target = await serveMetrics(() => METRICS);
     writeFileSync(path.join(folder, 'rules.yml'), RULES);
     const config = `global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
-rule_files: [rules.yml]
+rule_files: [${folder}/rules.yml]
 scrape_configs: [{ job_name: house, static_configs: [{ targets: ["${target.address}"] }] }]
 `;
-    peer = await startPeer(folder, STORED, config);
+    peer = await startPeer(STORED, config);
     quorate = await startQuorate({
       config,
-      files: { 'rules.yml': RULES },
       history: {
         events: [],
         samples: [1, 2.5].map((value, i) => ({

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 
+import { startPrometheus, versionOf } from '#bench/harness/prometheus.ts';
 import { formatValue } from '#lib/model/series/format-value.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
@@ -11,7 +12,6 @@ import type { Ms } from '#lib/model/time.ts';
 import { arraySamples } from './contract.ts';
 import { keyOf } from './label-set.ts';
 import { evalInstant, evalRange, parsePromql } from './promql.ts';
-import { startPrometheus, versionOf } from './testdata/installed-prometheus.ts';
 import type { QueryResult } from './value.ts';
 
 /**

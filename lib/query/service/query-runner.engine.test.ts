@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { done } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
@@ -13,9 +14,7 @@ const NEVER = new AbortController().signal;
 const PATIENT: QueryBounds = { timeoutMs: 60_000, signal: NEVER };
 const RUNNING = 20;
 
-const until = async (isSo: () => boolean): Promise<void> => {
-  while (!isSo()) await new Promise((resolve) => setImmediate(resolve));
-};
+const until = (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 0);
 
 /** A runner whose queries last until the test ends them. */
 const setUp = (t: TestContext) => {

@@ -1,11 +1,12 @@
 import { after, before, describe } from 'node:test';
 
+import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
+import type { PostgresServer } from '#bench/harness/postgres.ts';
+
 import { contract, contractOfChanges, contractOfObjects } from '../state/contract.ts';
 import { openLease } from './lease.ts';
 import { openPostgresAudit, openPostgresObjects } from './objects.ts';
 import { openPostgresReader, openPostgresWriter } from './state.ts';
-import { NO_POSTGRES, startPostgres } from './testdata/server.ts';
-import type { PostgresServer } from './testdata/server.ts';
 
 void describe('with a fence, in a database that sorts as English does', { skip: NO_POSTGRES }, () => {
   let server: PostgresServer;

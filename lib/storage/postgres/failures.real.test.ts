@@ -2,14 +2,15 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { after, before, describe, test } from 'node:test';
 
+import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
+import type { PostgresServer } from '#bench/harness/postgres.ts';
+
 import { event } from '../state/contract.ts';
 import { openPostgres } from './connection.ts';
 import { openLease } from './lease.ts';
 import { openPostgresAudit, openPostgresObjects } from './objects.ts';
 import type { PostgresSettings } from './settings.ts';
 import { openPostgresReader, openPostgresWriter } from './state.ts';
-import { NO_POSTGRES, startPostgres } from './testdata/server.ts';
-import type { PostgresServer } from './testdata/server.ts';
 
 const leaseOf = (settings: PostgresSettings, id: string) =>
   openLease(settings, { id, name: id, url: null, version: '1' }, 20_000);

@@ -3,7 +3,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import {
   Admin,
@@ -16,6 +15,8 @@ import {
   updateFeaturesV1,
 } from '@platformatic/kafka';
 
+import { createKafka, hasKafka } from '#bench/harness/kafka.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { createConsumerGroups } from '#lib/consensus/view/partitions/consumer-groups.ts';
@@ -32,7 +33,6 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from '../service/probers.ts';
 import { kafka as system } from './kafka.ts';
-import { createKafka, hasKafka } from './testdata/real-kafka.ts';
 
 /**
  * Needs Java, and the jars of `org.apache.kafka:kafka_2.13` in the folder `KAFKA_JARS`. `npm run prove -- kafka` downloads
@@ -70,10 +70,8 @@ test(
       ended = watch.run(stopping.signal);
 
       const status = () => watch.services.detection.changesSince(0).clusters[0]?.status;
-      const until = async (what: string, isSo: () => boolean): Promise<void> => {
-        for (const end = Date.now() + WAIT_MS; !isSo(); await sleep(100))
-          assert.ok(Date.now() < end, `waited in vain until ${what}: ${JSON.stringify(status())}`);
-      };
+      const until = (what: string, isSo: () => boolean) =>
+        eventually(() => `${what}: ${JSON.stringify(status())}`, isSo, WAIT_MS);
       const leader = (): string | null => status()?.leader?.node ?? null;
       const nodeOf = (name: string | null) =>
         kafka.nodes.find(({ id }) => `kafka-${id}` === name) ?? assert.fail();
@@ -150,10 +148,7 @@ test(
       const at = { sentAt: answer.monoAt, observedAt: answer.monoAt };
       return { node: 'a', endpoint, ...at, error: answer.error, isDenied: false, fields };
     };
-    const until = async (what: string, isSo: () => Promise<boolean>): Promise<void> => {
-      for (const end = Date.now() + WAIT_MS; !(await isSo().catch(() => false)); await sleep(200))
-        assert.ok(Date.now() < end, `waited in vain until ${what}`);
-    };
+    const until = (what: string, isSo: () => Promise<boolean>) => eventually(what, isSo, WAIT_MS, 200);
     const client = { clientId: 'test', bootstrapBrokers: addresses };
     const admin = new Admin({ ...client, retries: 0 });
     const producer = new Producer({ ...client, serializers: stringSerializers });

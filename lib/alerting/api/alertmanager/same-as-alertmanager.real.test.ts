@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 
+import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
+import type { Alertmanager } from '#bench/harness/alertmanager.ts';
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import type { Quorate } from '#lib/engine/testdata/quorate.ts';
-import { hasAlertmanager, startAlertmanager } from '#lib/settings/testdata/alertmanager.ts';
-import type { Alertmanager } from '#lib/settings/testdata/alertmanager.ts';
 
 /**
  * Quorate and an installed Alertmanager have the same routes and get the same requests, one after the other. Clients such

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -8,6 +7,7 @@ import { after, test } from 'node:test';
 import { parse } from 'yaml';
 import { z } from 'zod';
 
+import { servePrometheus } from '#bench/harness/prometheus.ts';
 import { AuditSchema } from '#lib/accounts/api/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import {
@@ -299,19 +299,13 @@ test('a rule of a running Grafana is previewed, imported, and fires until its re
 });
 
 test('the rules of a real Prometheus are imported in their order', { skip: !hasPromtool }, async (t) => {
-  const free = await serve(() => undefined);
-  await free.stop();
   const inFolder = (name: string): string => path.join(quorate.folder, name);
   const group = `interval: 20s\n${GROUP}    labels:\n      severity: page\n    annotations:\n      summary: At {{ $value }}\n`;
   await writeFile(inFolder('theirs.yml'), JSON.stringify({ groups: [parse(group)] }));
-  await writeFile(inFolder('prometheus.yml'), 'rule_files: [theirs.yml]');
-  const flags = [`--config.file=${inFolder('prometheus.yml')}`, `--storage.tsdb.path=${inFolder('tsdb')}`];
-  const prometheus = spawn('prometheus', [...flags, `--web.listen-address=${free.address}`], {
-    stdio: 'ignore',
-  });
-  t.after(() => Promise.all([once(prometheus, 'exit'), prometheus.kill()]));
+  const prometheus = await servePrometheus(`rule_files: [${inFolder('theirs.yml')}]`);
+  t.after(prometheus.stop);
   const { yaml } = await eventually('Prometheus answers', () =>
-    read(RuleYamlSchema, 'POST /api/rules/prometheus', { body: { url: free.address } }),
+    read(RuleYamlSchema, 'POST /api/rules/prometheus', { body: { url: prometheus.address } }),
   );
   await read(RulesImportedSchema, 'POST /api/rules/yaml', { body: { yaml, folder: 'old' } });
   assert.deepEqual(parse((await ruler('GET', '/old/a%2Fb'))[1]), parse(group));

@@ -8,6 +8,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
 
+import { isMissing } from '#bench/harness/program.ts';
+
 import { checkExpr } from '../expr.ts';
 import { readRuleFile } from '../file.ts';
 import { ruleProblemText } from '../problem.ts';
@@ -15,7 +17,7 @@ import { failureText, runTestFile } from './run.ts';
 import { parseMetric, parseValues } from './series-notation.ts';
 import { readTestFile } from './test-file.ts';
 
-const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+const hasPromtool = !isMissing('promtool');
 
 /** Runs a test file against a rule file and returns all failures. */
 const failuresOf = (tests: string, rules: string): string[] => {

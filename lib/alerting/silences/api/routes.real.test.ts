@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import { z } from 'zod';
 
+import { skipWithout } from '#bench/harness/program.ts';
 import {
   AlertGroupsSchema,
   AlertmanagerStatusSchema,
@@ -254,68 +255,55 @@ test('a silence of another client can be ended and brought back, although it nam
 });
 
 const run = promisify(execFile);
-const isMissing = spawnSync('amtool', ['--version']).error !== undefined;
+const skip = skipWithout('amtool');
 
-test(
-  'amtool adds, queries, updates and expires silences, and queries alerts',
-  { skip: isMissing },
-  async () => {
-    const amtool = async (...args: readonly string[]): Promise<string> => {
-      const { stdout } = await run('amtool', [
-        ...args,
-        `--alertmanager.url=http://${server.address}`,
-        '--output=json',
-      ]);
-      return stdout.trim();
-    };
-    const query = async (...args: readonly string[]): Promise<unknown[]> =>
-      z.array(z.unknown()).parse(JSON.parse(await amtool(...args)));
-    const id = await amtool(
-      'silence',
-      'add',
-      'name=attic',
-      'severity=~"crit.*"',
-      '--comment=painting',
-      '--author=bob',
-    );
-    assert.match(id, /^[0-9a-f-]{36}$/);
-    assert.partialDeepStrictEqual(await query('silence', 'query', 'name=attic'), [
-      { id, status: { state: 'active' }, createdBy: 'bob', comment: 'painting' },
-    ]);
-    assert.deepEqual(await query('silence', 'query', 'name=hall'), []);
-    assert.deepEqual((await query('alert', 'query', '--silenced')).length, 1);
-    assert.partialDeepStrictEqual(await query('alert', 'query', 'name=~"a.*"', '--silenced'), [
-      { labels: { alertname: 'Hot', name: 'attic' }, status: { state: 'suppressed', silencedBy: [id] } },
-    ]);
-    await amtool('silence', 'update', '--duration=3h', '--comment=still wet', id);
-    const [updated] = z
-      .array(z.object({ id: z.string(), comment: z.string(), endsAt: z.string() }))
-      .parse(await query('silence', 'query'));
-    assert.partialDeepStrictEqual(updated, { id, comment: 'still wet' });
-    assert.ok(Date.parse(updated?.endsAt ?? '') > Date.now() + 2 * HOUR);
-    await amtool('silence', 'expire', id);
-    assert.deepEqual(await query('silence', 'query'), []);
-    assert.deepEqual(await statesNow(), ['attic firing', 'hall firing']);
-    await amtool('alert', 'add', 'Backup', 'job=nightly', '--annotation=summary=It failed');
-    await eventually(
-      'the new alert',
-      async () => (await query('alert', 'query', 'job=nightly')).length === 1,
-    );
-    const { config } = await read(AlertmanagerStatusSchema, 'GET /api/v2/status');
-    const file = path.join(quorate.folder, 'alertmanager.yml');
-    await writeFile(file, config.original);
-    assert.match((await run('amtool', ['check-config', file])).stdout, /SUCCESS/);
+test('amtool adds, queries, updates and expires silences, and queries alerts', { skip }, async () => {
+  const amtool = async (...args: readonly string[]): Promise<string> => {
     const { stdout } = await run('amtool', [
-      'config',
-      'routes',
-      'test',
-      `--config.file=${file}`,
-      'name=attic',
+      ...args,
+      `--alertmanager.url=http://${server.address}`,
+      '--output=json',
     ]);
-    assert.equal(stdout.trim(), 'attic');
-    await assert.rejects(
-      amtool('silence', 'add', 'name=~".*"', '--comment=x'),
-      /must not match the empty string/,
-    );
-  },
-);
+    return stdout.trim();
+  };
+  const query = async (...args: readonly string[]): Promise<unknown[]> =>
+    z.array(z.unknown()).parse(JSON.parse(await amtool(...args)));
+  const id = await amtool(
+    'silence',
+    'add',
+    'name=attic',
+    'severity=~"crit.*"',
+    '--comment=painting',
+    '--author=bob',
+  );
+  assert.match(id, /^[0-9a-f-]{36}$/);
+  assert.partialDeepStrictEqual(await query('silence', 'query', 'name=attic'), [
+    { id, status: { state: 'active' }, createdBy: 'bob', comment: 'painting' },
+  ]);
+  assert.deepEqual(await query('silence', 'query', 'name=hall'), []);
+  assert.deepEqual((await query('alert', 'query', '--silenced')).length, 1);
+  assert.partialDeepStrictEqual(await query('alert', 'query', 'name=~"a.*"', '--silenced'), [
+    { labels: { alertname: 'Hot', name: 'attic' }, status: { state: 'suppressed', silencedBy: [id] } },
+  ]);
+  await amtool('silence', 'update', '--duration=3h', '--comment=still wet', id);
+  const [updated] = z
+    .array(z.object({ id: z.string(), comment: z.string(), endsAt: z.string() }))
+    .parse(await query('silence', 'query'));
+  assert.partialDeepStrictEqual(updated, { id, comment: 'still wet' });
+  assert.ok(Date.parse(updated?.endsAt ?? '') > Date.now() + 2 * HOUR);
+  await amtool('silence', 'expire', id);
+  assert.deepEqual(await query('silence', 'query'), []);
+  assert.deepEqual(await statesNow(), ['attic firing', 'hall firing']);
+  await amtool('alert', 'add', 'Backup', 'job=nightly', '--annotation=summary=It failed');
+  await eventually('the new alert', async () => (await query('alert', 'query', 'job=nightly')).length === 1);
+  const { config } = await read(AlertmanagerStatusSchema, 'GET /api/v2/status');
+  const file = path.join(quorate.folder, 'alertmanager.yml');
+  await writeFile(file, config.original);
+  assert.match((await run('amtool', ['check-config', file])).stdout, /SUCCESS/);
+  const { stdout } = await run('amtool', ['config', 'routes', 'test', `--config.file=${file}`, 'name=attic']);
+  assert.equal(stdout.trim(), 'attic');
+  await assert.rejects(
+    amtool('silence', 'add', 'name=~".*"', '--comment=x'),
+    /must not match the empty string/,
+  );
+});

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after } from 'node:test';
 
+import { eventually as poll } from '#bench/harness/wait.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import { createResponseLinks, openLinkKey } from '#lib/alerting/notify/service/response-links.ts';
 import { createPushKeys, openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
@@ -49,14 +50,9 @@ export const configOf = (text: string, file: string | null = null): Config => {
 };
 
 const tick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-export const eventually = async (what: string, check: () => boolean | Promise<boolean>): Promise<void> => {
-  const end = performance.now() + 60_000;
-  while (performance.now() < end) {
-    if (await check()) return;
-    await tick();
-  }
-  assert.fail(`not seen: ${what}`);
-};
+/** Checks without pauses, because tests move their clock in `check`. */
+export const eventually = async (what: string, check: () => boolean | Promise<boolean>): Promise<void> =>
+  void (await poll(what, check, 60_000, 0));
 
 export const START = Date.parse('2026-03-01T00:00:00Z');
 

@@ -1,33 +1,21 @@
-import { fork, spawn, spawnSync } from 'node:child_process';
+import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import type { TestContext } from 'node:test';
 
-import { eventually } from '#lib/engine/testdata/quorate.ts';
-import { serve } from '#lib/engine/testdata/servers.ts';
+import { isMissing } from '#bench/harness/program.ts';
+import { serveVictoriaMetrics } from '#bench/harness/prometheus.ts';
 
-export const hasVictoriaMetrics = spawnSync('victoria-metrics', ['--version']).error === undefined;
+export const hasVictoriaMetrics = !isMissing('victoria-metrics');
 
 /** @returns its URL */
 export const startVictoriaMetrics = async (context: TestContext, ...flags: string[]): Promise<string> => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'victoria-metrics-'));
-  const { address, stop } = await serve(() => undefined);
-  await stop();
-  const own = [`-httpListenAddr=${address}`, `-storageDataPath=${folder}`];
-  const child = spawn('victoria-metrics', [...own, ...flags], { stdio: 'ignore' });
-  const exited = once(child, 'exit');
-  const url = `http://${address}`;
+  const { url, stop } = await serveVictoriaMetrics('{}', flags);
   // By itself, it takes seconds to make samples searchable.
   const flushing = setInterval(() => void fetch(`${url}/internal/force_flush`).catch(() => null), 500);
   context.after(async () => {
     clearInterval(flushing);
-    child.kill('SIGKILL');
-    await exited;
-    await rm(folder, { recursive: true });
+    await stop();
   });
-  await eventually('VictoriaMetrics runs', async () => (await fetch(`${url}/health`)).ok);
   return url;
 };
 

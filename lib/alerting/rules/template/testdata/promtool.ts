@@ -5,13 +5,14 @@ import path from 'node:path';
 
 import { stringify } from 'yaml';
 
+import { isMissing } from '#bench/harness/program.ts';
 import { checkTemplate, createTemplates } from '#lib/alerting/rules/template/alert-template.ts';
 import { done, runSync } from '#lib/model/task.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 
 /** Compares the texts that templates expand to with those of an installed `promtool`. */
 
-export const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+export const hasPromtool = !isMissing('promtool');
 
 /** The result of the only query that templates can use here, `sort_desc(q)`. */
 export const VECTOR: readonly VectorSample[] = [

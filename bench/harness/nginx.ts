@@ -1,10 +1,8 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { eventually } from './product.ts';
+import { startProgram } from './program.ts';
 
 const NGINX = '/usr/sbin/nginx';
 
@@ -30,13 +28,11 @@ export const startNginx = async (port: number, location: string): Promise<{ stop
       }
     }`,
   );
-  const child = spawn(NGINX, ['-p', folder, '-c', 'nginx.conf'], { stdio: 'inherit' });
-  const exited = once(child, 'exit');
-  await eventually('nginx listens', () => fetch(`http://127.0.0.1:${port}/`));
+  const nginx = startProgram([NGINX, '-p', folder, '-c', 'nginx.conf'], { stdio: 'inherit' });
+  await nginx.ready(() => fetch(`http://127.0.0.1:${port}/`).then(() => true));
   return {
     stop: async () => {
-      child.kill();
-      await exited;
+      await nginx.stop('SIGTERM'); // so that its workers end, too
       rmSync(folder, { recursive: true, force: true });
     },
   };

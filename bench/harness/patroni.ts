@@ -3,10 +3,10 @@ import { readdirSync } from 'node:fs';
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import { MAX_CONNECTIONS } from './secured-system.ts';
-import type { Member } from './system.ts';
+import { ETCD } from './etcd-command.ts';
+import { MAX_CONNECTIONS } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
 
-export const ETCD = '/usr/bin/etcd';
 export const PATRONI = process.env.PATRONI ?? '/usr/bin/patroni';
 const POSTGRESQL = '/usr/lib/postgresql';
 export const NEEDS = { [ETCD]: 'etcd-server', [PATRONI]: 'patroni', [POSTGRESQL]: 'postgresql' };

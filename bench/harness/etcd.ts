@@ -1,5 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { request as plainRequest } from 'node:http';
@@ -8,19 +7,16 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-import { freePort } from './product.ts';
+import { ETCD, etcdCommand } from './etcd-command.ts';
+import type { EtcdPlace } from './etcd-command.ts';
+import { startProgram } from './program.ts';
+import type { Program } from './program.ts';
+import { freePort } from './ports.ts';
 
-const ETCD = '/usr/bin/etcd';
 /** Why real etcd can't run here, or null if it can. */
 export const noEtcd = existsSync(ETCD) ? null : `${ETCD} is not there: apt-get install etcd-server`;
 
 const exec = promisify(execFile);
-
-const freePorts = async (count: number): Promise<readonly number[]> => {
-  const found = new Set<number>();
-  while (found.size < count) found.add(await freePort());
-  return [...found];
-};
 
 export interface Certificates {
   readonly ca: string;
@@ -51,7 +47,7 @@ export interface OwnStatement {
 export interface EtcdMember {
   readonly name: string;
   readonly address: string;
-  process: ChildProcess;
+  process: Program;
 }
 
 /** A member that was added to the cluster but hasn't started yet. */
@@ -93,27 +89,21 @@ export const startEtcd = async (
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-etcd-'));
   const certificates = options.tls === true ? await makeCertificates(folder) : null;
   const scheme = certificates === null ? 'http' : 'https';
-  const ports = await freePorts(8);
+  const ports = await Promise.all(Array.from({ length: 2 * (size + 1) }, () => freePort()));
   const names = [...first, 'n4']; // the last one may join later
   const peerOf = (i: number): string => `http://127.0.0.1:${ports[i + names.length]}`;
-  const initialOf = (count: number): string =>
-    names
-      .slice(0, count)
-      .map((name, i) => `${name}=${peerOf(i)}`)
-      .join(',');
-  const spawnMember = (name: string, i: number): ChildProcess =>
-    spawn(
-      ETCD,
-      flags({
-        name,
-        'data-dir': path.join(folder, name),
+  const placeOf = (name: string, i: number): EtcdPlace => ({
+    name,
+    data: path.join(folder, name),
+    client: `${scheme}://127.0.0.1:${ports[i]}`,
+    peer: peerOf(i),
+  });
+  const spawnMember = (name: string, i: number): Program =>
+    startProgram([
+      ...etcdCommand(placeOf(name, i), names.slice(0, Math.max(size, i + 1)).map(placeOf)),
+      ...flags({
         logger: 'zap',
         'log-level': 'error',
-        'listen-client-urls': `${scheme}://127.0.0.1:${ports[i]}`,
-        'advertise-client-urls': `${scheme}://127.0.0.1:${ports[i]}`,
-        'listen-peer-urls': peerOf(i),
-        'initial-advertise-peer-urls': peerOf(i),
-        'initial-cluster': initialOf(Math.max(size, i + 1)),
         'initial-cluster-state': i < size ? 'new' : 'existing',
         'initial-cluster-token': folder,
         'heartbeat-interval': '100',
@@ -129,8 +119,7 @@ export const startEtcd = async (
               'trusted-ca-file': certificates.ca,
             }),
       }),
-      { stdio: 'ignore' },
-    );
+    ]);
   const startMember = (name: string, i: number): EtcdMember => ({
     name,
     address: `127.0.0.1:${ports[i]}`,
@@ -194,22 +183,15 @@ export const startEtcd = async (
     announce,
     post,
     statement,
-    kill: (name) => void memberOf(name).process.kill('SIGKILL'),
-    freeze: (name) => void memberOf(name).process.kill('SIGSTOP'),
-    thaw: (name) => void memberOf(name).process.kill('SIGCONT'),
+    kill: (name) => memberOf(name).process.signal('SIGKILL'),
+    freeze: (name) => memberOf(name).process.signal('SIGSTOP'),
+    thaw: (name) => memberOf(name).process.signal('SIGCONT'),
     restart: (name) => {
       memberOf(name).process = spawnMember(name, names.indexOf(name));
     },
     stop: async () => {
       agent?.destroy();
-      await Promise.all(
-        members.map(async ({ process: child }) => {
-          if (child.exitCode !== null || child.signalCode !== null) return;
-          const gone = new Promise((resolve) => child.once('exit', resolve));
-          child.kill('SIGKILL');
-          await gone;
-        }),
-      );
+      await Promise.all(members.map((member) => member.process.stop()));
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });
     },
   };

@@ -3,8 +3,8 @@ import type { ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import path from 'node:path';
 
-import { eventually } from '../../e2e/product.ts';
-import { isInNamespace } from '../abuse/namespace.ts';
+import { eventually } from './wait.ts';
+import { isInNamespace } from './namespace.ts';
 
 /** A host for one member: a network namespace on a common bridge, or only an address of its own on loopback. */
 export interface Host {

@@ -1,54 +1,16 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import { writeHistory } from '#lib/engine/testdata/history.ts';
 import type { History } from '#lib/engine/testdata/history.ts';
 
-const root = path.join(import.meta.dirname, '..');
+import { freePort } from './ports.ts';
+import { eventually } from './wait.ts';
 
-/**
- * Above the ports of sample clusters and below Linux's ephemeral ports: an outgoing connection on the port would
- * block a restart.
- */
-const PORTS = { lowest: 30_000, highest: 32_767 };
-
-/** Finds a free port that a server can use again after a restart. */
-export const freePort = async (): Promise<number> => {
-  for (;;) {
-    const port = randomInt(PORTS.lowest, PORTS.highest);
-    const isFree = await new Promise<boolean>((resolve) => {
-      const server = createServer();
-      server.once('error', () => resolve(false));
-      server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-    });
-    if (isFree) return port;
-  }
-};
-
-/** Waits until `check` returns a value. Throws after `withinMs`, with the last error as the cause. */
-export const eventually = async <T>(
-  what: string,
-  check: () => Promise<T | null | undefined | false> | T | null | undefined | false,
-  withinMs = 120_000,
-): Promise<T> => {
-  const end = performance.now() + withinMs;
-  let last: unknown = null;
-  while (performance.now() < end) {
-    try {
-      const found = await check();
-      if (found !== null && found !== undefined && found !== false) return found;
-    } catch (cause) {
-      last = cause;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  throw new Error(`not seen within ${withinMs} ms: ${what}`, { cause: last });
-};
+const root = path.join(import.meta.dirname, '../..');
 
 export interface Product {
   readonly url: string;

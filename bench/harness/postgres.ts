@@ -1,17 +1,19 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import { appendFileSync, chownSync, globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
 import { Client } from 'pg';
 
-import type { PostgresSettings } from '../settings.ts';
+import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 
-const BIN = globSync('/usr/lib/postgresql/*/bin/initdb').map((file) => path.dirname(file)).sort().at(-1);
+import { freePort } from './ports.ts';
+
+const BIN = globSync('/usr/lib/postgresql/*/bin/initdb')
+  .map((file) => path.dirname(file))
+  .sort()
+  .at(-1);
 /** For the `skip` of a test. */
 export const NO_POSTGRES: string | false = BIN === undefined && 'PostgreSQL isn’t installed';
 export const PASSWORD = 'pg-s3cret';
@@ -46,18 +48,14 @@ export interface ServerOptions {
   readonly standbyOf?: PostgresServer;
 }
 
-const freePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo; // it is TCP
-  await once(server.close(), 'close');
-  return port;
-};
-
 /** PostgreSQL refuses to run as root. */
 const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null;
 
-export const startPostgres = async ({ port: wanted, host, standbyOf }: ServerOptions = {}): Promise<PostgresServer> => {
+export const startPostgres = async ({
+  port: wanted,
+  host,
+  standbyOf,
+}: ServerOptions = {}): Promise<PostgresServer> => {
   const port = wanted ?? (await freePort());
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-postgres-'));
   const own = (file: string): void => void (NOBODY && chownSync(file, NOBODY.uid, NOBODY.gid));
@@ -93,7 +91,8 @@ export const startPostgres = async ({ port: wanted, host, standbyOf }: ServerOpt
       return (await client.query(text).finally(() => client.end())).rows;
     },
     dump: (url) => execFileSync(`${BIN}/pg_dump`, ['--no-owner', url], { maxBuffer: Infinity }),
-    load: (url, input) => void execFileSync(`${BIN}/psql`, ['--no-psqlrc', '--set=ON_ERROR_STOP=1', url], { input }),
+    load: (url, input) =>
+      void execFileSync(`${BIN}/psql`, ['--no-psqlrc', '--set=ON_ERROR_STOP=1', url], { input }),
     put: (name, content) => {
       writeFileSync(path.join(folder, name), content, { mode: 0o600 });
       own(path.join(folder, name));
@@ -116,10 +115,22 @@ export const startPostgres = async ({ port: wanted, host, standbyOf }: ServerOpt
   if (standbyOf === undefined) await run('initdb', '--username=postgres', '--encoding=UTF8', '--no-sync');
   else {
     const source = `host=127.0.0.1 port=${standbyOf.port} user=postgres`;
-    await run('pg_basebackup', '-d', source, '-D', folder, '--write-recovery-conf', '--checkpoint=fast', '--no-sync');
+    await run(
+      'pg_basebackup',
+      '-d',
+      source,
+      '-D',
+      folder,
+      '--write-recovery-conf',
+      '--checkpoint=fast',
+      '--no-sync',
+    );
   }
   for (const copied of globSync(`${folder}/.s.PGSQL.*`)) rmSync(copied); // locks of other servers' sockets
-  server.put('pg_hba.conf', 'local all all trust\nhost replication postgres 127.0.0.1/32 trust\nhost all all all scram-sha-256\n');
+  server.put(
+    'pg_hba.conf',
+    'local all all trust\nhost replication postgres 127.0.0.1/32 trust\nhost all all all scram-sha-256\n',
+  );
   appendFileSync(
     path.join(folder, 'postgresql.conf'),
     `port = ${port}\nlisten_addresses = '127.0.0.1${host === undefined ? '' : `,${host}`}'

@@ -1,8 +1,15 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { noNginx, startNginx } from '#bench/harness/nginx.ts';
+import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { serveDns } from '#lib/probes/testdata/dns-server.ts';
@@ -76,6 +83,53 @@ test('several checks of one address, also a slow one, are added with the default
   ]);
   await addressField(page).fill('icmp://127.0.0.1');
   await expect(page.getByText('use the blackbox exporter')).toBeVisible();
+});
+
+test('of two URLs of one nginx, the one that fails half the time sends one message', async ({ page }) => {
+  test.skip(noNginx !== null, noNginx ?? '');
+  const port = await freePort();
+  const marker = path.join(tmpdir(), `quorate-failing-${port}`);
+  stops.push(() => rmSync(marker, { force: true }));
+  stopLater(
+    await startNginx(
+      port,
+      `location /live { return 200; }
+      location /ready {
+        if (!-f ${marker}) { return 200; }
+        if ($time_local ~ "[02468] ") { return 503; }
+        return 200;
+      }`,
+    ),
+  );
+  const receiver = stopLater(await startReceiver());
+  const product = stopLater(await startProduct());
+  await product.change('POST /api/receivers', { name: 'ops', url: receiver.url, groupWaitMs: 0 });
+  await openPage(page, `${product.url}/settings/targets`);
+  for (const name of ['live', 'ready']) {
+    await addressField(page).fill(`http://127.0.0.1:${port}/${name}`);
+    await startMonitoring(page);
+  }
+  const job = `heartbeat-127.0.0.1-${port}-ready`;
+  const node = `${job}.127.0.0.1:${port}`;
+  await becomes(product, node, 'up');
+  writeFileSync(marker, '');
+  const ofNodes = () => receiver.received.filter(({ body }) => body.commonLabels.node !== undefined);
+  const { body } = await eventually('the webhook is called', () => ofNodes()[0], 90_000);
+  expect(body.commonLabels).toMatchObject({ alertname: 'NodeDegraded', node });
+  expect(JSON.stringify(body)).toMatch(/fails about \d+% of its checks: \S+\/ready answered 503/);
+
+  await openPage(page, product.url);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('is degraded');
+  await expectSound(page, 'degraded-overview');
+  await openPage(page, `${product.url}/nodes/${node}`);
+  await expect(page.locator('[data-condition="errors"]')).toContainText('answered 503');
+  await expectSound(page, 'degraded-node');
+  for (const subject of [`nodes/${node}`, `clusters/${job}`]) {
+    const { periods } = await product.get<{ periods: { share: number }[] }>(`/api/${subject}/uptime`);
+    expect(periods[0]?.share).toBeLessThan(1);
+  }
+  expect((await product.get<NodeDto>(`/api/nodes/127.0.0.1:${port}`)).flags).toEqual([]);
+  expect(ofNodes()).toHaveLength(1);
 });
 
 test('gRPC and DNS checks are added and edited', async ({ page }) => {

@@ -107,6 +107,11 @@ isFound(
   ['split-brain kv'],
 );
 isFound(
+  'a former leader is stuck in its old term',
+  { adds: (node) => (node === 'kv-3' ? { state: 'leader', leader: node, term: 8 } : { term: 9 }) },
+  [],
+);
+isFound(
   'a member cannot write its log, and is silent to the others',
   {
     hears: (node, peer) => node !== 'kv-3' && peer !== 'kv-3',
@@ -190,4 +195,24 @@ test('reports no clock skew while responses from before a jump of the own clock 
   });
   const { diagnosis, ended } = followed(monitor, 60_000);
   assert.deepEqual([diagnosis, ended], [[], []]);
+});
+
+test('the time since which a node is down is the stored instant, whatever its measured silence', () => {
+  const monitor = playMonitor({
+    answers: (node, now) => (now >= BROKEN_MS && node === 'kv-3' ? 'refused' : 'ok'),
+    hears: (_node, peer, now) => now < BROKEN_MS || peer !== 'kv-3',
+  });
+  const times = new Set();
+  monitor.run(2 * BROKEN_MS, (at) => {
+    if (at.mono < BROKEN_MS + 5000 || at.mono % 2000 !== 0) return;
+    const observation = observationsOf(monitor.state, at).find(({ id }) => id === 'kv') ?? assert.fail();
+    // As after a restart of the monitor, which remembers no diagnosis either.
+    const nodes = observation.nodes.map((node) => ({
+      ...node,
+      silentMs: Math.min(3000, node.silentMs ?? 0),
+    }));
+    const { snapshot } = observe(NO_MEMORY, { ...observation, nodes }, at.wall);
+    times.add(diagnose([], [snapshot], at.wall).diagnosis[0]?.since ?? assert.fail());
+  });
+  assert.deepEqual([...times], [monitor.state.projection().nodes.get('kv-3')?.lastHeardAt]);
 });

@@ -203,3 +203,25 @@ test('after any changes and restarts, exactly the accepted targets are monitored
     { numRuns: 60 },
   );
 });
+
+test('a write check needs a system that has one, and stored secrets don’t go with a changed request', async () => {
+  const targets = openAddedTargets(await openObjects(mkdtempSync(path.join(folder, 'write-'))), () => 0);
+  const raft = { ...exporter, kind: 'raft', path: '/', name: 'kv', credentials: { token: 't' } } as const;
+  await assert.rejects(
+    async () => targets.add({ ...exporter, writeCheck: true }, config),
+    /has no write check/,
+  );
+  await assert.rejects(async () => targets.add({ ...raft, writeCheck: true }, config), /give its path/);
+  await assert.rejects(
+    async () => targets.add({ ...raft, credentials: { databasePassword: 'p' } }, config),
+    /only Patroni/,
+  );
+  const { id } = await targets.add(raft, config);
+  const edit = { writeCheck: true, writeRequest: { method: 'PUT', path: '/kv/a', body: '' } } as const;
+  await assert.rejects(async () => targets.edit(id, edit, config), /enter them again/);
+  await targets.edit(id, { ...edit, credentials: raft.credentials }, config);
+  const request = () => targets.beside(config).clusters.at(-1)?.writeCheck?.request;
+  assert.deepEqual(request(), { method: 'PUT', path: '/kv/a', body: null });
+  await targets.edit(id, { writeCheck: false }, config);
+  assert.equal(request(), undefined);
+});

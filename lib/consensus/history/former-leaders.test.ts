@@ -134,3 +134,29 @@ void test('what an earlier leader had is forgotten when its successor is replace
       b has at least 150 entries that c never received. They weren’t committed.
   `);
 });
+
+test('the winner of a later term isn’t called a former leader', () => {
+  const claim = (node: string, term: string) => ({
+    ...{
+      node,
+      role: 'leader' as const,
+      lastIndex: null,
+      commitIndex: null,
+      termStart: null,
+      observedAt: 5000,
+    },
+    term: { kind: 'term' as const, major: term, minor: null, text: term },
+  });
+  const eventsFor = (term: string) => {
+    const former = createFormerLeaders({
+      cluster: 'kv',
+      rule: 'majority',
+      logUnit: 'entry',
+      indexPerTerm: false,
+      electionTimeoutMs: 1000,
+    });
+    former.follow('a', [claim('a', '4')], 0);
+    return former.follow(null, [claim('a', '4'), claim('b', term)], 5000).map(({ kind }) => kind);
+  };
+  assert.deepEqual(['3', '4', '5'].map(eventsFor), [['leader.stale'], [], []]);
+});

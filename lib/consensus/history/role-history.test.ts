@@ -144,3 +144,16 @@ test('spans are in order, and claims cover exactly the time in which a member cl
     }),
   );
 });
+
+test('a winner that reports the old term for a moment shares no term', () => {
+  const withWinner = (untilMs: number) =>
+    sharedTerm([
+      ...MEMBERS.slice(0, 1),
+      {
+        node: 'b',
+        segments: [says(50, untilMs, 'leader', '4', 'b'), says(untilMs, 9000, 'leader', '5', 'b')],
+      },
+    ]);
+  assert.equal(withWinner(159), null);
+  assert.equal(withWinner(5000)?.term, '4');
+});

@@ -19,7 +19,7 @@ export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>> {
   readonly broken?: readonly { readonly from: string; readonly to: string }[];
 }
 
-const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], ...more }: Case): ClusterStatus => {
+export const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], ...more }: Case): ClusterStatus => {
   const nodes = [...states].map((letter, i) => ({ node: `n${i + 1}`, state: STATES[letter] ?? 'unknown', labels: {}, readError: null }));
   const liveness: Facts['liveness'] = (id) => ({ state: nodes.find(({ node }) => node === id)?.state ?? 'up', withheld: false });
   const empty = createClusterView({

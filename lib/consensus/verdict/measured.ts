@@ -1,12 +1,20 @@
+import type { FindingKind } from '#lib/model/clusters/finding.ts';
+import type { Ms } from '#lib/model/time.ts';
+
 import { lastedMs } from '../findings/facts.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
 import { effectOf } from './ranking.ts';
 
+/** These only suggest that writes fail, so they wait for the next write if that is near. */
+const SIGNS: readonly FindingKind[] = ['requests-fail', 'some-requests-fail', 'writes-stalled'];
+const NEXT_WRITE_MS: Ms = 11_000;
+
 /** Removes the findings that a successful write has refuted since they began. A split accepts writes, so it stays. */
-export const withoutRefuted = (findings: readonly Finding[], facts: Facts): readonly Finding[] => {
+export const withoutRefuted = (all: readonly Finding[], facts: Facts): readonly Finding[] => {
   const last = facts.clients?.write?.last;
-  if (last?.outcome !== 'ok' || last.isPartial === true || facts.view === null) return findings;
+  if (last?.outcome !== 'ok' || last.isPartial === true || facts.view === null) return all;
   const ageMs = facts.view.outlook.at - last.sentAt;
+  const findings = ageMs > NEXT_WRITE_MS ? all : all.filter(({ kind }) => !SIGNS.includes(kind));
   const stoodMs = ({ kind }: Finding): number =>
     Math.max(lastedMs(facts, kind), lastedMs(facts, 'contradicted'));
   const refuted = findings.filter(

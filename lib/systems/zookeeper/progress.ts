@@ -50,7 +50,7 @@ export const syncing: Rules<'syncs' | 'syncedMs' | 'indexAtPoll' | 'unsyncedPoll
   indexAtPoll: { field: 'appliedIndex' },
   syncMs: {
     derive: (now, before) =>
-      growth('syncs', now, before) > 0
+      growth('syncs', now, before) > 0 && now.syncedMs !== null
         ? growth('syncedMs', now, before) / growth('syncs', now, before)
         : null,
   },

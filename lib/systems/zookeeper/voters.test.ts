@@ -46,3 +46,9 @@ test('members are found at the port of our scheme', () => {
   assert.equal(found(2181, 2281, 'http'), 'h2:2181');
   assert.equal(found(2181, -1, 'https'), 'h2:2181', 'one port may serve both');
 });
+
+test('members on one host, whose client ports aren’t configured, are only counted', () => {
+  const servers = [1, 2, 3].map((i) => `server.${i}=h:288${i}:388${i}:participant`).join('\n');
+  const { members, size } = fieldsIn(zookeeper, 'membership', `clientPort=2181\n${servers}`);
+  assert.deepEqual([members, size], [null, 3]);
+});

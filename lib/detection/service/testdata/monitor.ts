@@ -120,8 +120,8 @@ remote: () => { throw new Error('this monitor has no metrics store'); },
   const append = async (events: readonly NewEvent[]): Promise<void> => {
     projection = reduceAll(await writer.appendEvents(events), projection);
   };
-  const sample = (name: string, value: number): void =>
-    samples.appender().append({ at: clock.now, values: [{ labels: { __name__: name }, value }], stale: [] });
+  const sample = (name: string, value: number, labels = {}): void =>
+    samples.appender().append({ at: clock.now, values: [{ labels: { __name__: name, ...labels }, value }], stale: [] });
   const stop = async (): Promise<void> => {
     running.delete(stop);
     stopping.abort();

@@ -1,0 +1,182 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import type { Moment } from '#lib/detection/service/testdata/replay.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import { etcd } from '#lib/systems/etcd/etcd.ts';
+import { between, leadersIn, levelsIn, simulate } from '#lib/systems/testdata/simulate.ts';
+import type { Simulation } from '#lib/systems/testdata/simulate.ts';
+
+type Of<T> = (member: number, tMs: number) => T;
+interface Fault extends Pick<Simulation, 'killed'> {
+  /** Absent: there is no write check. */
+  write?: Of<Partial<ClientResult>>;
+  read?: Of<Partial<ClientResult>>;
+  status?: Of<object>;
+  metrics?: Of<string>;
+  isHealthy?: Of<boolean>;
+  address?: string;
+}
+
+/** An etcd that member 1 leads. Faults begin at 0. */
+const play = ({ write, read, status, metrics, isHealthy, address, killed = {} }: Fault, endMs = 25_000) =>
+  simulate(etcd, {
+    port: 2379,
+    endMs,
+    killed,
+    settings: write === undefined ? {} : { write_check: { address } },
+    serve: (target, tMs) => ({
+      outcome: 'ok',
+      did: target.write === null ? 'read' : 'write',
+      ...(target.write === null ? read : write)?.(Number(target.host.at(-1)), tMs),
+    }),
+    respond: (name, target, tMs) => {
+      const member = Number(name.slice(1));
+      const route = target.kind === 'http' ? target.url.split('/').at(-1) : '';
+      if (route === 'metrics') return { body: `${metrics?.(member, tMs) ?? 'up 1'}\n` };
+      if (route === 'health') return { body: `{"health":"${isHealthy?.(member, tMs) ?? true}"}` };
+      if (route !== 'status') return { outcome: 'http-status', status: 404 };
+      const header = { member_id: String(member), cluster_id: '9' };
+      return {
+        body: JSON.stringify({
+          header,
+          leader: '1',
+          raftTerm: '2',
+          raftIndex: '5',
+          raftAppliedIndex: '5',
+          ...status?.(member, tMs),
+        }),
+      };
+    },
+  });
+
+const FAILED = { outcome: 'failed', error: 'no answer in time' } as const;
+const UNREACHABLE = { outcome: 'unreachable', error: 'no connection in time' } as const;
+const DENIED = { outcome: 'denied', error: 'permission denied' } as const;
+const from0 =
+  (result: Partial<ClientResult>, untilMs = Infinity): Of<Partial<ClientResult>> =>
+  (_member, tMs) =>
+    tMs >= 0 && tMs < untilMs ? result : {};
+
+/** The last level, whether it is an outage, and its findings. */
+const shown = (moments: readonly Moment[]): string => {
+  const { level, isOutage, findings = [] } = moments.at(-1)?.cluster.status ?? assert.fail();
+  return [
+    isOutage ? `${level} outage` : level,
+    ...findings.map(({ kind, subjects }) => [kind, ...subjects].join(' ')),
+  ].join(', ');
+};
+
+test('the page’s evidence is the strongest that there is', () => {
+  const basisOf = (fault: Fault) => play(fault, 0).at(-1)?.cluster.basis?.kind;
+  assert.deepEqual([{ write: () => ({}) }, {}, { read: () => DENIED }].map(basisOf), [
+    'written',
+    'read',
+    'reported',
+  ]);
+});
+
+test('a failing write is an outage although nothing explains it, until one succeeds', () => {
+  const moments = play({ write: from0(FAILED, 15_000) });
+  assert.equal(shown(between(moments, 0, 12_000)), 'lost outage, write-fails');
+  assert.deepEqual(levelsIn(moments), ['healthy', 'lost', 'healthy']);
+  assert.equal(shown(moments), 'healthy');
+  const results = moments[0]?.series.flatMap(({ values }) =>
+    values.flatMap(({ labels, value }) =>
+      labels.__name__ === 'quorate_cluster_write_check_success' ? value : [],
+    ),
+  );
+  assert.deepEqual(
+    results?.filter((value, i) => value !== results[i - 1]),
+    [1, 0, 1],
+  );
+});
+
+test('writes that fail for as long as an election are no outage', () => {
+  assert.deepEqual(levelsIn(play({ write: from0(FAILED, 4900) })), ['healthy']);
+});
+
+test('writes that fail now and then count against the uptime', () => {
+  let count = 0;
+  const moments = play({ write: () => ((count += 1) % 2 === 0 ? FAILED : {}) });
+  assert.equal(shown(moments), 'at-risk outage, some-writes-fail');
+  assert.equal(moments.at(-1)?.cluster.status.failedShare, 0.5);
+});
+
+test('a check without a permission or a route says nothing about the cluster', () => {
+  for (const result of [DENIED, UNREACHABLE]) {
+    assert.equal(shown(play({ read: () => result })), 'healthy');
+    assert.equal(shown(play({ write: () => result })), 'healthy, write-check-broken');
+  }
+  assert.equal(
+    shown(play({ write: from0(UNREACHABLE), address: 'balancer:2379' })),
+    'unknown, write-unreachable',
+  );
+});
+
+test('without a write check, reads and the members’ own word show an outage', () => {
+  const read = () => DENIED;
+  assert.match(shown(play({ read: from0(FAILED) })), /^lost outage, requests-fail n1 n2 n3/);
+  assert.match(shown(play({ read: from0(UNREACHABLE) })), /^lost outage, .*no-connections n1 n2 n3/);
+  assert.match(shown(play({ read, isHealthy: (_member, tMs) => tMs < 0 })), /^lost outage, requests-fail/);
+  assert.match(
+    shown(play({ read, metrics: (_member, tMs) => `etcd_server_proposals_pending ${Number(tMs > 0)}` })),
+    /^lost outage, writes-stalled/,
+  );
+});
+
+test('a write that succeeds outranks what members imply', () => {
+  const moments = play({ write: () => ({}), read: from0(FAILED) });
+  assert.match(shown(play({ write: () => ({}), killed: { n2: 0, n3: 0 } })), /^at-risk, contradicted/);
+  assert.ok(!levelsIn(moments).includes('lost'));
+});
+
+test('the margin and ok-to-stop leave out a member that is stuck or falls behind', () => {
+  const indexAt = (tMs: number) => String(100 + Math.floor(tMs / 1000));
+  const faults: Record<string, Fault> = {
+    stuck: { read: (member, tMs) => (member === 3 && tMs > 0 ? FAILED : {}) },
+    lagging: {
+      status: (member, tMs) => {
+        const index = indexAt(member === 3 ? Math.min(0, tMs) : tMs);
+        return { raftIndex: index, raftAppliedIndex: index };
+      },
+    },
+  };
+  for (const [kind, fault] of Object.entries(faults)) {
+    const moments = play(fault);
+    assert.equal(shown(moments), `at-risk, no-spare, ${kind} n3`);
+    assert.deepEqual(moments.findLast(({ stops }) => stops !== null)?.stops?.allowed, ['n3']);
+  }
+});
+
+test('writes that crawl are slow, by the write check or by the members’ disks', () => {
+  assert.equal(shown(play({ write: from0({ durationMs: 850 }) })), 'degraded, writes-slow');
+  const syncs =
+    (slow: number[]): Of<string> =>
+    (member, tMs) => {
+      const count = 100 + Math.floor(tMs / 1000);
+      return [
+        `_bucket{le="+Inf"} ${count}`,
+        `_count ${count}`,
+        `_sum ${count * (slow.includes(member) ? 0.4 : 0.001)}`,
+      ]
+        .map((line) => `etcd_disk_wal_fsync_duration_seconds${line}`)
+        .join('\n');
+    };
+  assert.equal(shown(play({ metrics: syncs([2, 3]) })), 'degraded, writes-slow, slow-disk n2 n3');
+  assert.equal(shown(play({ metrics: syncs([3]) })), 'degraded, slow-disk n3');
+});
+
+test('a lost quorum has its own alert, so its failing writes raise no second one', () => {
+  const moments = play({ write: from0(FAILED), killed: { n2: 0, n3: 0 } });
+  assert.match(shown(moments), /^lost, quorum-lost/);
+});
+
+test('a killed leader stays dead, however long its followers name it', () => {
+  const moments = play({
+    killed: { n1: 0 },
+    status: (_member, tMs) => (tMs < 9000 ? {} : { leader: '2', raftTerm: '3' }),
+  });
+  assert.deepEqual(leadersIn(moments), ['n1', null, 'n2']);
+  assert.ok(between(moments, 1000).every(({ nodes }) => nodes.get('n1')?.status.state === 'down'));
+});

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import fc from 'fast-check';
+
+import { statusOf } from '../../testdata/judged.ts';
+import { CheckLog } from './check-log.ts';
+import { createClientChecks } from './client-checks.ts';
+
+test('a check fails only after nothing but failures for 5 s, and never before it has connected', () => {
+  const outcomes = fc.array(
+    fc.constantFrom('ok', 'failed', 'failed', 'unreachable', 'unreachable', 'denied'),
+    { minLength: 1 },
+  );
+  const holds = fc.property(outcomes, (all) => {
+    const log = new CheckLog(15_000);
+    all.forEach((outcome, i) => log.take({ outcome, did: 'write', sentAt: 3000 * i, at: 3000 * i }));
+    const hadConnected = all.slice(0, -2).some((each) => each === 'ok' || each === 'failed');
+    const isFailing =
+      hadConnected && all.slice(-3).every((each) => each === 'failed' || each === 'unreachable');
+    assert.equal(log.failure(3000 * all.length) !== null, isFailing);
+    assert.equal(log.failure(3000 * all.length + 15_000), null);
+  });
+  fc.assert(holds, { seed: 1, numRuns: 500 });
+});
+
+test('a failing write check outlasts a restart', () => {
+  const limits = { intervalMs: 5000, timeoutMs: 5000, slowMs: 300, address: null };
+  const findings = [{ kind: 'write-fails', effect: 'stops-writes', subjects: [], since: 0 }];
+  const checks = createClientChecks(limits, { ...statusOf({ states: 'uuu' }), findings }, 100);
+  assert.equal(checks.evidence([], () => false, 2000).write?.failure?.outcome, 'failed');
+});

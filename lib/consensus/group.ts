@@ -353,9 +353,11 @@ export const createGroup = (
     known: view.known,
     needed: (node) => {
       const probed = plan.members.find((each) => each.node === node)?.address;
-      const address =
-        probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), view.known(node));
-      return `${needed(node)}${address ?? ''}`;
+      const known = view.known(node);
+      const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
+      const listed =
+        known.clientAddresses == null ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
+      return `${needed(node)}${address ?? ''}${listed}`;
     },
     startedAt: (node) => {
       const { startedAt } = view.known(node);
@@ -385,7 +387,7 @@ export const createGroup = (
         if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);
       const shown = shownCluster(snapshot);
       const { status: cluster = shown, events = [] } =
-        identity?.follow(shown, snapshot.evidence, liveness, mono) ?? {};
+        identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);
       unreadable = unread.length;
       const judged = judge({
@@ -397,6 +399,7 @@ export const createGroup = (
         dataError: blindSpots.error(cluster, mono),
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
+        known: view.known,
         before: status,
         now: wall,
       });

@@ -1,3 +1,5 @@
+import type { Clients } from '#lib/consensus/readings/adapter.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { WriteCheck } from '#lib/model/targets/client-check.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
@@ -50,10 +52,23 @@ export interface ClusterConfig extends Vantage {
   readonly members: readonly MemberConfig[];
   /** Null: the adapter's default. */
   readonly electionTimeoutMs: Ms | null;
+  readonly database?: DatabaseLogin | undefined;
   readonly writeCheck?: WriteCheck | undefined;
   /** Limits that replace the global ones. */
   readonly detection?: Partial<Sensitivity> | undefined;
 }
+
+/** The login for the database that the members manage. */
+export interface DatabaseLogin {
+  readonly name: string;
+  readonly access: Access;
+}
+
+/** The credentials and TLS settings for the addresses that clients use. */
+export const clientAccessOf = (
+  { access, database }: Pick<ClusterConfig, 'access' | 'database'>,
+  clients: Clients | undefined,
+): Access => (clients?.hasOwnLogin === true ? (database?.access ?? OPEN_ACCESS) : access);
 
 /** How a job probes each of its targets. */
 export type PullConfig = ProtocolConfig & IpChoice;

@@ -1,5 +1,6 @@
 import { clientAddressOf } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import { listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -7,6 +8,7 @@ import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 
+import { clientAccessOf } from './monitor-config.ts';
 import type { ClusterConfig } from './monitor-config.ts';
 import type { Circumstances } from './plan.ts';
 
@@ -23,7 +25,7 @@ export const clientProbes = (
   members: readonly ProbedMember[],
   { leader, known = () => ({}) }: Circumstances,
 ): ProbeSpec[] => {
-  const { name, scheme, access, writeCheck } = cluster;
+  const { name, scheme, database, writeCheck } = cluster;
   const { clients } = adapter;
   const specOf = (
     node: NodeId,
@@ -31,7 +33,7 @@ export const clientProbes = (
     address: HostPort,
     more: Partial<ClientTarget>,
   ): ProbeSpec => {
-    const isTls = scheme === 'https';
+    const isTls = scheme === 'https' && clients?.hasOwnLogin !== true;
     const place = { host: hostOf(address), port: portOf(address, isTls ? 443 : 80) };
     const { intervalMs, timeoutMs } = more.write ?? CLIENT_CHECK;
     return {
@@ -45,7 +47,8 @@ export const clientProbes = (
         ...place,
         others: [],
         isTls,
-        access,
+        access: clientAccessOf(cluster, clients),
+        ...(database === undefined ? {} : { database: database.name }),
         write: null,
         fallback: null,
         ...more,
@@ -56,8 +59,11 @@ export const clientProbes = (
       timeoutMs,
     };
   };
+  // The leader's list is the most likely to be current.
+  const reporters = [leader(name) ?? [], members.map(({ live }) => live.node)].flat();
+  const listed = listedAddresses(reporters.map((node) => known(name, node)));
   const serving = members.flatMap(({ address: probed, live }) => {
-    const address = clientAddressOf(adapter, probed, known(name, live.node));
+    const address = clientAddressOf(adapter, probed, known(name, live.node), listed);
     return address === null
       ? []
       : { node: live.node, address, fallback: address === probed ? live.target : null };

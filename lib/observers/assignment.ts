@@ -41,6 +41,7 @@ export const assignmentOf = (
             detection: own,
             via,
             writeCheck,
+            database,
           }) => ({
             name,
             system,
@@ -51,6 +52,7 @@ export const assignmentOf = (
             electionTimeoutMs,
             // An observer that only witnesses needn't write, or know that password.
             ...(via === undefined || writeCheck === undefined ? {} : { writeCheck }),
+            ...(via === undefined || database === undefined ? {} : { database }),
             ...(own === undefined ? {} : { detection: own }),
           }),
         ),

@@ -1,6 +1,7 @@
 import { checkLatency, checkRequests, checkStall, checkWrites } from './clients.ts';
 import { checkData, checkRefusal } from './data.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
+import { checkLock } from './lock.ts';
 import { checkMembers, checkReadability } from './members.ts';
 import { checkNodes } from './nodes.ts';
 import { checkPeers } from './peers.ts';
@@ -8,7 +9,7 @@ import { checkMembership, checkVotes } from './votes.ts';
 
 type Check = (facts: ReportedFacts) => Finding[];
 
-const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkStall, checkMembers];
+const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkStall, checkLock, checkMembers];
 const WITHOUT_QUORUM: readonly Check[] = [checkRefusal, checkPeers];
 const FOR_ALL: readonly Check[] = [
   checkRequests,

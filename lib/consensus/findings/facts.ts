@@ -1,5 +1,6 @@
 import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { FindingKind } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
@@ -30,6 +31,8 @@ export interface Facts {
   readonly unreadable: readonly Unreadable[];
   /** What its members report; null: they report nothing. */
   readonly view: ClusterSnapshot | null;
+  /** The latest values of a member, however old. */
+  readonly known?: (node: NodeId) => Fields;
   /** Why the state of its data can't be read. */
   readonly dataError?: string | null;
   /** Absent: nothing uses it as its clients do. */

@@ -60,7 +60,12 @@ export const checkMembers = (facts: ReportedFacts): Finding[] => {
     ),
     ...incompleteData(facts),
     ...about('contested', leader.state === 'contested' ? leader.claims : []),
-    ...when(rule === 'standby' && leader.state === 'none', 'no-lock'),
+    ...when(
+      rule === 'standby' &&
+        leader.state === 'none' &&
+        cluster.members.every(({ role }) => role !== 'candidate'),
+      'no-lock',
+    ),
   ];
 };
 

@@ -9,6 +9,7 @@ import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts
 import type { Ms } from '#lib/model/time.ts';
 
 import type { LeadershipPolicy } from '../view/leader/leadership-policy.ts';
+import type { ListedAddress } from './client-addresses.ts';
 import { loginText } from './login.ts';
 import type { Login } from './login.ts';
 import { fillIn, placeholdersIn } from './rules.ts';
@@ -61,7 +62,9 @@ export interface Clients {
   /** `request`: the user gives the HTTP request. Absent: it has no write check. */
   readonly write?: 'own' | 'request';
   /** Where clients connect to a member; null: nowhere, or that isn't known yet. Absent: where it is probed. */
-  readonly addressOf?: (probed: HostPort, known: Fields) => HostPort | null;
+  readonly addressOf?: (probed: HostPort, known: Fields, listed: readonly ListedAddress[]) => HostPort | null;
+  /** Clients use another server than the one that is probed. Neither gets the other's credentials. */
+  readonly hasOwnLogin?: true;
 }
 
 export interface HttpRequest {
@@ -249,5 +252,9 @@ export const knowsContacts = (adapter: Adapter): boolean =>
   Object.values(adapter.fields).some((rules) => 'contacts' in rules);
 
 /** Where clients connect to a member that is probed at an address; null: nowhere. */
-export const clientAddressOf = ({ clients }: Adapter, probed: HostPort, known: Fields): HostPort | null =>
-  clients?.addressOf === undefined ? probed : clients.addressOf(probed, known);
+export const clientAddressOf = (
+  { clients }: Adapter,
+  probed: HostPort,
+  known: Fields,
+  listed: readonly ListedAddress[],
+): HostPort | null => (clients?.addressOf === undefined ? probed : clients.addressOf(probed, known, listed));

@@ -89,6 +89,10 @@ const OF_CAUSE: Readonly<Record<CauseKind, Wording>> = {
   unread: failing('unreadable'),
   contested: ({ nodes }) => message('why.contested', { nodes }),
   'no-lock': () => message('why.no-lock'),
+  'holder-stopped': ({ nodes }) => message('why.holder-stopped', { nodes }),
+  'holder-silent': ({ nodes }) => message('why.holder-silent', { nodes }),
+  unpromotable: ({ nodes }) => message('why.unpromotable', { nodes }),
+  unfenced: ({ nodes }) => message('why.unfenced', { nodes }),
   unlisted: (_finding, { view }) =>
     message('why.unmonitored', { members: view?.writes.rules.unlisted.length ?? 0 }),
   removed: ({ nodes }) => message('why.missing', { nodes }),

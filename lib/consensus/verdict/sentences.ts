@@ -45,6 +45,7 @@ const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   unreadable,
   split: ({ name }, { subjects = [] }) => message('verdict.split', { name, parts: subjects.length }),
   'all-down': ({ name }) => message('verdict.nodes-none', { name }),
+  'no-primary': ({ name }) => message('verdict.no-primary', { name }),
   'quorum-lost': reported(quorumLostSentence),
   'no-leader': reported(noLeaderSentence),
   'several-components': ({ name }) => message('verdict.contested', { rule: 'component', name }),

@@ -10,12 +10,14 @@ import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
-import { SYSTEMS } from '#lib/systems/registry.ts';
+import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 
+import { clientAccessOf } from '../monitor-config.ts';
 import type { HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
 import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
+import { databaseLoginOf } from './postgresql-keys.ts';
 import { writeCheckOf } from './write-check-keys.ts';
 
 export interface NodeBlocks extends Pick<MonitorConfig, 'detection'> {
@@ -118,7 +120,10 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       return { node, address: member.address, zone: member.zone ?? null, host: member.host ?? null };
     });
     const own = access.read(cluster, ['clusters', index]);
-    const { write_check: write } = cluster;
+    const { write_check: write, postgresql, system } = cluster;
+    const database =
+      postgresql && databaseLoginOf(postgresql, system, ['clusters', index, 'postgresql'], access);
+    const ofClients = clientAccessOf({ access: own, database }, systemOf(system)?.clients);
     return {
       name: cluster.name,
       ...vantageOf(cluster, ['clusters', index], reading),
@@ -126,10 +131,11 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       system: cluster.system,
       scheme: cluster.scheme,
       access: own,
+      ...(database === undefined ? {} : { database }),
       ...(write === undefined
         ? {}
         : {
-            writeCheck: writeCheckOf(write, cluster.system, own, ['clusters', index, 'write_check'], access),
+            writeCheck: writeCheckOf(write, system, ofClients, ['clusters', index, 'write_check'], access),
           }),
       seeds: cluster.seeds ?? [],
       members,

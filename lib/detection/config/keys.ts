@@ -11,6 +11,7 @@ import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { checkKeys } from './check-keys.ts';
+import { postgresqlKeys } from './postgresql-keys.ts';
 import { writeCheckKeys } from './write-check-keys.ts';
 
 const clusterId = z
@@ -34,6 +35,7 @@ const clusterKeys = z.strictObject({
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
   scheme: scheme.default('http'),
   write_check: writeCheckKeys,
+  postgresql: postgresqlKeys,
   election_timeout: positive.optional(),
   seeds: z.array(hostPort).min(1, 'name at least one seed').optional(),
   ...discoveryKeys,

@@ -51,6 +51,8 @@ export interface DeclaredFields {
   learners: Texts;
   peers: readonly PeerSeen[];
   contacts: readonly MemberSeen[];
+  /** For each member, separated by spaces: the address for clients, that of its status, and its id. */
+  clientAddresses: Texts;
   left: Texts;
   registered: Texts;
   size: number;
@@ -71,6 +73,10 @@ export interface DeclaredFields {
   votesNeeded: number;
   /** Whether it could take over. */
   standby: 'ready' | 'detached' | 'unfit';
+  /** The log position that a replica needs to take over from this leader. */
+  requiredIndex: number;
+  /** What is wrong with the database that this agent manages. */
+  databaseState: 'stopped' | 'silent';
   /** How many voters are configured, monitored or not. */
   voterCount: number;
   /** How many voters follow this leader, monitored or not. */

@@ -24,6 +24,8 @@ export const IMPACTS = {
   unreadable: 'hides',
   split: 'stops-writes',
   'all-down': 'stops-writes',
+  /** The database is stopped on the member that holds the leader lock. */
+  'no-primary': 'stops-writes',
   'quorum-lost': 'stops-writes',
   'no-leader': 'stops-writes',
   'several-components': 'stops-writes',
@@ -88,6 +90,10 @@ export const CAUSES = {
   unread: 'weakens',
   contested: 'weakens',
   'no-lock': 'weakens',
+  'holder-stopped': 'weakens',
+  'holder-silent': 'weakens',
+  unpromotable: 'weakens',
+  unfenced: 'weakens',
   unlisted: 'weakens',
   removed: 'none',
   /** Nodes without a quorum count again with their first heartbeat. */

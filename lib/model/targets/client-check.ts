@@ -39,6 +39,10 @@ export const ClientResultSchema = z.object({
   error: z.string().optional(),
   /** It failed for only some shards or partitions, or it succeeded but doesn't speak for all of them. */
   isPartial: z.boolean().optional(),
+  /** The server itself has declined the connection, so our network path works. */
+  isTurnedAway: z.boolean().optional(),
+  /** Whether the server acts as the only writer. Absent: it didn't say. */
+  isWritable: z.boolean().optional(),
   /** Of the successful request, without connecting and logging in. Absent: as long as the whole check. */
   durationMs: z.number().optional(),
 });

@@ -94,6 +94,8 @@ export interface ClientTarget {
   readonly others: readonly HostPort[];
   readonly isTls: boolean;
   readonly access: Access;
+  /** Absent: the system's default, if it has databases. */
+  readonly database?: string;
   /** Null: it only reads. */
   readonly write: WriteCheck | null;
   /** Sent over a new connection if the system has no read, or doesn't allow ours. */

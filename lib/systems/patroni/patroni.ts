@@ -4,6 +4,13 @@ import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import {
+  clientAddressesIn,
+  isLeftBehind,
+  positionsOf,
+  postgresAddressOf,
+  requiredIndexOf,
+} from './members.ts';
 import { rules } from './rules.ts';
 
 /**
@@ -11,7 +18,7 @@ import { rules } from './rules.ts';
  * which an isolated member keeps long after another one has taken over. While the new holder is being promoted, there is
  * no primary.
  */
-const leader: Rules = {
+const leader: Rules<'positions'> = {
   memberId: { json: 'patroni.name' },
   groupId: { json: 'database_system_identifier' },
   nativeRole: { json: 'role' },
@@ -39,12 +46,17 @@ const leader: Rules = {
   obstacle: [
     { json: 'state', map: { '~running|streaming': null }, mapDefault: 'behind' },
     { json: '[?role=replica].replication_state', map: { streaming: null }, mapDefault: 'behind' },
+    {
+      derive: ({ role, isTooFarBehind }) =>
+        role === 'follower' && isTooFarBehind === true ? 'behind' : null,
+    },
     // The other endpoints tell who may take over.
     {
       derive: ({ isSynchronous, members }) =>
         isSynchronous == null || (isSynchronous === true && members == null) ? 'unread' : null,
     },
   ],
+  databaseState: { json: 'state', map: { running: null, unknown: 'silent' }, mapDefault: 'stopped' },
   confirmsWrites: { json: 'tags.nosync', map: { true: false }, mapDefault: null },
   unseen: { const: 'store' },
   term: { json: 'timeline' },
@@ -52,6 +64,8 @@ const leader: Rules = {
   commitIndex: { json: 'xlog.location' },
   appliedIndex: [{ field: 'commitIndex' }, { json: 'xlog.replayed_location' }],
   lastIndex: [{ field: 'commitIndex' }, { json: 'xlog.received_location' }],
+  positions: { derive: positionsOf },
+  requiredIndex: { derive: requiredIndexOf },
   alarms: { json: 'pause', map: { true: 'pause' }, mapDefault: null },
   quorate_patroni_timeline: { json: 'timeline' },
   quorate_patroni_sync_standbys: { strings: 'replication[?sync_state!=async].application_name', default: 0 },
@@ -72,7 +86,9 @@ const leader: Rules = {
 const history: Rules = { endedTerm: { json: '[-1][0]' }, termStart: { json: '[-1][1]' } };
 
 /** The members in the configuration store. One that is down disappears from it after a while. */
-const cluster: Rules<'asynchronous'> = {
+const cluster: Rules<'asynchronous' | 'isTooFarBehind'> = {
+  clientAddresses: { derive: (_fields, _before, body) => clientAddressesIn(body) },
+  isTooFarBehind: { derive: (fields, _before, body) => isLeftBehind(fields, body) },
   asynchronous: { strings: 'members[?role=replica].name' },
   members: {
     lists: [
@@ -85,7 +101,8 @@ const cluster: Rules<'asynchronous'> = {
 };
 
 /** The dynamic configuration. */
-const config: Rules<'isSynchronous'> = {
+const config: Rules<'isSynchronous' | 'maxLag'> = {
+  maxLag: { json: 'maximum_lag_on_failover', default: 1_048_576 },
   quorate_patroni_synchronous_mode: {
     json: 'synchronous_mode',
     map: { '~true|on|quorum': 1 },
@@ -123,6 +140,13 @@ export const patroni: System = {
   },
   liveness: 'liveness',
   fields: { leader, history, cluster, config },
+  clients: {
+    writers: 'leader',
+    hasRead: true,
+    write: 'own',
+    hasOwnLogin: true,
+    addressOf: postgresAddressOf,
+  },
   termKind: 'timeline',
   logUnit: 'byte',
   indexPerTerm: true,

@@ -31,7 +31,8 @@ export class CheckLog {
   take(result: Checked): boolean {
     if (this.last(result.sentAt) === null) this.#firstFailure = null;
     this.recent = [...this.recent.slice(1 - KEPT), result];
-    this.wasReached ||= result.outcome === 'ok' || result.outcome === 'failed';
+    this.wasReached ||=
+      result.outcome === 'ok' || result.outcome === 'failed' || result.isTurnedAway === true;
     const isFailure = result.outcome === 'failed' || (result.outcome === 'unreachable' && this.wasReached);
     this.#firstFailure =
       isFailure && result.sentAt >= this.#excusedAt ? (this.#firstFailure ?? result) : null;

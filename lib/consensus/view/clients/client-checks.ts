@@ -6,6 +6,7 @@ import type { ClientResult, WriteCheck } from '#lib/model/targets/client-check.t
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { concurrentWriters } from '../leader/split.ts';
 import { CheckLog } from './check-log.ts';
 import type { Checked } from './check-log.ts';
 
@@ -17,6 +18,8 @@ export interface ClientEvidence {
   readonly members: ReadonlyMap<NodeId, Checked>;
   /** The members that are up, but keep failing them. */
   readonly failing: ReadonlyMap<NodeId, Checked>;
+  /** The members that act as the only writer at the same time. */
+  readonly writable: readonly NodeId[];
   /** Null: there is no write check, or no current result. */
   readonly write: {
     readonly limits: WriteLimits;
@@ -128,6 +131,7 @@ export const createClientChecks = (
       return {
         members,
         failing,
+        writable: concurrentWriters([...members.keys()], (node) => checks.get(node)?.recent ?? []),
         write:
           limits === undefined || last === null
             ? null

@@ -1,5 +1,6 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
+import type { Checked } from '../clients/check-log.ts';
 import { majorityOf } from '../quorum/quorum.ts';
 import type { Statement } from '../../readings/statement.ts';
 
@@ -36,5 +37,24 @@ export const rivalsOf = (
   return all
     .filter(({ node, role }) => role === 'leader' && node !== leader)
     .filter((each) => (isElected ? hasOwnQuorum(each, all) : foreign.includes(each)))
+    .map(({ node }) => node);
+};
+
+/**
+ * The servers that were writable at the same time. They are asked in turn, so after a switchover the old primary counts
+ * only if it is still writable when asked again.
+ * @param resultsOf oldest first
+ */
+export const concurrentWriters = (
+  nodes: readonly NodeId[],
+  resultsOf: (node: NodeId) => readonly Checked[],
+): NodeId[] => {
+  const spans = nodes.flatMap((node) => {
+    const results = resultsOf(node);
+    const first = results[results.findLastIndex(({ isWritable }) => isWritable !== true) + 1];
+    return first === undefined ? [] : { node, from: first.at, to: results.at(-1)?.sentAt ?? first.sentAt };
+  });
+  return spans
+    .filter((one) => spans.some((other) => other !== one && one.from <= other.to && other.from <= one.to))
     .map(({ node }) => node);
 };

@@ -21,6 +21,8 @@ export interface IdentityEvidence {
   readonly fresh: readonly Statement[];
   /** Statements with another group id. */
   readonly foreign: readonly Statement[];
+  /** Servers that accept writes at the same time, whatever their statements say. */
+  readonly writable?: readonly NodeId[];
   /** Null: the members have yet to confirm one. */
   readonly roster: Roster | null;
 }
@@ -80,7 +82,7 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
   };
 
   return {
-    follow: (status, { fresh, foreign, roster }, liveness, now) => {
+    follow: (status, { fresh, foreign, roster, writable = [] }, liveness, now) => {
       const { id: cluster, members } = status;
       const events: EventDraft[] = [];
       const emit = (kind: EventDraft['kind'], severity: EventDraft['severity'], title: Text): void =>
@@ -92,7 +94,7 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
       const rivals = rivalsOf(leader, fresh, foreign, listsVoters).filter(
         (rival) => wereMissing.includes(rival) || members.some(({ node }) => node === rival),
       );
-      followSplit(leader === null ? [] : [leader, ...rivals], now);
+      followSplit(leader === null || rivals.length === 0 ? writable : [leader, ...rivals], now);
       if (splitLeaders !== undefined && !wasSplit)
         emit(
           'cluster.split',

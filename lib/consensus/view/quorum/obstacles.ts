@@ -36,6 +36,10 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   const own = members.find((each) => each.node === node);
   if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
     return true;
+  const { lastIndex, appliedIndex } = known(node);
+  const { requiredIndex } = known(leader.node ?? node);
+  const position = Math.max(Number(lastIndex ?? 0), Number(appliedIndex ?? Infinity));
+  if (typeof requiredIndex === 'number' && position < requiredIndex) return true;
   const applied = known(node).writtenAt;
   const written = known(leader.node ?? node).writtenAt;
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;

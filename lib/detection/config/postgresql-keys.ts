@@ -1,0 +1,27 @@
+import { z } from 'zod';
+
+import { accessKeys } from '#lib/config/access.ts';
+import type { AccessReader, Path } from '#lib/config/access.ts';
+
+import type { DatabaseLogin } from '../monitor-config.ts';
+
+const settings = z.strictObject({
+  database: z.string().min(1).default('postgres').describe('The database to connect to.'),
+  basic_auth: accessKeys.basic_auth,
+  tls_config: accessKeys.tls_config,
+});
+
+export const postgresqlKeys = settings
+  .optional()
+  .describe('For `patroni`: the [login for PostgreSQL itself](../systems/patroni.md#ask-postgresql-itself).');
+
+/** Reports to `reader` what couldn't act. */
+export const databaseLoginOf = (
+  keys: z.infer<typeof settings>,
+  system: string,
+  at: Path,
+  reader: AccessReader,
+): DatabaseLogin => {
+  if (system !== 'patroni') reader.report(at, 'postgresql needs system: patroni; set that, or remove it');
+  return { name: keys.database, access: reader.read(keys, at) };
+};

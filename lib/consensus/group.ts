@@ -356,7 +356,7 @@ export const createGroup = (
       const known = view.known(node);
       const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
       const listed =
-        known.clientAddresses == null ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
+        known.clientAddresses === undefined ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
       return `${needed(node)}${address ?? ''}${listed}`;
     },
     startedAt: (node) => {

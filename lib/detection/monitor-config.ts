@@ -52,6 +52,8 @@ export interface ClusterConfig extends Vantage {
   readonly members: readonly MemberConfig[];
   /** Null: the adapter's default. */
   readonly electionTimeoutMs: Ms | null;
+  /** The topics that the margin leaves out. `*` stands for any text. */
+  readonly exemptTopics?: readonly string[] | undefined;
   readonly database?: DatabaseLogin | undefined;
   readonly writeCheck?: WriteCheck | undefined;
   /** Limits that replace the global ones. */

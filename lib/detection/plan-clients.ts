@@ -18,6 +18,9 @@ export interface ProbedMember {
   readonly live: ProbeSpec;
 }
 
+/** A write that fails is tried at each of them, and a cluster may have hundreds of members. */
+const MAX_OTHERS = 6;
+
 /** The checks that use a cluster as its clients do: one for each member, and the write check if there is one. */
 export const clientProbes = (
   cluster: ClusterConfig,
@@ -73,10 +76,14 @@ export const clientProbes = (
     .filter(({ fallback }) => clients?.hasRead === true || (fallback !== null && fallback.kind !== 'tcp'))
     .map(({ node, address, fallback }) => specOf(node, CLIENT_ENDPOINT, address, { fallback }));
   const leading = serving.find(({ node }) => node === leader(name));
-  const first = leading ?? serving[0];
+  // Where members list no address for clients, the write check must still run, if only to report that.
+  const isStandIn = ({ live }: ProbedMember): boolean =>
+    writeCheck?.address != null || (clients?.hasOwnLogin !== true && known(name, live.node).members != null);
+  const standIn = members.find(isStandIn);
+  const first = leading ?? serving[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
   if (writeCheck === undefined || first === undefined) return checks;
   const isAlone = writeCheck.address !== null || (clients?.writers === 'leader' && leading !== undefined);
   const others = isAlone ? [] : serving.flatMap(({ node, address }) => (node === first.node ? [] : address));
-  const write = { others, access: writeCheck.access, write: writeCheck };
+  const write = { others: others.slice(0, MAX_OTHERS), access: writeCheck.access, write: writeCheck };
   return [...checks, specOf(first.node, WRITE_ENDPOINT, writeCheck.address ?? first.address, write)];
 };

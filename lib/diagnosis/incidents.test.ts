@@ -344,7 +344,13 @@ test('assigns alerts and events of an affected node or cluster to its incident',
 
 test('an incident about refused writes has the system’s own reason, and advice for it', () => {
   const { projection, pass } = createProjection({ kv: { mustAgree: true, nodes: { a: {} } } });
-  const sentence = message('verdict.refuses', { name: 'kv', writes: 'all', reason: 'quota' });
+  const sentence = message('verdict.refuses', {
+    named: 'no',
+    names: '',
+    name: 'kv',
+    writes: 'all',
+    reason: 'quota',
+  });
   projection.clusters.set('kv', {
     ...(projection.clusters.get('kv') ?? assert.fail()),
     level: 'lost',

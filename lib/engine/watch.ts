@@ -129,6 +129,7 @@ export const createWatch = (
       (input) => step(input),
       clock,
       () => startup.hasPast(),
+      (key) => probes.soon(key, 0, true),
     ),
     expectPast: () => startup.waitFor(LONG_RESTORE_WAIT_MS),
     restore: (past) => startup.begin(past),

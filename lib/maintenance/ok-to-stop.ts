@@ -3,6 +3,7 @@ import type { MonitorState } from '#lib/detection/state.ts';
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
+import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { worstFirst } from './answer.ts';
@@ -33,9 +34,18 @@ const hasUnlocatedMembers = ({ plan, status }: Group): boolean => {
   );
 };
 
+const doubted = (found: ClusterAnswer, reason: Text): ClusterAnswer => ({
+  ...found,
+  ...unknown(reason),
+  margin: null,
+  groups: null,
+  assumption: null,
+});
+
 /**
  * Whether all clusters keep working if the selected nodes stop now, together with those in maintenance.
  * @param at monotonic
+ * @param unread clusters whose settings couldn't be read again
  * @throws `not-found` if a name matches nothing
  */
 export const okToStop = (
@@ -43,6 +53,7 @@ export const okToStop = (
   selection: NodeSelection,
   maintained: ReadonlySet<NodeId>,
   at: Ms,
+  unread: ReadonlySet<string> = new Set(),
 ): StopAnswer => {
   const { nodes, hosts } = select(placesOf(state), selection);
   const isPlace = selection.host.length + selection.rack.length + selection.zone.length > 0;
@@ -51,16 +62,11 @@ export const okToStop = (
       const isOpen = isPlace && hasUnlocatedMembers(group);
       if (!isOpen && !group.plan.members.some(({ node }) => nodes.has(node))) return [];
       const found = answersOf(state, group, maintained, at)(nodes);
+      const { id: name, system } = group.plan;
+      if (found.answer === 'yes' && unread.has(name))
+        return [doubted(found, message('stop.groups-unread', { name, system }))];
       if (!isOpen || (found.answer !== 'yes' && found.nodes.length > 0)) return [found];
-      return [
-        {
-          ...found,
-          ...unknown(message('stop.seeds', { name: found.id })),
-          margin: null,
-          groups: null,
-          assumption: null,
-        },
-      ];
+      return [doubted(found, message('stop.seeds', { name }))];
     })
     .sort(worstFirst);
   return { answer: clusters[0]?.answer ?? 'yes', nodes: [...nodes], hosts, clusters };

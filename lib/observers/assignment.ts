@@ -42,6 +42,7 @@ export const assignmentOf = (
             via,
             writeCheck,
             database,
+            exemptTopics,
           }) => ({
             name,
             system,
@@ -53,6 +54,7 @@ export const assignmentOf = (
             // An observer that only witnesses needn't write, or know that password.
             ...(via === undefined || writeCheck === undefined ? {} : { writeCheck }),
             ...(via === undefined || database === undefined ? {} : { database }),
+            ...(exemptTopics === undefined ? {} : { exemptTopics }),
             ...(own === undefined ? {} : { detection: own }),
           }),
         ),

@@ -212,6 +212,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
 export const replicationGroupDto = ({
   replicaIds: _replicaIds,
   inSyncIds: _inSyncIds,
+  isExempt: _isExempt,
   ...group
 }: ReplicationGroup): ReplicationGroupDto => ({
   ...group,

@@ -1,5 +1,5 @@
 import { checkLatency, checkRequests, checkStall, checkWrites } from './clients.ts';
-import { checkData, checkRefusal } from './data.ts';
+import { checkData, checkRefusal, checkReplication } from './data.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 import { checkLock } from './lock.ts';
 import { checkMembers, checkReadability } from './members.ts';
@@ -9,7 +9,14 @@ import { checkMembership, checkVotes } from './votes.ts';
 
 type Check = (facts: ReportedFacts) => Finding[];
 
-const WITH_QUORUM: readonly Check[] = [checkRefusal, checkVotes, checkStall, checkLock, checkMembers];
+const WITH_QUORUM: readonly Check[] = [
+  checkRefusal,
+  checkVotes,
+  checkStall,
+  checkLock,
+  checkMembers,
+  checkReplication,
+];
 const WITHOUT_QUORUM: readonly Check[] = [checkRefusal, checkPeers];
 const FOR_ALL: readonly Check[] = [
   checkRequests,

@@ -1,6 +1,7 @@
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 
 import { unservingMembers } from './clients.ts';
+import { offlineLogs, groupsBehind } from './data.ts';
 import { about, when } from './facts.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 
@@ -14,11 +15,11 @@ export const plannedAbsence = ({ cluster: { members }, liveness }: Facts): Findi
 };
 
 /** Replicas that are behind, and members whose reports are missing. */
-export const incompleteData = ({ view: { groups, cluster } }: ReportedFacts): Finding[] => [
-  ...when(groups !== null && groups.belowMinIsr + groups.underReplicated > 0, 'groups-behind'),
+export const incompleteData = (facts: ReportedFacts): Finding[] => [
+  ...groupsBehind(facts),
   ...about(
     'unread',
-    cluster.members.filter(({ readError }) => readError !== null),
+    facts.view.cluster.members.filter(({ readError }) => readError !== null),
   ),
 ];
 
@@ -43,6 +44,7 @@ export const checkMembers = (facts: ReportedFacts): Finding[] => {
     ...about('unheard', inState('unknown')),
     // A server outside of its group may accept writes, which is worse than being outside.
     ...when(alarms.length > 0 && rule === 'view', 'alarm'),
+    ...offlineLogs(facts),
     ...unservingMembers(facts),
     ...about(
       'disagrees',

@@ -120,6 +120,8 @@ export type Endpoint = (HttpRequest | TextRequest | WireCall) & {
   readonly ofLeader?: true;
   /** Any member can respond for the whole cluster, so one is asked at a time. It counts as a report of the leader. */
   readonly ofCluster?: true;
+  /** Other members can respond in its place, so its prober gets their addresses. */
+  readonly hasRelay?: true;
   /** Many members don't offer it, and another service may respond in its place. So a rejection isn't worth reporting. */
   readonly optional?: true;
   /** Requested only if the members were found by their list: its ids aren't those of configured members. False: only if they weren't. */
@@ -133,6 +135,7 @@ export interface MemberAccess {
   readonly access: Access;
   /** Other addresses of the cluster. */
   readonly others?: readonly HostPort[];
+  readonly exemptTopics?: readonly string[] | undefined;
 }
 
 type Fields = Readonly<Record<string, FieldValue>>;
@@ -160,7 +163,7 @@ const wordOf = (value: FieldValue | undefined): string | null =>
  * @param known what the member has reported at its other endpoints
  */
 export const requestTo = (
-  { scheme, address, access, others = [] }: MemberAccess,
+  { scheme, address, access, others = [], exemptTopics }: MemberAccess,
   endpoint: Endpoint,
   known: Fields = {},
 ): { readonly url: string; readonly target: ProbeTarget } | null => {
@@ -186,7 +189,7 @@ export const requestTo = (
     };
   }
   if ('protocol' in endpoint) {
-    const { protocol, request, ofCluster } = endpoint;
+    const { protocol, request, ofCluster, hasRelay } = endpoint;
     return {
       // In a MySQL URL, a path would name a database.
       url: `${protocol}://${place}${request === 'ping' || protocol === 'mysql' ? '' : `/${request}`}`,
@@ -197,7 +200,8 @@ export const requestTo = (
         host,
         port,
         isTls: scheme === 'https',
-        others: ofCluster === true ? others : [],
+        others: (ofCluster ?? hasRelay) === true ? others : [],
+        ...(exemptTopics === undefined ? {} : { exemptTopics }),
         access,
       },
     };

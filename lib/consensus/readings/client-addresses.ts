@@ -22,16 +22,19 @@ const parsed = (text: string): HostPort | null => {
 export const addressAt = (host: string, port: number): HostPort | null =>
   parsed(`${host.includes(':') ? `[${host}]` : host}:${port}`);
 
-/** The valid entries in the reports of some members, in their order. */
+/** The valid entries of the first report that has any. */
 export const listedAddresses = (reports: readonly Fields[]): ListedAddress[] =>
-  [...new Set(reports.flatMap(({ clientAddresses: texts }) => (isStrings(texts) ? texts : [])))].flatMap(
-    (text) => {
-      const [first = '', second = '', ...id] = text.split(' ');
-      const client = parsed(first);
-      const status = parsed(second);
-      return client === null || status === null ? [] : { client, status, id: id.join(' ') };
-    },
-  );
+  (
+    reports
+      .map(({ clientAddresses }) => clientAddresses)
+      .filter(isStrings)
+      .find(({ length }) => length > 0) ?? []
+  ).flatMap((text) => {
+    const [first = '', second = '', ...id] = text.split(' ');
+    const client = parsed(first);
+    const status = parsed(second.toLowerCase());
+    return client === null || status === null ? [] : { client, status, id: id.join(' ') };
+  });
 
 /** Where the cluster sends the clients of a member; null: it doesn't list the member. */
 export const listedAddressOf = (

@@ -128,6 +128,7 @@ export interface GroupRules {
   /** Lists, or texts as in `GroupSeen`. */
   readonly replicaIds?: Rule;
   readonly inSyncIds?: Rule;
+  readonly isExempt?: Rule;
 }
 type RulesOf<Derived extends FieldValue> = Rule<Derived> | readonly Rule<Derived>[];
 /** How to find each field. `Own` names those that only the system's other rules read. */
@@ -398,7 +399,7 @@ const membersOf = (rule: Extract<AnyRule, { members: unknown }>, scope: Scope): 
 };
 
 const groupsOf = (rule: Extract<AnyRule, { groups: unknown }>, { body, ...scope }: Scope): FieldValue => {
-  const { id, leader, replicas, inSync, minInSync } = rule.fields;
+  const { id, leader, replicas, inSync, minInSync, isExempt = [] } = rule.fields;
   const countOf = (list: AnyRule, inner: Scope): number | null => {
     const value = evaluate(list, inner);
     return typeof value === 'number' ? value : Array.isArray(value) ? value.length : null;
@@ -423,6 +424,7 @@ const groupsOf = (rule: Extract<AnyRule, { groups: unknown }>, { body, ...scope 
           replicas: all,
           inSync: synced ?? 0,
           minInSync: minInSync === undefined ? Math.floor(all / 2) + 1 : countOf(minInSync, inner),
+          ...(evaluate(isExempt, inner) === true ? { isExempt: true } : {}),
           ...(replicaIds === null
             ? {}
             : { replicaIds, inSyncIds: idsIn(rule.fields.inSyncIds, inner) ?? '' }),

@@ -15,7 +15,13 @@ test('the consequence of a lost quorum depends on what the voters are for', () =
 });
 
 test('a reason that the consequence leaves out stands below it, and a short verdict isn’t repeated', () => {
-  const refuses = message('verdict.refuses', { name: 'orders', writes: 'all', reason: 'quota' });
+  const refuses = message('verdict.refuses', {
+    named: 'no',
+    names: '',
+    name: 'orders',
+    writes: 'all',
+    reason: 'quota',
+  });
   assert.equal(renderText(consequenceOf(refuses), 'en'), 'orders can’t accept writes.');
   assert.equal(detailOf(refuses), refuses);
   assert.equal(detailOf(message('verdict.nodes-none', { name: 'web' })), null);

@@ -5,7 +5,9 @@ import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
+import { groupsWithoutSpare } from '../findings/data.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
+import { groupNames } from './group-names.ts';
 import { elsewhere } from './node-sentences.ts';
 import type { Ranking } from './ranking.ts';
 
@@ -53,8 +55,16 @@ const disagrees: Wording = ({ nodes }, { view }) => {
     : message('why.disagrees', { rule, nodes, leader: view?.leader.node ?? null });
 };
 
-const groupsBehind: Wording = (_finding, { view }) => {
-  const { unit, belowMinIsr = 0, underReplicated } = view?.groups ?? {};
+const groupsBehind: Wording = ({ subjects = [] }, { view }) => {
+  const { unit, belowMinIsr = 0, underReplicated, worst = [] } = view?.groups ?? {};
+  if (subjects.length > 0)
+    return message('why.replicas-behind', {
+      nodes: listed(subjects, MAX_NODES),
+      names: groupNames(
+        worst.map(({ id }) => id),
+        underReplicated,
+      ),
+    });
   return belowMinIsr > 0
     ? message('why.groups-below-min', { groups: `${unit} ${belowMinIsr}` })
     : message('why.groups-behind', { groups: `${unit} ${underReplicated}` });
@@ -86,6 +96,12 @@ const OF_CAUSE: Readonly<Record<CauseKind, Wording>> = {
   stalled: () => message('why.stalled'),
   lagging: ({ nodes }) => message('why.lagging', { nodes }),
   'groups-behind': groupsBehind,
+  'log-offline': (_finding, { view }) => {
+    const places = view?.writes.replicas?.offline?.map(({ node, directory }) => `${node}:${directory}`) ?? [];
+    return message('why.log-offline', { directories: listed(places, MAX_NODES), count: places.length });
+  },
+  'few-replicas': (_finding, { view }) =>
+    view && message('why.few-replicas', { names: groupNames(groupsWithoutSpare(view)) }),
   unread: failing('unreadable'),
   contested: ({ nodes }) => message('why.contested', { nodes }),
   'no-lock': () => message('why.no-lock'),

@@ -4,6 +4,7 @@ import type { ImpactKind } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Facts, Finding, ReportedFacts } from '../findings/facts.ts';
+import { affected } from './group-names.ts';
 import {
   conditionsSentence,
   countsSentence,
@@ -36,7 +37,11 @@ const leaderUnknown = reported(({ name, view }) =>
   message('verdict.unread', { rule: view.writes.quorum.rule, name }),
 );
 const groupsLeaderless = reported(({ name, view: { groups } }) =>
-  message('verdict.groups-leaderless', { name, groups: `${groups?.unit} ${groups?.withoutLeader}` }),
+  message('verdict.groups-leaderless', {
+    name,
+    groups: `${groups?.unit} ${groups?.withoutLeader}`,
+    ...affected(groups, 'no-leader'),
+  }),
 );
 const replicasDown: Wording = ({ name, nodes }, { subjects = [] }) =>
   message('verdict.replicas-down', { name, down: subjects.length, nodes: nodes.length });
@@ -75,10 +80,20 @@ const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   ),
   'first-heartbeat-due': unheardSentence,
   undetected: ({ name }) => message('verdict.undetected', { name }),
-  'refuses-writes': ({ name }, { reason = 'insync' }) =>
-    message('verdict.refuses', { name, reason, writes: 'all' }),
-  'refuses-some-writes': ({ name }, { reason = 'insync' }) =>
-    message('verdict.refuses', { name, reason, writes: 'some' }),
+  'refuses-writes': ({ name, view }, { reason = 'insync' }) =>
+    message('verdict.refuses', {
+      name,
+      reason,
+      writes: 'all',
+      ...affected(reason === 'insync' ? view?.groups : null, 'below-min'),
+    }),
+  'refuses-some-writes': ({ name, view }, { reason = 'insync' }) =>
+    message('verdict.refuses', {
+      name,
+      reason,
+      writes: 'some',
+      ...affected(reason === 'insync' ? view?.groups : null, 'below-min'),
+    }),
   'leader-long-unread': leaderUnknown,
   'few-known-voters': reported(({ name, view }) => {
     const { alive, voters, quorumSize } = view.writes.quorum;

@@ -10,10 +10,11 @@ import type { TargetSources } from '#lib/discovery/config/sources.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
+import { WRITE_TOPIC } from '#lib/systems/kafka/kafka.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 
 import { clientAccessOf } from '../monitor-config.ts';
-import type { HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
+import type { ClusterConfig, HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
 import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
@@ -100,6 +101,23 @@ const sensitivityOf = (
   };
 };
 
+/** The topic of the write check is exempt, too: switching the check on mustn't lower the margin. */
+const exemptionsOf = (
+  { system, exempt_topics: named, write_check: write }: NonNullable<Root['clusters']>[number],
+  index: number,
+  { problems, places }: Reading,
+): Pick<ClusterConfig, 'exemptTopics'> => {
+  if (system !== 'kafka' && named.length > 0)
+    problems.push(
+      places(
+        ['clusters', index, 'exempt_topics'],
+        'exempt_topics needs system: kafka; set that, or remove it',
+      ),
+    );
+  const exemptTopics = write === undefined ? named : [...named, write.name ?? WRITE_TOPIC];
+  return system === 'kafka' && exemptTopics.length > 0 ? { exemptTopics } : {};
+};
+
 const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
   (root.clusters ?? []).map((cluster, index) => {
     const { problems, places, access } = reading;
@@ -128,6 +146,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       name: cluster.name,
       ...vantageOf(cluster, ['clusters', index], reading),
       ...sensitivityOf(cluster, root, ['clusters', index], reading),
+      ...exemptionsOf(cluster, index, reading),
       system: cluster.system,
       scheme: cluster.scheme,
       access: own,

@@ -36,6 +36,10 @@ const clusterKeys = z.strictObject({
   scheme: scheme.default('http'),
   write_check: writeCheckKeys,
   postgresql: postgresqlKeys,
+  exempt_topics: z
+    .array(z.string().regex(/^[\w.*-]{1,249}$/, 'a topic is 1–249 of a–z A–Z 0–9 . _ - with * for any text'))
+    .default([])
+    .describe('For `kafka`: topics that the margin and ok-to-stop leave out. `*` stands for any text.'),
   election_timeout: positive.optional(),
   seeds: z.array(hostPort).min(1, 'name at least one seed').optional(),
   ...discoveryKeys,

@@ -112,15 +112,16 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
   const begin = async (request: MaintenanceRequest): Promise<StopAnswer | null> => {
     if (isRepeated(request)) return null;
     const { id, selection, force, ...rest } = request;
-    const [maintained, askedAt] = [maintainedNow(options), clock.mono()];
+    const maintained = maintainedNow(options);
     const checked = await advice().okToStop(selection, maintained);
+    const answeredAt = clock.mono();
     const { answer, nodes, hosts } = checked;
     if (answer !== 'yes' && !force) return checked;
     const reservation = { selection, nodes, hosts, isForced: answer !== 'yes', isReleased: false };
     const draft = { ...rest, startsAt: clock.wall(), matchers: [matcherOf(selection, nodes)], reservation };
     await silences.edit({ id: null, newId: id, draft, expected: null, actor: rest.createdBy }, () => {
       // A planned silence, or a reservation that a slow disk has stored late, may have come in between.
-      if (!force && (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - askedAt > ANSWER_MS))
+      if (!force && (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS))
         throw refusal('unavailable', 'nothing was reserved: the check is out of date; try again');
     });
     await flag();

@@ -88,6 +88,8 @@ export interface DeclaredFields {
   shardsEpoch: number;
   /** For partitions: how many replicas a write needs (`?`: unknown), and the ids of those in sync. */
   replicaSets: Texts;
+  /** For each log directory that has failed: the id of its member, a space, and its path. */
+  offlineLogs: Texts;
   /** What couldn't be read, as a case of the message `why.assumes`. */
   assumes: string;
   alarms: Texts | string;

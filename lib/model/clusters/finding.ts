@@ -87,6 +87,8 @@ export const CAUSES = {
   stalled: 'weakens',
   lagging: 'weakens',
   'groups-behind': 'weakens',
+  'log-offline': 'weakens',
+  'few-replicas': 'none',
   unread: 'weakens',
   contested: 'weakens',
   'no-lock': 'weakens',

@@ -40,6 +40,8 @@ export interface GroupSeen {
   /** The system's ids of its replicas, and of those in sync, separated by spaces. Absent: not reported. */
   readonly replicaIds?: string;
   readonly inSyncIds?: string;
+  /** The margin and ok-to-stop leave it out. */
+  readonly isExempt?: true;
 }
 
 /** A member that takes writes and those that replicate them, by the system's ids. */

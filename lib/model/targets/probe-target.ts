@@ -80,6 +80,8 @@ export interface WireTarget<Request extends string = string> {
   readonly isTls: boolean;
   /** Other nodes to ask if this one can't respond for the whole cluster. */
   readonly others: readonly HostPort[];
+  /** The topics that the margin leaves out. `*` stands for any text. */
+  readonly exemptTopics?: readonly string[];
   readonly access: Access;
 }
 

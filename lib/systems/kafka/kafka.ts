@@ -1,3 +1,4 @@
+import { listedAddressOf } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
@@ -40,6 +41,7 @@ const member: Rules = {
 };
 
 const members: Rules = {
+  clientAddresses: { strings: 'clientAddresses[*]' },
   members: {
     members: 'members[*]',
     fields: {
@@ -62,12 +64,14 @@ export const partitions: Rules = {
       minInSync: { json: 'minInSync' },
       replicaIds: { json: 'replicaIds' },
       inSyncIds: { json: 'inSyncIds' },
+      isExempt: { json: 'isExempt' },
     },
   },
 };
 
 const replicaSets: Rules = {
   replicaSets: { strings: 'replicaSets[*]', isLong: true },
+  offlineLogs: { strings: 'offlineLogs[*]', isLong: true },
   // A controller returns nothing, not even an empty list.
   knowsGroups: { json: '[keys]', map: { '~.*': true }, default: false },
 };
@@ -79,6 +83,9 @@ const elections: Rules = {
   uncleanElections: { strings: 'unclean[*]', isLong: true },
 };
 
+/** The default topic of the write check. */
+export const WRITE_TOPIC = 'quorate-write-check';
+
 /** Kafka 4.0 and later without ZooKeeper (KRaft), by its own protocol. */
 export const kafka: System = {
   id: 'kafka',
@@ -87,7 +94,14 @@ export const kafka: System = {
   rules,
   protocol: 'raft',
   endpoints: {
-    member: { protocol: 'kafka', request: 'member', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+    member: {
+      protocol: 'kafka',
+      request: 'member',
+      parse: 'json',
+      intervalMs: 1000,
+      timeoutMs: 1000,
+      hasRelay: true,
+    },
     members: {
       protocol: 'kafka',
       request: 'members',
@@ -124,6 +138,7 @@ export const kafka: System = {
   liveness: 'member',
   fields: { member, members, partitions: { ...partitions, ...replicaSets }, elections, consumers },
   groups: 'partition',
+  clients: { writers: 'each', hasRead: true, write: 'own', addressOf: listedAddressOf },
   termKind: 'epoch',
   leadership: 'controllers',
   // Followers elect a new leader if they can't fetch for `controller.quorum.fetch.timeout.ms`: 2 s by default.

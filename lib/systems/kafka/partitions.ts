@@ -1,6 +1,9 @@
 import type { API } from '@platformatic/kafka';
 
 import { createRepeatedBodies } from '#lib/consensus/readings/repeated-bodies.ts';
+import { escapeRegex } from '#lib/model/alerts/silence-matchers.ts';
+
+import { offlineLogsOf } from './log-directories.ts';
 
 export type Library = typeof import('@platformatic/kafka');
 /** Sends a request to one node. */
@@ -20,7 +23,8 @@ const NOBODY = -1;
 const PAGE = 2000;
 const TOPIC = 2;
 const MIN_IN_SYNC = 'min.insync.replicas';
-/** Settings of topics rarely change, so they are read with every 30th list of partitions. */
+/** Each list of partitions reads the settings of about this many topics again, but of each with every 30th at the latest. */
+const SETTINGS_PER_READ = 100;
 const SETTINGS_READS = 30;
 
 type Describe = Library['describeTopicPartitionsV0']['api'];
@@ -61,13 +65,40 @@ export const eachTopic = async (
   }
 };
 
-/** Lists the partitions of all topics. */
-export const createPartitionList = (library: Library, call: Call): (() => Promise<object>) => {
+/** Whether another `min.insync.replicas` could change the verdict on a topic that is short of replicas. */
+const isDecisive = ({ partitions }: DescribedTopic, needed: number): boolean =>
+  partitions.some(
+    ({ replicaNodes: all, isrNodes }) =>
+      all.length > 1 && (isrNodes.length < all.length || all.length <= needed),
+  );
+
+/**
+ * Lists the partitions of all topics.
+ * @param serving the brokers in service, by id
+ * @param exemptTopics names in which `*` stands for any text
+ */
+export const createPartitionList = (
+  library: Library,
+  call: Call,
+  serving: () => Promise<ReadonlyMap<number, Call>>,
+  exemptTopics: readonly string[],
+): (() => Promise<object>) => {
+  const exempt = new RegExp(
+    `^(?:${exemptTopics.map((name) => name.split(/\*+/).map(escapeRegex).join('.*')).join('|')})$`,
+  );
   /** `min.insync.replicas` by topic; null: we may not read it. */
   const minInSync = new Map<string, { readonly value: number | null; readonly at: number }>();
-  /** @returns whether it has read any */
-  const readSettings = async (topics: readonly string[], at: number): Promise<boolean> => {
-    const unknown = topics.filter((topic) => at - (minInSync.get(topic)?.at ?? -Infinity) >= SETTINGS_READS);
+  const isDue = (topic: DescribedTopic, now: number): boolean => {
+    const { value = null, at = -Infinity } = minInSync.get(topic.name ?? '') ?? {};
+    if (now - at >= SETTINGS_READS) return true;
+    // Kafka logs every request that it denies.
+    return value !== null && (now - at >= minInSync.size / SETTINGS_PER_READ || isDecisive(topic, value));
+  };
+  /** @returns whether any has changed */
+  const readSettings = async (topics: readonly DescribedTopic[], at: number): Promise<boolean> => {
+    const unknown = topics.flatMap((topic) => (isDue(topic, at) ? (topic.name ?? []) : []));
+    const values = (): string => unknown.map((name) => minInSync.get(name)?.value).join();
+    const before = values();
     if (unknown.length === 0) return false;
     const { results } = await call(
       library.describeConfigsV4.api,
@@ -83,18 +114,19 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
       const value = configs.find(({ name }) => name === MIN_IN_SYNC)?.value ?? null;
       minInSync.set(resourceName, { value: value === null ? null : Number(value), at });
     }
-    return true;
+    return values() !== before;
   };
 
   const listOf = (topics: readonly DescribedTopic[]): object => {
     const replicaSets = new Set<string>();
     const partitions = topics.flatMap(({ name, partitions: listed }) => {
       const configured = minInSync.get(name ?? '')?.value ?? null;
+      const isExempt = exempt.test(name ?? '');
       return listed.map(({ partitionIndex, leaderId, replicaNodes, isrNodes }) => {
         // Kafka never requires more replicas than there are.
         const needed = configured === null ? null : Math.min(configured, replicaNodes.length);
         const inSync = isrNodes.toSorted((a, b) => a - b);
-        replicaSets.add([needed ?? '?', ...inSync].join(' '));
+        if (!isExempt) replicaSets.add([needed ?? '?', ...inSync].join(' '));
         return {
           id: `${name}-${partitionIndex}`,
           leader: leaderId === NOBODY ? null : leaderId,
@@ -103,6 +135,7 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
           minInSync: needed,
           replicaIds: replicaNodes.toSorted((a, b) => a - b).join(' '),
           inSyncIds: inSync.join(' '),
+          ...(isExempt ? { isExempt } : {}),
         };
       });
     });
@@ -118,14 +151,18 @@ export const createPartitionList = (library: Library, call: Call): (() => Promis
     const pages: (readonly DescribedTopic[])[] = [];
     reads += 1;
     const take = async (topics: readonly DescribedTopic[]): Promise<void> => {
-      const names = topics.flatMap(({ name }) => name ?? []);
-      if (await readSettings(names, reads)) latest = null;
+      if (await readSettings(topics, reads)) latest = null;
       pages.push(topics);
     };
     await eachTopic(library, call, [], take, describe);
     const before = latest?.pages ?? [];
     if (latest === null || pages.length !== before.length || pages.some((page, i) => page !== before[i]))
       latest = { pages, value: listOf(pages.flat()) };
-    return latest.value;
+    const suspects = new Set(
+      pages.flat().flatMap(({ partitions }) => partitions.flatMap(({ offlineReplicas }) => offlineReplicas)),
+    );
+    const { value } = latest;
+    const offlineLogs = await offlineLogsOf(library, [...suspects], serving);
+    return offlineLogs.length === 0 ? value : { ...value, offlineLogs };
   };
 };

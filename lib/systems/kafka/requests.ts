@@ -1,9 +1,12 @@
 import type { Connection } from '@platformatic/kafka';
 
+import type { WireTarget } from '#lib/model/targets/probe-target.ts';
+
 import { createConsumerGroupList } from './consumer-groups.ts';
 import { createElectionList } from './elections.ts';
 import { createPartitionList } from './partitions.ts';
 import type { Call, Library } from './partitions.ts';
+import { describeQuorum, leaderStatus, LOG, voterStatus } from './quorum.ts';
 
 /**
  * A request over Kafka's protocol, whose response is converted to JSON:
@@ -22,18 +25,27 @@ export interface KafkaReader {
   brokers(): Promise<readonly string[] | null>;
   /** The addresses of the voters, as the active controller lists them. */
   controllers(): Promise<readonly string[]>;
+  /** The voter that listens at an address; null: this node is no broker, or lists none there. */
+  voterAt(address: string): Promise<Voter | null>;
+  /**
+   * The response to `member` for a voter, as far as the active controller tells the broker at an address.
+   * `silent`: the voter has stopped fetching. Null: no active controller has answered.
+   */
+  voter(id: number, broker: string): Promise<object | 'silent' | null>;
 }
 
-/** The log of the controllers' quorum (KIP-595). */
-const LOG = { name: '__cluster_metadata', id: '00000000-0000-0000-0000-000000000001' };
+export interface Voter {
+  readonly id: number;
+  /** The address of its broker; null: it is only a controller. */
+  readonly broker: string | null;
+}
+
 const NOT_LEADER = 6;
 const DENIED = 31;
-const METADATA_API = 3;
+export const METADATA_API = 3;
 const QUORUM_API = 55;
 const BROKERS = 1;
 const CONTROLLERS = 2;
-/** The leader gives up if a majority doesn't fetch for 1.5 times `controller.quorum.fetch.timeout.ms`: 3 s by default. */
-const FETCHES_MS = 3000;
 
 /** Redpanda, and Kafka with ZooKeeper, elect their controller in another way. */
 const NO_QUORUM = {
@@ -50,7 +62,7 @@ const addressOf = ({ host, port }: Place): string => `${host.includes(':') ? `[$
  * DescribeCluster version 2, which also lists brokers that are fenced: without a heartbeat to the controllers for
  * `broker.session.timeout.ms`, and therefore out of service. The library has only version 1.
  */
-const describeBrokers = (library: Library) =>
+export const describeBrokers = (library: Library) =>
   library.createAPI(
     60,
     2,
@@ -80,7 +92,7 @@ const describeBrokers = (library: Library) =>
   );
 
 /** Sends requests over a connection. Errors are part of the response: the caller decides what they mean. */
-const callOver =
+export const callOver =
   (library: Library, connection: Connection): Call =>
   async (api, ...request) => {
     try {
@@ -154,14 +166,11 @@ const createCalls = (library: Library, connect: (address: string) => Promise<Con
     };
 };
 
-/**
- * @param isTls whether members are reached by TLS
- * @param connect connects to another node
- */
+/** @param connect connects to another node */
 export const createKafkaReader = (
   library: Library,
   connection: Connection,
-  isTls: boolean,
+  { isTls, exemptTopics = [] }: Pick<WireTarget, 'isTls' | 'exemptTopics'>,
   connect: (address: string) => Promise<Connection>,
 ): KafkaReader => {
   const call = callOver(library, connection);
@@ -183,15 +192,7 @@ export const createKafkaReader = (
     return (known = { isBroker, clusterId: clusterId === '' ? null : clusterId });
   };
 
-  /** The view of the quorum's leader. Other controllers refuse, and brokers forward the request to the leader. */
-  const quorum = async () => {
-    const { errorCode, topics, nodes } = await call(library.describeQuorumV2.api, [
-      { topicName: LOG.name, partitions: [{ partitionIndex: 0 }] },
-    ]);
-    const log = topics[0]?.partitions[0];
-    return { error: errorCode === 0 ? (log?.errorCode ?? 0) : errorCode, log, nodes };
-  };
-
+  const quorum = () => describeQuorum(library, call);
   const outdated = rarelyIfDenied(() => fetchOutdated(library, call));
   /** The leader and epoch that a controller knows, as far as we may ask. */
   const followed = async (): Promise<object> => {
@@ -209,33 +210,7 @@ export const createKafkaReader = (
     if (error === NOT_LEADER) return { clusterId, role: 'controller', ...(await followed()) };
     if (error === DENIED) return { clusterId, denial: 'it denies Describe on Cluster' };
     if (error !== 0 || log === undefined) return { clusterId, denial: `DescribeQuorum: error ${error}` };
-    const { leaderId, leaderEpoch, highWatermark } = log;
-    const replicas = [...log.currentVoters, ...log.observers];
-    const own = replicas.find(({ replicaId }) => replicaId === leaderId);
-    const heardMs = (at: bigint): number | null =>
-      own === undefined || at < 0n ? null : Math.max(0, Number(own.lastFetchTimestamp - at));
-    return {
-      clusterId,
-      role: 'leader',
-      nodeId: String(leaderId),
-      leaderId,
-      leaderEpoch,
-      voters: log.currentVoters.map(({ replicaId }) => replicaId),
-      // Both point behind the last record.
-      committedOffset: highWatermark - 1n,
-      lastOffset: own === undefined ? null : own.logEndOffset - 1n,
-      replicas: replicas
-        .filter((replica) => replica !== own)
-        .map(({ replicaId, logEndOffset, lastFetchTimestamp }) => {
-          const lastFetchMs = heardMs(lastFetchTimestamp);
-          return {
-            replicaId,
-            lastOffset: logEndOffset - 1n,
-            lastFetchMs,
-            fetches: lastFetchMs !== null && lastFetchMs < FETCHES_MS,
-          };
-        }),
-    };
+    return { clusterId, ...leaderStatus(log) };
   };
 
   const entry = (id: number, place: Place | undefined, isVoter: boolean) => ({
@@ -255,21 +230,27 @@ export const createKafkaReader = (
     const voters = (log?.currentVoters ?? []).map(({ replicaId }) =>
       entry(replicaId, nodes.find(({ nodeId }) => nodeId === replicaId)?.listeners[0], true),
     );
-    const others = (isBroker ? (await brokers()).brokers : []).filter(({ brokerId }) =>
-      voters.every(({ id }) => id !== String(brokerId)),
-    );
+    const all = isBroker ? (await brokers()).brokers : [];
+    const others = all.filter(({ brokerId }) => voters.every(({ id }) => id !== String(brokerId)));
     return {
       clusterId,
+      clientAddresses: all
+        .filter(({ isFenced }) => !isFenced)
+        .map((broker) => {
+          const controller = nodes.find(({ nodeId }) => nodeId === broker.brokerId)?.listeners[0];
+          return `${addressOf(broker)} ${addressOf(controller ?? broker)} ${broker.brokerId}`;
+        }),
       members:
         voters.length === 0 ? [] : [...voters, ...others.map((each) => entry(each.brokerId, each, false))],
     };
   };
 
-  const partitions = createPartitionList(library, call);
-  const consumers = createConsumerGroupList(library, call, async () => {
-    const serving = (await brokers()).brokers.filter(({ isFenced }) => !isFenced);
-    return new Map(serving.map((each) => [each.brokerId, callTo(addressOf(each))]));
-  });
+  const serving = async (): Promise<Map<number, Call>> => {
+    const found = (await brokers()).brokers.filter(({ isFenced }) => !isFenced);
+    return new Map(found.map((each) => [each.brokerId, callTo(addressOf(each))]));
+  };
+  const partitions = createPartitionList(library, call, serving, exemptTopics);
+  const consumers = createConsumerGroupList(library, call, serving);
   const elections = createElectionList(library, call, async () => {
     const { log, nodes } = await quorum();
     const leader = nodes.find(({ nodeId }) => nodeId === log?.leaderId)?.listeners[0];
@@ -285,7 +266,8 @@ export const createKafkaReader = (
     members,
     partitions: ofBroker(partitions),
     consumers: ofBroker(consumers),
-    elections: ofBroker(elections),
+    // The controllers' listener may be closed to us.
+    elections: ofBroker(() => elections().catch(() => ({}))),
   };
   return {
     read: async (request) => {
@@ -293,6 +275,20 @@ export const createKafkaReader = (
       return hasQuorum ? requests[request]() : NO_QUORUM;
     },
     controllers: async () => (await quorum()).nodes.flatMap(({ listeners }) => listeners.map(addressOf)),
+    voterAt: async (address) => {
+      if (!(known ?? (await identify())).isBroker || !hasQuorum) return null;
+      const id = (await quorum()).nodes.find(({ listeners }) =>
+        listeners.some((each) => addressOf(each).toLowerCase() === address),
+      )?.nodeId;
+      const broker = (await brokers()).brokers.find(({ brokerId }) => brokerId === id);
+      return id === undefined ? null : { id, broker: broker === undefined ? null : addressOf(broker) };
+    },
+    voter: async (id, broker) => {
+      const { error, log } = await describeQuorum(library, callTo(broker));
+      if (error !== 0 || log === undefined) return null;
+      const status = voterStatus(log, id);
+      return status === null ? 'silent' : { clusterId: known?.clusterId, ...status };
+    },
     brokers: async () => {
       const { isBroker } = known ?? (await identify());
       if (!isBroker || !hasQuorum) return null;

@@ -73,10 +73,11 @@ export const rules = [
   tested(
     {
       name: 'KafkaOfflineLogDirectory',
-      expr: 'kafka_log_logmanager_offlinelogdirectorycount > 0',
+      expr: 'kafka_log_logmanager_offlinelogdirectorycount > 0 or max by (cluster) (quorate_cluster_finding{kind="log-offline"}) == 1',
       forMs: MINUTES,
       severity: 'critical',
-      summary: 'A disk of {{ $labels.instance }} has failed.',
+      summary:
+        'A disk of {{ with $labels.instance }}{{ . }}{{ else }}{{ $labels.cluster }}{{ end }} has failed.',
       description:
         'The broker goes on without it, so all partitions on it have lost a replica. Its log names the directory. Replace the disk, and restart the broker.',
     },

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import type { Clients } from '#lib/consensus/readings/adapter.ts';
-import { addressAt, listedAddressOf } from '#lib/consensus/readings/client-addresses.ts';
+import { addressAt, listedAddresses, listedAddressOf } from '#lib/consensus/readings/client-addresses.ts';
 import type { Body, Scope } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -43,7 +43,10 @@ export const postgresAddressOf: NonNullable<Clients['addressOf']> = (probed, kno
     ({ client, status }) =>
       client === addressAt(hostOf(status), port) && portOf(status, 0) === portOf(probed, 0),
   );
-  return listedAddressOf(probed, known, listed) ?? (areAlike ? addressAt(hostOf(probed), port) : null);
+  return (
+    listedAddressOf(probed, known, [...listed, ...listedAddresses([known])]) ??
+    (areAlike ? addressAt(hostOf(probed), port) : null)
+  );
 };
 
 /** Members are read at different times, so replicas are compared with what the primary had three responses ago. */

@@ -10,11 +10,14 @@ export interface Placement {
   readonly needed: number | null;
 }
 
-/** With the system's own ids for its members. Null unless all groups name their replicas. */
+/** With the system's own ids for its members, and without exempt groups. Null unless all groups name their replicas. */
 export const placementsOf = (groups: readonly GroupSeen[]): Placement[] | null => {
   if (groups.some(({ replicaIds }) => replicaIds === undefined)) return null;
   const nodesOf = (ids = ''): NodeId[] => (ids === '' ? [] : ids.split(' '));
-  const alike = Map.groupBy(groups, (group) => `${group.minInSync}/${group.replicaIds}/${group.inSyncIds}`);
+  const alike = Map.groupBy(
+    groups.filter(({ isExempt }) => isExempt !== true),
+    (group) => `${group.minInSync}/${group.replicaIds}/${group.inSyncIds}`,
+  );
   return Array.from(alike.values(), (some) => ({
     groups: some.map(({ id }) => id),
     replicas: nodesOf(some[0]?.replicaIds),

@@ -28,6 +28,8 @@ export interface Replicas {
   readonly awaited: readonly NodeId[];
   /** Which partitions accept no writes until a controller acts; null: unknown. */
   readonly blocked: 'none' | 'some' | 'all' | null;
+  /** The log directories that have failed. */
+  readonly offline?: readonly { readonly node: NodeId; readonly directory: string }[];
 }
 
 const MAX_LOSSES = 100;
@@ -77,12 +79,14 @@ export const createReplicaSets = (
 ) => {
   let report: ReturnType<typeof reportOf> | null = null;
   let reportedAt: Ms = -Infinity;
+  let offline: readonly string[] = [];
   /** When members were last down, until a report reflects that. */
   const downAt = new Map<NodeId, Ms>();
   return {
-    take: ({ fields: { replicaSets }, observedAt }: Reading): void => {
+    take: ({ fields: { replicaSets, offlineLogs }, observedAt }: Reading): void => {
       if (replicaSets === undefined) return;
       reportedAt = observedAt;
+      offline = isStrings(offlineLogs) ? offlineLogs : [];
       if (replicaSets !== report?.texts)
         report = isStrings(replicaSets) && replicaSets.length > 0 ? reportOf(replicaSets) : null;
       const inSync = new Set(report?.ids.map(resolve));
@@ -123,6 +127,10 @@ export const createReplicaSets = (
         },
         replicas: {
           isUnread: false,
+          offline: offline.map((text) => {
+            const [id = '', ...words] = text.split(' ');
+            return { node: resolve(id), directory: words.join(' ') };
+          }),
           awaited: where((node) => downAt.has(node)).map(resolve),
           blocked: blocked === 0 ? 'none' : blocked < texts.length ? 'some' : 'all',
         },

@@ -58,7 +58,7 @@ export const obstacleOf = (
   if (typeof storageError === 'string' || clients.failing.get(node)?.outcome === 'failed') return 'stuck';
   const reported = OBSTACLES.find((each) => each === obstacle);
   if (reported !== undefined) return reported;
-  if (isCutOff(view, stated)) return 'cut-off';
+  if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
   return isBehind(view, known, node) ? 'behind' : null;
 };

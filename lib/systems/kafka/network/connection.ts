@@ -6,6 +6,7 @@ import type { Connection, SASLMechanismValue } from '@platformatic/kafka';
 import { tlsOptions } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export type KafkaLibrary = typeof import('@platformatic/kafka');
@@ -31,11 +32,15 @@ const PASSWORD_MECHANISMS: readonly SASLMechanismValue[] = ['SCRAM-SHA-512', 'SC
 let loaded: KafkaLibrary | null = null;
 
 /** The library needs 60 MB of memory, so it is loaded only if something accepts connections at the address. */
-const load = async ({ host, port }: KafkaPlace, connector: Connector): Promise<KafkaLibrary> => {
+const load = async (
+  { host, port }: KafkaPlace,
+  connector: Connector,
+  signal: AbortSignal,
+): Promise<KafkaLibrary> => {
   if (loaded !== null) return loaded;
   const socket = connector.tcp(host, port);
   try {
-    await once(socket, 'connect');
+    await once(socket, 'connect', { signal });
   } finally {
     socket.destroy();
   }
@@ -53,7 +58,7 @@ const saslOf = (authorization: string | null, mechanism: SASLMechanismValue) => 
 };
 
 /** An error and its causes, outermost first. */
-export const causesOf = (error: unknown): readonly object[] =>
+const causesOf = (error: unknown): readonly object[] =>
   typeof error === 'object' && error !== null
     ? [error, ...causesOf('cause' in error ? error.cause : null)]
     : [];
@@ -79,7 +84,7 @@ export const connectKafka = async (
   signal: AbortSignal,
   timeoutMs: Ms = TIMEOUT_MS,
 ): Promise<KafkaConnection> => {
-  const library = await load(place, connector);
+  const library = await load(place, connector, signal);
   const connect = async (mechanism: SASLMechanismValue): Promise<KafkaConnection> => {
     const address = await connector.resolve(place.host, place.port, signal);
     const tls = { ...tlsOptions(place.access) };
@@ -108,4 +113,36 @@ export const connectKafka = async (
     if (other === undefined) throw error;
     return connect(other);
   }
+};
+
+/** Status of a response that rejects our credentials. */
+const UNAUTHORIZED = 401;
+
+/** Codes of the library's own errors; all others are those of Node. */
+const LIBRARY_CODE = /^PLT_KFK_/;
+
+/** A node's own words for a refusal. The library only names the request. */
+const reasonIn = (cause: object): string[] => {
+  const response = 'response' in cause ? cause.response : null;
+  const reason =
+    typeof response === 'object' && response !== null && 'errorMessage' in response
+      ? response.errorMessage
+      : null;
+  return typeof reason === 'string' && reason !== '' ? [reason] : [];
+};
+
+/** What an error of the library means for a probe. */
+export const describeError = (error: unknown) => {
+  const causes = causesOf(error);
+  const system = causes.findLast((cause) => 'code' in cause && !LIBRARY_CODE.test(String(cause.code)));
+  const rejects = causes.some((cause) => 'code' in cause && cause.code === 'PLT_KFK_AUTHENTICATION');
+  const responds = causes.some(
+    (cause) => 'code' in cause && /RESPONSE|USER|PROTOCOL/.test(String(cause.code)),
+  );
+  return {
+    outcome:
+      rejects || (responds && system === undefined) ? ('http-status' as const) : classify(system ?? error),
+    error: causes.flatMap(reasonIn)[0] ?? messageOf(causes.at(-1) ?? error),
+    status: rejects ? UNAUTHORIZED : null,
+  };
 };

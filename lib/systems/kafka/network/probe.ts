@@ -2,47 +2,17 @@ import { hostOf, parseHostPort, portOf, toHostPort } from '#lib/model/targets/ho
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
+import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { createKafkaReader } from '../requests.ts';
-import type { KafkaRequest } from '../requests.ts';
-import { causesOf, connectKafka } from './connection.ts';
+import type { KafkaRequest, Voter } from '../requests.ts';
+import { connectKafka, describeError } from './connection.ts';
+import { createRelayedRead, Unheard, withRelay } from './relay.ts';
 
 type KafkaTarget = WireTarget<KafkaRequest>;
-
-/** Status of a response that rejects our credentials. */
-const UNAUTHORIZED = 401;
-
-/** Codes of the library's own errors; all others are those of Node. */
-const LIBRARY_CODE = /^PLT_KFK_/;
-
-/** A node's own words for a refusal. The library only names the request. */
-const reasonIn = (cause: object): string[] => {
-  const response = 'response' in cause ? cause.response : null;
-  const reason =
-    typeof response === 'object' && response !== null && 'errorMessage' in response
-      ? response.errorMessage
-      : null;
-  return typeof reason === 'string' && reason !== '' ? [reason] : [];
-};
-
-const describe = (error: unknown) => {
-  const causes = causesOf(error);
-  const system = causes.findLast((cause) => 'code' in cause && !LIBRARY_CODE.test(String(cause.code)));
-  const rejects = causes.some((cause) => 'code' in cause && cause.code === 'PLT_KFK_AUTHENTICATION');
-  const responds = causes.some(
-    (cause) => 'code' in cause && /RESPONSE|USER|PROTOCOL/.test(String(cause.code)),
-  );
-  return {
-    outcome:
-      rejects || (responds && system === undefined) ? ('http-status' as const) : classify(system ?? error),
-    error: causes.flatMap(reasonIn)[0] ?? messageOf(causes.at(-1) ?? error),
-    status: rejects ? UNAUTHORIZED : null,
-  };
-};
 
 /** One node that doesn't respond mustn't use up the time of a request to several. */
 const OTHERS_MS: Ms = 2500;
@@ -60,7 +30,7 @@ const addressAt = (host: string, port: number): HostPort =>
   toHostPort(`${host.includes(':') ? `[${host}]` : host}:${port}`);
 
 /**
- * Connects to the node itself, or for a request about the whole cluster to any broker. Controllers respond to those
+ * Connects to a given node, or for a request about the whole cluster to any broker. Controllers respond to those
  * only if the cluster's known addresses are all controllers.
  */
 const createConnecting = (target: KafkaTarget, connector: Connector) => {
@@ -79,11 +49,11 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
   });
   const connect = async (address: HostPort, { signal }: Stop) => {
     const { library, connection } = await connectKafka(placeOf(address), connector, signal);
-    const reader = createKafkaReader(library, connection, target.isTls, async (other) => {
+    const reader = createKafkaReader(library, connection, target, async (other) => {
       const place = placeOf(toHostPort(other));
       return (await connectKafka(place, connector, signal, OTHERS_MS)).connection;
     });
-    return { connection, reader };
+    return { connection, reader, address };
   };
   /** Null unless a broker of this very cluster runs beside the controller. */
   const connectBeside = async (stop: Stop) => {
@@ -91,8 +61,9 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
     return (await found.reader.controllers()).includes(own) ? found : null;
   };
   return {
+    own,
+    connectTo: connect,
     connect: async (stop: Stop): Promise<Awaited<ReturnType<typeof connect>>> => {
-      if (target.request === 'member') return connect(own, stop);
       let failure: unknown = null;
       let controller: Awaited<ReturnType<typeof connect>> | null = null;
       for (const address of addresses) {
@@ -125,22 +96,71 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
   };
 };
 
+/** Asks a broker about the controller at the target's address: its own broker, if it has both roles. */
+const createRelayedProber = (target: KafkaTarget, options: ProberOptions): Prober => {
+  const { own, connect, connectTo, skip } = createConnecting(target, options.connector);
+  /** Kept, since brokers can't tell without an active controller. */
+  let voter: Voter | null = null;
+  const open = async (stop: Stop): Promise<Session> => {
+    if (voter === null) {
+      const { reader, connection } = await connect(stop);
+      voter = await reader.voterAt(own);
+      connection.close(() => undefined);
+    }
+    if (voter === null) throw new Error('no broker lists it as a controller');
+    const { id, broker } = voter;
+    const { reader, connection, address } = await (broker === null
+      ? connect(stop)
+      : connectTo(toHostPort(broker), stop));
+    return {
+      read: createRelayedRead(
+        () => reader.voter(id, address),
+        () => reader.read('member'),
+        broker !== null,
+        options.clock,
+      ),
+      onClose: (closed) => void connection.on('close', closed),
+    };
+  };
+  const describe: SessionKind['describe'] = (error) => {
+    const found = describeError(error);
+    // Only the refusal of its own broker proves that it has stopped.
+    return voter?.broker === null
+      ? { ...found, outcome: 'unreachable', isRejection: error instanceof Unheard }
+      : found;
+  };
+  const onReset = (): void => void (voter?.broker != null && options.onReset());
+  return createSessionProber(target, { open, describe, onTimeout: skip }, { ...options, onReset });
+};
+
+/** When any controller last answered us itself, by a cluster's first address. */
+const controllerHeardAt = new Map<HostPort | undefined, Ms>();
+const CONTROLLERS_SILENT_MS: Ms = 1500;
+
 /** Sends requests over Kafka's own protocol, through a library that is loaded when the first node accepts connections. */
 export const createKafkaProber = (target: KafkaTarget, options: ProberOptions): Prober => {
-  const connecting = createConnecting(target, options.connector);
-  return createSessionProber(
-    target,
-    {
-      open: async (stop) => {
-        const { connection, reader } = await connecting.connect(stop);
-        return {
-          read: () => reader.read(target.request),
-          onClose: (closed) => void connection.on('close', closed),
-        };
+  const {
+    request,
+    others: [seed],
+  } = target;
+  const { clock, connector } = options;
+  const { own, connect, connectTo, skip } = createConnecting(target, connector);
+  let isBroker = false;
+  const open = async (stop: Stop): Promise<Session> => {
+    const { connection, reader } = await (request === 'member' ? connectTo(own, stop) : connect(stop));
+    return {
+      read: async () => {
+        const response = await reader.read(request);
+        isBroker = 'role' in response && response.role === 'broker';
+        if ('role' in response && !isBroker) controllerHeardAt.set(seed, clock.mono());
+        return response;
       },
-      describe,
-      onTimeout: connecting.skip,
-    },
-    options,
-  );
+      onClose: (closed) => void connection.on('close', closed),
+    };
+  };
+  const direct = createSessionProber(target, { open, describe: describeError, onTimeout: skip }, options);
+  if (request !== 'member' || seed === undefined) return direct;
+  const isNeeded = (): boolean =>
+    !isBroker && clock.mono() - (controllerHeardAt.get(seed) ?? -Infinity) > CONTROLLERS_SILENT_MS;
+  return withRelay(direct, createRelayedProber(target, options), isNeeded, clock);
 };

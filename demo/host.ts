@@ -39,7 +39,8 @@ const LIMITS = { bodyBytes: 64 * 1024 * 1024, samples: 0, labels: 0, labelName: 
 const WRITE_CHECK = {
   intervalMs: 5000,
   timeoutMs: 5000,
-  slowMs: 300,
+  // The sample shares its machine with the browser.
+  slowMs: 1000,
   address: null,
   access: OPEN_ACCESS,
   name: null,

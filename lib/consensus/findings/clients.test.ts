@@ -15,22 +15,27 @@ interface Fault extends Pick<Simulation, 'killed'> {
   status?: Of<object>;
   metrics?: Of<string>;
   isHealthy?: Of<boolean>;
+  isOffline?: (tMs: number) => boolean;
   address?: string;
 }
 
 /** An etcd that member 1 leads. Faults begin at 0. */
-const play = ({ write, read, status, metrics, isHealthy, address, killed = {} }: Fault, endMs = 25_000) =>
+const play = (
+  { write, read, status, metrics, isHealthy, isOffline, address, killed = {} }: Fault,
+  endMs = 25_000,
+) =>
   simulate(etcd, {
     port: 2379,
     endMs,
     killed,
     settings: write === undefined ? {} : { write_check: { address } },
     serve: (target, tMs) => ({
-      outcome: 'ok',
+      outcome: isOffline?.(tMs) ? 'unreachable' : 'ok',
       did: target.write === null ? 'read' : 'write',
       ...(target.write === null ? read : write)?.(Number(target.host.at(-1)), tMs),
     }),
     respond: (name, target, tMs) => {
+      if (isOffline?.(tMs)) return null;
       const member = Number(name.slice(1));
       const route = target.kind === 'http' ? target.url.split('/').at(-1) : '';
       if (route === 'metrics') return { body: `${metrics?.(member, tMs) ?? 'up 1'}\n` };
@@ -179,4 +184,11 @@ test('a killed leader stays dead, however long its followers name it', () => {
   });
   assert.deepEqual(leadersIn(moments), ['n1', null, 'n2']);
   assert.ok(between(moments, 1000).every(({ nodes }) => nodes.get('n1')?.status.state === 'down'));
+});
+
+test('writes that failed while the monitor had no network are no outage afterwards', () => {
+  const moments = play({ isOffline: (tMs) => tMs >= 0 && tMs < 15_000, write: from0(UNREACHABLE, 19_500) });
+  assert.ok(
+    moments.every(({ cluster: { status } }) => status.level !== 'lost' && status.level !== 'unknown'),
+  );
 });

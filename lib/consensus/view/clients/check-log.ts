@@ -45,6 +45,11 @@ export class CheckLog {
     this.#excusedAt = now;
   }
 
+  /** The same, unless they began before `from`. */
+  excuseSince(from: Ms, now: Ms): void {
+    if ((this.#firstFailure?.at ?? now) >= from) this.excuse(now);
+  }
+
   /** Continues a failure from before our restart, until the first result. */
   resume(result: Omit<ClientResult, 'error'>, at: Ms): void {
     this.wasReached = true;

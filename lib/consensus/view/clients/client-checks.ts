@@ -46,6 +46,9 @@ const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
   'no-connections': 'unreachable',
 };
 
+/** Evaluations stop for this long only while the monitor itself stalls or has no network. */
+const PAUSE_MS: Ms = 3000;
+
 const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
   try {
     return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
@@ -66,6 +69,7 @@ export const createClientChecks = (
   const checks = new Map<NodeId, CheckLog>();
   const healths = new Map<NodeId, CheckLog>();
   const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
+  let evaluatedAt = Infinity;
   const logOf = (logs: Map<NodeId, CheckLog>, node: NodeId): CheckLog => {
     const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS);
     logs.set(node, log);
@@ -110,6 +114,9 @@ export const createClientChecks = (
       explains: (node: NodeId, last: Checked, isOwnWord: boolean) => boolean,
       now: Ms,
     ): ClientEvidence => {
+      if (now - evaluatedAt >= PAUSE_MS)
+        for (const log of [writes, ...checks.values()]) log.excuseSince(evaluatedAt - PAUSE_MS, now);
+      evaluatedAt = now;
       const members = new Map<NodeId, Checked>();
       const failing = new Map<NodeId, Checked>();
       for (const node of nodes) {

@@ -32,16 +32,18 @@ const slotRanges = z
   .min(1);
 
 /** Sends one command over a new connection. @throws ClientError for an error reply */
-const command = async (attempt: Attempt, text: string): Promise<JsonValue> => {
+const command = async (attempt: Attempt, text: string): Promise<{ reply: JsonValue; durationMs: number }> => {
   const first = loginText(login, attempt.target.access);
-  const replies = await exchange(await connect(attempt), `${first}${text}\r\n`, (bytes) => {
+  const socket = await connect(attempt);
+  const began = attempt.clock.mono();
+  const replies = await exchange(socket, `${first}${text}\r\n`, (bytes) => {
     const all = parseReplies(bytes);
     const isClosing = /^-(?:ERR max number|DENIED)/.test(bytes.toString('latin1', 0, 16));
     return all !== null && (all.length > Number(first !== '') || isClosing) ? all : null;
   });
   const reply = replies.at(-1) ?? null;
   const error = errorReply.safeParse(reply).data?.error;
-  if (error === undefined) return reply;
+  if (error === undefined) return { reply, durationMs: attempt.clock.mono() - began };
   // A rejected login says more than the `NOAUTH` after it.
   const reason = (error.startsWith('NOAUTH') ? errorReply.safeParse(replies[0]).data?.error : null) ?? error;
   throw new ClientError(
@@ -50,8 +52,10 @@ const command = async (attempt: Attempt, text: string): Promise<JsonValue> => {
   );
 };
 
-const set = (attempt: Attempt, suffix = ''): Promise<JsonValue> =>
-  command(attempt, `SET ${attempt.target.write?.name ?? 'quorate:write-check'}${suffix} 1 EX 60`);
+/** @returns how many milliseconds it took */
+const set = async (attempt: Attempt, suffix = ''): Promise<number> =>
+  (await command(attempt, `SET ${attempt.target.write?.name ?? 'quorate:write-check'}${suffix} 1 EX 60`))
+    .durationMs;
 
 const tags = new Map<string, number>();
 
@@ -66,7 +70,7 @@ const tagIn = (from: number, to: number): number => {
 
 /** A write to one shard confirms only that shard, so each master gets one. */
 const writeToShards: ClientRequest = async (attempt) => {
-  const ranges = slotRanges.safeParse(await command(attempt, 'CLUSTER SLOTS')).data;
+  const ranges = slotRanges.safeParse((await command(attempt, 'CLUSTER SLOTS')).reply).data;
   if (ranges === undefined) throw new ClientError('failed', 'no master has any slots');
   const masters = new Map(
     ranges.map(([from, to, [host, port]]) => [
@@ -77,8 +81,7 @@ const writeToShards: ClientRequest = async (attempt) => {
   const results = await Promise.all(
     masters.values().map(async ({ from, to, host, port }) => {
       try {
-        await set({ ...attempt, target: { ...attempt.target, host, port } }, `:{${tagIn(from, to)}}`);
-        return null;
+        return await set({ ...attempt, target: { ...attempt.target, host, port } }, `:{${tagIn(from, to)}}`);
       } catch (cause) {
         const { outcome, error } = failureOf(cause, attempt.signal);
         // A client would follow the slot that is being moved.
@@ -88,14 +91,15 @@ const writeToShards: ClientRequest = async (attempt) => {
       }
     }),
   );
-  const failed = results.filter((result) => result !== null && result !== 'moved');
+  const failed = results.filter((result) => typeof result === 'object');
   const covered = ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0);
   return {
     ...failed[0],
+    durationMs: Math.max(0, ...results.filter((result) => typeof result === 'number')),
     isPartial:
       failed.length === 0 ? covered < SLOTS || results.includes('moved') : failed.length < results.length,
   };
 };
 
-export const client: SystemClient = { write: (attempt) => set(attempt).then(() => ({})) };
+export const client: SystemClient = { write: async (attempt) => ({ durationMs: await set(attempt) }) };
 export const clusterClient: SystemClient = { write: writeToShards };

@@ -4,34 +4,23 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import {
-  Admin,
-  Connection,
-  Consumer,
-  FeatureUpgradeTypes,
-  Producer,
-  stringDeserializers,
-  stringSerializers,
-  updateFeaturesV1,
-} from '@platformatic/kafka';
+import { Admin, Connection, Consumer, FeatureUpgradeTypes, Producer, stringDeserializers, stringSerializers, updateFeaturesV1 } from '@platformatic/kafka';
 
 import { createKafka, hasKafka } from '#bench/harness/kafka.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { loadConfig } from '#lib/settings/load.ts';
 import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { createConsumerGroups } from '#lib/consensus/view/partitions/consumer-groups.ts';
 import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import { createUncleanElections } from '#lib/consensus/history/unclean-elections.ts';
-import { createWatch } from '#lib/engine/watch.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createProber } from '../service/probers.ts';
+import { watchCluster } from '../testdata/watch-cluster.ts';
 import { kafka as system } from './kafka.ts';
 
 /**
@@ -51,27 +40,10 @@ test(
   async () => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-kafka-'));
     const kafka = await createKafka({ jars: JARS, folder, roles: Array(3).fill('controller,broker') });
-    const stopping = new AbortController();
-    let ended: Promise<void> | null = null;
-    const loopCounters = createLoopCounters();
-    const counters = new Int32Array(loopCounters);
-    const beat = setInterval(() => THREADS.forEach((_, i) => (counters[i] = (counters[i] ?? 0) + 1)), 50);
+    const { live, until, stop } = watchCluster({ name: 'events', system: 'kafka', seeds: [kafka.nodes[0]?.broker] });
     try {
       for (const node of kafka.nodes) node.start();
-      const [first] = kafka.nodes;
-      const seeds = [first?.broker];
-      const loaded = loadConfig(
-        JSON.stringify({ clusters: [{ name: 'events', system: 'kafka', seeds }] }),
-        'q.yml',
-      );
-      assert.ok(loaded.ok, JSON.stringify(loaded));
-      const options = { monitor: 'm', boot: 'b', config: loaded.config, found: [], loopCounters };
-      const watch = createWatch(options, systemClock, Math.random);
-      ended = watch.run(stopping.signal);
-
-      const status = () => watch.services.detection.changesSince(0).clusters[0]?.status;
-      const until = (what: string, isSo: () => boolean) =>
-        eventually(() => `${what}: ${JSON.stringify(status())}`, isSo, WAIT_MS);
+      const status = () => live()?.status;
       const leader = (): string | null => status()?.leader?.node ?? null;
       const nodeOf = (name: string | null) =>
         kafka.nodes.find(({ id }) => `kafka-${id}` === name) ?? assert.fail();
@@ -93,9 +65,7 @@ test(
       nodeOf(frozen).thaw();
       await until('two of three elect a leader', () => leader() !== null);
     } finally {
-      clearInterval(beat);
-      stopping.abort();
-      await Promise.all([ended, kafka.stop()]);
+      await Promise.all([stop(), kafka.stop()]);
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });
     }
   },

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 
+import { eventually } from '#bench/harness/wait.ts';
+import type { WatchPeer } from '#lib/detection/service/peers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
+import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Advice } from '#lib/maintenance/service/advice.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createLoopCounters, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import { loadConfig } from '#lib/settings/load.ts';
-
-const WAIT_MS = 120_000;
 
 /** Monitors one cluster over real connections. @param cluster its entry in `quorate.yml` */
 export const watchCluster = (cluster: object) => {
@@ -24,20 +24,21 @@ export const watchCluster = (cluster: object) => {
   const stopping = new AbortController();
   const ended = watch.run(stopping.signal);
   const { port1, port2 } = new MessageChannel();
-  const { remote } = link<Advice & { restore(past: null): void }>(port1, { ingest: () => undefined });
+  const { remote } = link<Advice & WatchPeer>(port1, { ingest: () => undefined });
   watch.attach('data', port2);
-  void remote.restore(null);
+  void remote.restore({ projection: projectionToJson(emptyProjection), pools: {}, lastAliveAt: null });
   const live = () => watch.services.detection.changesSince(0).clusters[0];
   return {
     live,
     okToStop: (...node: string[]) => remote.okToStop({ node, host: [], rack: [], zone: [] }, new Set()),
-    until: async (what: string, isSo: (status: ClusterStatus) => boolean | Promise<boolean>) => {
-      for (const end = Date.now() + WAIT_MS; ; await sleep(100)) {
-        const status = live()?.status;
-        if (status !== undefined && (await isSo(status))) return status;
-        assert.ok(Date.now() < end, `waited in vain until ${what}: ${JSON.stringify(status)}`);
-      }
-    },
+    until: (what: string, isSo: (status: ClusterStatus) => boolean | Promise<boolean>): Promise<ClusterStatus> =>
+      eventually(
+        () => `${what}: ${JSON.stringify(live()?.status)}`,
+        async () => {
+          const status = live()?.status;
+          return status !== undefined && (await isSo(status)) && status;
+        },
+      ),
     stop: async (): Promise<void> => {
       clearInterval(beat);
       stopping.abort();

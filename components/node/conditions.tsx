@@ -7,6 +7,7 @@ export const Conditions = ({ node: { name: node, conditions = [] } }: { node: No
   const t = useTranslations();
   const textOf = (condition: NodeCondition): string => {
     if (condition.kind === 'errors') return t('condition.errors', { node, ...condition });
+    if (condition.kind === 'unready') return t('condition.unready', { node });
     if (condition.kind !== 'slow') return t(`condition.${condition.kind}`, { node, ...condition });
     return t(condition.usualMs === null ? 'condition.late' : 'condition.slow', { node, ...condition });
   };

@@ -4,6 +4,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { hostOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
+import { READY_LABEL } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { checkTarget } from './check-target.ts';
@@ -66,6 +67,7 @@ const checkOf = (job: HeartbeatJob, { address, labels }: Target, name: string): 
     etaMs: pull === null ? (job.push?.intervalMs ?? intervalMs) : intervalMs,
     liveness: pull === null ? null : key,
     ...(isSecondary ? { isSecondary } : {}),
+    ...(['false', 'unknown'].includes(labels[READY_LABEL] ?? '') ? { isNotReady: true } : {}),
   };
   if (pull === null) return { node, probe: null };
   return {

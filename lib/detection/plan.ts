@@ -36,6 +36,8 @@ export interface NodePlan {
   readonly liveness: string | null;
   /** Its state is no series, so that the built-in rules leave it out. Absent: false. */
   readonly isSecondary?: boolean;
+  /** By its service discovery. Absent: false. */
+  readonly isNotReady?: boolean;
   /** The observer that probes it instead of this monitor. */
   readonly via?: string;
   /** The limits of its job or cluster that differ from the global ones. */

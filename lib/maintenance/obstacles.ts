@@ -29,6 +29,7 @@ export const obstacleOfNode = ({ nodes, witnesses }: MonitorState, node: NodeId,
   if (decision.state === 'down' || decision.state === 'suspect') return decision.state;
   const [worst] = decision.conditions ?? [];
   if (worst !== undefined && 'count' in worst && worst.count >= CRASH_LOOP) return 'suspect';
+  if (runtime.conditions.isNotReady) return 'suspect';
   if (decision.state === 'recovering' && (via !== undefined || !runtime.hasRecovered())) return 'behind';
   const last = runtime.last();
   if (last === null && via === undefined) return 'unread'; // its state is from before our start

@@ -1,6 +1,7 @@
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import { observersOf } from '#lib/detection/monitor-config.ts';
 import type { Vantage } from '#lib/detection/monitor-config.ts';
+import { READY_LABEL } from '#lib/model/targets/target-group.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
 /** All that an observer learns of the configuration. */
@@ -70,7 +71,9 @@ export const assignmentOf = (
           ...(own === undefined ? {} : { detection: own }),
           groups: [...groups, ...(discovered.get(name) ?? [])].map(({ targets, labels }) => ({
             targets,
-            labels: Object.fromEntries(Object.entries(labels).filter(([label]) => !label.startsWith('__'))),
+            labels: Object.fromEntries(
+              Object.entries(labels).filter(([label]) => label === READY_LABEL || !label.startsWith('__')),
+            ),
           })),
           unrelabelled: [],
           discoveries: [],

@@ -3,6 +3,10 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { ask } from '#lib/maintenance/testdata/stops.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+
 import { ERROR, FROZEN, jobWith, OK, playJob, REFUSED } from '../testdata/job.ts';
 
 const failing = (share: number, seed = 1) => {
@@ -114,4 +118,29 @@ test('a response within the user’s own limit is neither slow nor a silence', (
   const job = playJob(jobWith('pull: { max_response_time: 15s }'));
   assert.equal(job.run(60, taking(1300)).conditions, undefined);
   assert.equal(job.secondsUntilDown(FROZEN), 16);
+});
+
+test('a Kubernetes node is degraded while it isn’t ready, and keeps what it has learned', () => {
+  const config = loadConfig(
+    'heartbeats: [{ name: web, tcp: {}, static_configs: [{ targets: ["h:2"] }] }]',
+    null,
+  );
+  assert.ok(config.ok);
+  const job = playJob();
+  const report = (status: string) => {
+    const labels = { __meta_kubernetes_node_condition_ready: status };
+    const discovered = new Map([['web', [{ targets: [toHostPort('h:1')], labels }]]]);
+    job.step({ kind: 'configured', config: config.config, discovered });
+    const { flags, conditions } = job.run(3);
+    return [job.state.projection().clusters.get('web')?.level, flags, conditions];
+  };
+  report('true');
+  job.run(60);
+  const runtime = job.state.nodes.get('h:1')?.runtime;
+  for (const status of ['false', 'unknown']) {
+    assert.deepEqual(report(status), ['degraded', ['degraded'], [{ kind: 'unready' }]]);
+    assert.equal(ask(job.state, job.past().lastAliveAt ?? 0, { node: ['h:2'] }).answer, 'no');
+    assert.deepEqual(report('true'), ['healthy', [], undefined]);
+  }
+  assert.ok(job.state.nodes.get('h:1')?.runtime === runtime);
 });

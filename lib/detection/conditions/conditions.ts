@@ -15,6 +15,8 @@ export class Conditions {
   readonly errors: ErrorRate;
   readonly slowness: Slowness;
   readonly stability: Stability;
+  /** By its service discovery. */
+  isNotReady = false;
 
   /** @param restored those from before our restart @param now monotonic */
   constructor({ etaMs, allowedMs = 0 }: NodePlan, restored: readonly NodeCondition[], now: Ms) {
@@ -28,13 +30,17 @@ export class Conditions {
   }
 
   hasAny(): boolean {
-    return (this.stability.condition ?? this.errors.condition ?? this.slowness.condition) !== null;
+    return (
+      this.isNotReady ||
+      (this.stability.condition ?? this.errors.condition ?? this.slowness.condition) !== null
+    );
   }
 
   /** Adds them to a decision, worst first, with their flags. A node that is flapping stays recovering instead of up. */
   addTo(decision: Decision): Decision {
     if (!this.hasAny()) return decision;
-    const conditions = [this.stability, this.errors, this.slowness].flatMap(
+    const readiness = { condition: this.isNotReady ? ({ kind: 'unready' } as const) : null };
+    const conditions = [this.stability, readiness, this.errors, this.slowness].flatMap(
       ({ condition }): NodeCondition | [] => condition ?? [],
     );
     const flags = [

@@ -190,7 +190,12 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       detection = by;
       removeGone(plan);
       emitRemoved(plan);
-      for (const node of plan.nodes.values()) watch(node, by, isStale, at);
+      // A node whose readiness changes keeps what it has learned.
+      for (const { isNotReady = false, ...node } of plan.nodes.values()) {
+        watch(node, by, isStale, at);
+        const entry = nodes.get(node.id);
+        if (entry !== undefined) entry.runtime.conditions.isNotReady = isNotReady;
+      }
       for (const [id, cluster] of plan.clusters) {
         const before = groups.get(id);
         const stored = recalled.get(id);

@@ -81,12 +81,16 @@ const nodeTargets = ({ nodes }: KubernetesObjects): DiscoveredGroup[] =>
     const byType = addresses
       .toReversed()
       .map(({ type, address: each }) => [`node_address_${labelNameOf(type)}`, each]);
+    const conditions = (status?.conditions ?? []).map((each) => [
+      `node_condition_${labelNameOf(each.type.toLowerCase())}`,
+      each.status.toLowerCase(),
+    ]);
     return {
       targets: [at(address.address, status?.daemonEndpoints?.kubeletEndpoint?.Port ?? 10_250)],
       labels: {
         instance: metadata?.name ?? '',
         ...ownLabels('node', metadata),
-        ...known({ node_provider_id: spec?.providerID, ...Object.fromEntries(byType) }),
+        ...known({ node_provider_id: spec?.providerID, ...Object.fromEntries([...byType, ...conditions]) }),
       },
     };
   });

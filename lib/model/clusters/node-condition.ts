@@ -13,11 +13,14 @@ export const NodeConditionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('flapping'), count: z.number() }),
   /** It has restarted this often, too quickly to be down. */
   z.object({ kind: z.literal('restarts'), count: z.number() }),
+  /** Kubernetes reports that its condition `Ready` is false or unknown. */
+  z.object({ kind: z.literal('unready') }),
 ]);
 export type NodeCondition = Readonly<z.infer<typeof NodeConditionSchema>>;
 export type ConditionOf<Kind extends NodeCondition['kind']> = Extract<NodeCondition, { kind: Kind }>;
 
 export const CONDITION_FLAGS: Readonly<Record<NodeCondition['kind'], readonly NodeFlag[]>> = {
+  unready: ['degraded'],
   errors: ['degraded'],
   slow: ['degraded'],
   flapping: ['flapping', 'unstable'],

@@ -12,3 +12,6 @@ export interface MemberConfig {
   readonly zone: string | null;
   readonly host: string | null;
 }
+
+/** Of a Kubernetes node: `true`, `false` or `unknown`. */
+export const READY_LABEL = '__meta_kubernetes_node_condition_ready';

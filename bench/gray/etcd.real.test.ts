@@ -43,7 +43,9 @@ const start = async (t: TestContext, password: string) => {
   const { verdicts } = monitor;
   const shows = (level: string) => eventually(`it is ${level}`, () => verdicts.at(-1)?.level === level);
   await shows('healthy');
-  return { operator, verdicts, shows, notices: () => noticesOf(receiver.received, 'etcd') };
+  // A busy machine may raise alerts about Quorate itself.
+  const notices = () => noticesOf(receiver.received).filter(({ name }) => !name.startsWith('Monitor'));
+  return { operator, verdicts, shows, notices };
 };
 
 void test('stalled disks reach a receiver as a critical alert', { skip: skip || notRoot }, async (t) => {

@@ -8,17 +8,15 @@ export const notifyAtOnce = (url: string): object => ({
   receivers: [{ name: 'hook', webhook_configs: [{ url }] }],
 });
 
-/** The alerts about a cluster or its members among a webhook's messages. */
-export const noticesOf = (received: readonly ReceivedMessage[], cluster: string): Notice[] =>
+/** The alerts in a webhook's messages. */
+export const noticesOf = (received: readonly ReceivedMessage[]): Notice[] =>
   received.flatMap(({ at, body }) =>
-    body.alerts
-      .filter(({ labels }) => labels.cluster === cluster)
-      .map(({ fingerprint, labels, status, annotations }) => ({
-        at,
-        id: fingerprint,
-        name: labels.alertname ?? '',
-        severity: labels.severity ?? '',
-        isFiring: status === 'firing',
-        summary: annotations.summary ?? '',
-      })),
+    body.alerts.map(({ fingerprint, labels, status, annotations }) => ({
+      at,
+      id: fingerprint,
+      name: labels.alertname ?? '',
+      severity: labels.severity ?? '',
+      isFiring: status === 'firing',
+      summary: annotations.summary ?? '',
+    })),
   );

@@ -36,6 +36,8 @@ export const GRAY_HEAD = [
 const FAULT_MS = 30_000;
 const CALM_MS = 5000;
 const RECOVERY_MS = 75_000;
+/** Findings that don't hold up the next fault. */
+const OF_A_BUSY_HOST = ['writes-slow', 'unread'];
 
 interface Scene {
   readonly operator: Operator;
@@ -50,7 +52,10 @@ const seconds = (ms: Ms): string => `${(ms / 1000).toFixed(1)} s`;
 const recovers = ({ operator, watchers }: Scene): Promise<boolean> => {
   let troubledAt = Date.now();
   const isWell = ({ verdicts, notices }: Watcher): boolean =>
-    verdicts.at(-1)?.level === 'healthy' && criticalAt(notices(), Date.now()).length === 0;
+    verdicts
+      .at(-1)
+      ?.findings.every(({ kind, effect }) => effect === 'none' || OF_A_BUSY_HOST.includes(kind)) === true &&
+    criticalAt(notices(), Date.now()).length === 0;
   const isCalm = (): boolean => {
     if (operator.writes.at(-1)?.isAccepted !== true || !watchers.every(isWell)) troubledAt = Date.now();
     return Date.now() - troubledAt > CALM_MS;
@@ -147,7 +152,7 @@ export const proveGray = async (
       clusters: [{ ...operator.clusterKeys(), ...keys }],
       notify: notifyAtOnce(receiver.url),
     });
-    return { name, verdicts: monitor.verdicts, notices: () => noticesOf(receiver.received, id) };
+    return { name, verdicts: monitor.verdicts, notices: () => noticesOf(receiver.received) };
   };
   const version = versionOf(system);
   const results: boolean[] = [];

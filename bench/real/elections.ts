@@ -27,7 +27,7 @@ export interface Elections {
 /**
  * Deposes the leader once for each fault, and reads the elections since the first one from both sides.
  * @param awayMs how long the former leader stays away after the next one is known
- * @throws Error if the cluster isn't shown as healthy after a fault, or can't be isolated here
+ * @throws Error if the cluster isn't shown as whole after a fault, or can't be isolated here
  */
 export const failOver = async (
   cluster: RealCluster,
@@ -40,37 +40,39 @@ export const failOver = async (
   const truth = followTruth(cluster, running.adopt(new AbortController(), (each) => each.abort()).signal);
   const nameOf = (node: string | null | undefined): string | undefined =>
     members.find(({ name, address }) => node === name || node?.startsWith(`${address}:`))?.name;
-  const healthyLeader = (): Promise<string> =>
-    eventually(
-      'all is well',
-      async () => {
-        if (!truth.areAllWell()) return null;
-        const { verdict, leader } = await product.get<ClusterDto>(`/api/clusters/${system.id}`);
-        return verdict.level === 'healthy' && nameOf(leader?.node) === truth.leader() && truth.leader();
-      },
-      120_000,
-      250,
-    );
+  let said = '';
+  // The verdict may stay degraded: a member that fails this often is flapping, and stays recovering.
+  const agreedLeader = async (): Promise<string | null> => {
+    said = 'The members disagree.';
+    if (!truth.areAllWell()) return null;
+    const { verdict, leader, members: shown } = await product.get<ClusterDto>(`/api/clusters/${system.id}`);
+    said = `${verdict.sentence.text} ${verdict.why?.text ?? ''}`;
+    const areUp =
+      shown.filter(({ state }) => state === 'up' || state === 'recovering').length === members.length;
+    return areUp && nameOf(leader?.node) === truth.leader() ? truth.leader() : null;
+  };
+  const awaitWhole = (): Promise<string> =>
+    eventually(() => `all are up, and agree. ${said}`, agreedLeader, 120_000, 250);
   const logged = (): string[] =>
     members
       .flatMap((member) => (system.termsWon?.(member) ?? []).map((term) => ({ name: member.name, term })))
       .toSorted((a, b) => a.term - b.term)
       .map(({ name, term }) => `${name} ${term}`);
 
-  let leader = await healthyLeader();
+  let leader = await awaitWhole();
   const earlier = logged().length;
   const from = new Date().toISOString();
   const done: string[] = [];
   for (const fault of faults) {
     const inject = cluster[fault];
     if (inject === null) throw new Error('cutting a member off needs namespaces and nftables');
-    done.push(`${new Date().toISOString()} ${fault} ${leader}`);
+    done.push(`${new Date().toISOString()} ${fault} ${leader}, after: ${said}`);
     await inject(leader);
     await eventually('the next leader', () => ![null, leader].includes(truth.leader()));
     await pause(awayMs);
     done.push(`${new Date().toISOString()} repair ${leader}`);
     await { kill: cluster.restart, freeze: cluster.thaw, isolate: cluster.reconnect }[fault](leader);
-    leader = await healthyLeader();
+    leader = await awaitWhole();
   }
 
   const read = async (): Promise<Elections> => {

@@ -43,7 +43,7 @@ export class Monitor {
           level: verdict.level,
           sentence: verdict.sentence.text,
           why: verdict.why?.text ?? '',
-          findings: verdict.findings,
+          findings: verdict.findings ?? [],
           margin: quorum?.margin.pessimistic ?? null,
         });
       await pause(SAMPLE_MS);

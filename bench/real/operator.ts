@@ -73,7 +73,7 @@ export class Operator {
       } catch (cause) {
         failures += 1;
         const error = messageOf(cause)
-          .replace(/^Command failed.*|\s+/g, ' ')
+          .replace(/^Command failed.*|^\{.*|\s+/gm, ' ')
           .slice(-160);
         this.writes.push({ from, to: Date.now(), isAccepted: false, error });
       }

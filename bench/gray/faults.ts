@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, statfsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
-import { connect } from 'node:tls';
+import { connect, createSecureContext } from 'node:tls';
 
 import type { Ms } from '#lib/model/time.ts';
 
@@ -77,9 +77,16 @@ const blockReplication: Inject = async (member, operator, { replicationPort }) =
 
 /** Acts as a client that leaks connections. */
 const takeConnections: Inject = async (member, _operator, { clientPort, holdConnection }) => {
+  const secureContext = createSecureContext({ ecdhCurve: 'X25519:P-256' }); // the cheapest handshakes
   const holdIdle = (signal: AbortSignal): Promise<unknown> =>
     new Promise((resolve) => {
-      const options = { host: member.address, port: clientPort, rejectUnauthorized: false, signal };
+      const options = {
+        host: member.address,
+        port: clientPort,
+        rejectUnauthorized: false,
+        secureContext,
+        signal,
+      };
       connect(options).on('error', resolve).on('close', resolve).resume();
     });
   const stops = Array.from({ length: MAX_CONNECTIONS + 2 }, () =>

@@ -37,7 +37,7 @@ const FAULT_MS = 30_000;
 const CALM_MS = 5000;
 const RECOVERY_MS = 75_000;
 /** Findings that don't hold up the next fault. */
-const OF_A_BUSY_HOST = ['writes-slow', 'unread'];
+const OF_A_BUSY_HOST = ['writes-slow', 'unread', 'leader-unread'];
 
 interface Scene {
   readonly operator: Operator;

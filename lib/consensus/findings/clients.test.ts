@@ -121,7 +121,10 @@ test('a check without a permission or a route says nothing about the cluster', (
 
 test('without a write check, reads and the members’ own word show an outage', () => {
   const read = () => DENIED;
-  assert.match(shown(play({ read: from0(FAILED) })), /^lost outage, requests-fail n1 n2 n3/);
+  assert.match(
+    shown(play({ read: from0(FAILED) })),
+    /^lost outage, requests-fail n1 n2 n3, no-spare, stuck n1$/,
+  );
   assert.match(shown(play({ read: from0(UNREACHABLE) })), /^lost outage, .*no-connections n1 n2 n3/);
   assert.match(shown(play({ read, isHealthy: (_member, tMs) => tMs < 0 })), /^lost outage, requests-fail/);
   assert.match(

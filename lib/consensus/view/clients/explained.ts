@@ -3,7 +3,10 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ClusterSnapshot } from '../view.ts';
 import type { Checked } from './check-log.ts';
 
-/** Whether a member can't be expected to pass a check: it is away, or a read lacks the leader that it needs. */
+/**
+ * Whether a member can't be expected to pass a check: it is away, or a read lacks the leader that it needs.
+ * @param isOwnWord whether it reports the failure itself, which shows that it isn't away
+ */
 export const isExplained = (
   view: ClusterSnapshot,
   node: NodeId,
@@ -11,12 +14,13 @@ export const isExplained = (
   isOwnWord: boolean,
 ): boolean => {
   const { state, withheld } = view.liveness(node);
-  if (withheld || (state !== 'up' && state !== 'recovering')) return true;
+  const isSilent = withheld || (state !== 'up' && state !== 'recovering');
+  if (isOwnWord ? state === 'down' : isSilent) return true;
   if (outcome !== 'failed' || !view.hasQuorum) return false;
   const { leader, cluster, writes } = view;
   const role = cluster.members.find((member) => member.node === node)?.role;
   return (
-    leader.state !== 'one' ||
+    (leader.state !== 'one' && !(isOwnWord && leader.state === 'unknown')) ||
     role === 'candidate' ||
     (isOwnWord && writes.refusal !== null) ||
     cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node))

@@ -45,6 +45,18 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
 };
 
+/** The requests of all members hang while their leader does, so a follower is only blamed if the leader serves. */
+const failsByItself = (
+  { leader, outlook }: ClusterSnapshot,
+  { failing, members }: ClientEvidence,
+  node: NodeId,
+): boolean => {
+  if (failing.get(node)?.outcome !== 'failed') return false;
+  if (leader.node === null || leader.node === node) return true;
+  const doesLeaderFail = failing.has(leader.node) || members.get(leader.node)?.outcome === 'failed';
+  return outlook.statedBy.has(leader.node) && !doesLeaderFail;
+};
+
 /** Decides whether a member counts, for the margin and for ok-to-stop; null: it does. */
 export const obstacleOf = (
   view: ClusterSnapshot,
@@ -53,9 +65,10 @@ export const obstacleOf = (
   node: NodeId,
 ): MemberObstacle | null => {
   const stated = view.outlook.statedBy.get(node);
+  if (failsByItself(view, clients, node)) return 'stuck';
   if (stated === undefined || stated.role === 'unknown') return 'unread';
   const { storageError, obstacle } = known(node);
-  if (typeof storageError === 'string' || clients.failing.get(node)?.outcome === 'failed') return 'stuck';
+  if (typeof storageError === 'string') return 'stuck';
   const reported = OBSTACLES.find((each) => each === obstacle);
   if (reported !== undefined) return reported;
   if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
-import { Client } from 'undici';
-
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { clientOver } from '#lib/runtime/network/http-clients.ts';
 import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
 import { classify, messageOf } from './probe-result.ts';
@@ -95,10 +94,7 @@ export const requestHttp = async (
   const url = new URL(
     `http://${target.host.includes(':') ? `[${target.host}]` : target.host}:${target.port}${path}`,
   );
-  const client = new Client(url.origin, {
-    connect: (_to, done) => queueMicrotask(() => done(null, socket)),
-    maxResponseSize: MAX_BYTES,
-  });
+  const client = clientOver(socket, url.origin, MAX_BYTES);
   const headers = {
     ...UNTRACED,
     ...(body === null ? {} : { 'content-type': 'application/json' }),
@@ -124,3 +120,12 @@ export const statusError = (status: number, reason?: string): ClientError =>
     OF_THE_CHECK.includes(status) || status < 400 ? 'denied' : 'failed',
     reason ?? `it answered ${status}`,
   );
+
+/** Statuses with which a proxy says that it has no route for a request. */
+const OF_A_PROXY: readonly number[] = [502, 503, 504];
+
+/** The error of a default read. Nobody has asked for that read, so a proxy may well not let it through. */
+export const readError = (status: number, reason?: string): ClientError =>
+  reason === undefined && OF_A_PROXY.includes(status)
+    ? new ClientError('denied', `it answered ${status}`)
+    : statusError(status, reason);

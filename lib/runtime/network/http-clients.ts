@@ -1,3 +1,5 @@
+import type { Socket } from 'node:net';
+
 import { Client, interceptors, Pool, ProxyAgent } from 'undici';
 import type { buildConnector, Dispatcher } from 'undici';
 
@@ -107,3 +109,7 @@ export const createHttpClients = ({ connect, lookup, errorOf, certificates }: Wa
     );
   };
 };
+
+/** An HTTP client on a connection that the connector has opened. @param maxResponseSize in bytes */
+export const clientOver = (socket: Socket, origin: string, maxResponseSize: number): Client =>
+  new Client(origin, { connect: (_to, done) => queueMicrotask(() => done(null, socket)), maxResponseSize });

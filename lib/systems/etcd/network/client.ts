@@ -1,10 +1,9 @@
 import { LRUCache } from 'lru-cache';
 
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
-import { ClientError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+import { ClientError, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-
-import type { SystemClient } from '../../service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 /** By member and credentials. Each login costs etcd a password hash and an entry in its log. */
 const tokens = new LRUCache<string, string>({ max: 2000 });
@@ -55,8 +54,10 @@ const read: ClientRequest = async (attempt) => {
     key: base64('/quorate/read-check'),
     count_only: true,
   });
-  if (response.status !== 200 || !response.text.includes('"header"')) throw errorOf(response);
-  return { durationMs: response.durationMs };
+  if (response.status === 200 && response.text.includes('"header"'))
+    return { durationMs: response.durationMs };
+  // The gateway's own errors have a gRPC code.
+  throw response.text.includes('"code"') ? errorOf(response) : readError(response.status);
 };
 
 /**

@@ -1,6 +1,5 @@
-import { requestHttp, statusError } from '#lib/probes/client-attempt.ts';
-
-import type { SystemClient } from '../../service/clients.ts';
+import { readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 /** Errors don't quote bodies, except for Consul's own short reasons. */
 const REASON =
@@ -15,7 +14,7 @@ export const client: SystemClient = {
       body: null,
     });
     if (status === 200 || (status === 404 && text === '')) return { durationMs };
-    throw statusError(status, REASON.exec(text)?.[0]);
+    throw readError(status, REASON.exec(text)?.[0]);
   },
   write: async (attempt) => {
     const path = `/v1/kv/${(attempt.target.write?.name ?? 'quorate/write-check').replace(/^\/+/, '')}`;

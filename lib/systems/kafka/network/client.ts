@@ -6,8 +6,8 @@ import type { API } from '@platformatic/kafka';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, failureOf } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
-import type { SystemClient } from '../../service/clients.ts';
 import { WRITE_TOPIC } from '../kafka.ts';
 import type { Library } from '../partitions.ts';
 import { callOver, describeBrokers, METADATA_API } from '../requests.ts';

@@ -6,8 +6,8 @@ import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError, connect, failureOf } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
-import type { SystemClient } from '../../service/clients.ts';
 import { NoPassword, withSession } from './session.ts';
 
 /** SQLSTATEs about our login, database, schema, table or limits (PostgreSQL documentation, "Error Codes"). */

@@ -7,8 +7,8 @@ import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { ClientError, connect, exchange, failureOf } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
-import type { SystemClient } from '../../service/clients.ts';
 import { login } from '../redis.ts';
 
 const OF_THE_CHECK = /^(?:NOAUTH|WRONGPASS|NOPERM|DENIED|ERR (?:unknown command|AUTH|invalid password))/;

@@ -3,8 +3,7 @@ import type { Socket } from 'node:net';
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import { ClientError, connect, exchange } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
-
-import type { SystemClient } from '../../service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 // The few records of ZooKeeper's protocol (`zookeeper.jute`) that one write needs.
 const OPERATION = { create: 1, setData: 5, auth: 100, closeSession: -11 } as const;

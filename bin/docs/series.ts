@@ -18,7 +18,7 @@ const NAME = /(?<=')quorate_\w+(?=')|\bquorate_\w+(?=:)/g;
 const namesInCode = (): string[] => [
   ...new Set(
     globSync(WRITERS, { cwd: ROOT })
-      .filter((file) => !/\.test\.ts$|testdata/.test(file))
+      .filter((file) => !/\.test\.ts$|testdata|\/network\//.test(file))
       .flatMap((file) => readFileSync(path.join(ROOT, file), 'utf8').match(NAME) ?? [])
       .map((name) => name.replace(/_bucket$/, '')),
   ),

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { statusOf } from '../../testdata/judged.ts';
+import { statusOf } from '#lib/consensus/testdata/judged.ts';
 import { CheckLog } from './check-log.ts';
 import { createClientChecks } from './client-checks.ts';
 

@@ -1,3 +1,4 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
@@ -5,7 +6,6 @@ import { message } from '#lib/messages/message.ts';
 
 import { leadershipOf } from './claims.ts';
 import type { Claim, Leadership, LeadershipInput } from './claims.ts';
-import type { Statement } from '../../readings/statement.ts';
 
 interface Appointment {
   readonly node: NodeId;

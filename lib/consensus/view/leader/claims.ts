@@ -1,10 +1,9 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { LeadershipClaim } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import { message } from '#lib/messages/message.ts';
-
-import type { Statement } from '../../readings/statement.ts';
 
 export interface Leadership {
   readonly state: 'one' | 'none' | 'contested' | 'unknown';

@@ -1,3 +1,4 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import { compareTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
@@ -8,7 +9,6 @@ import { resolveLeader } from './claims.ts';
 import type { Leadership, LeadershipInput } from './claims.ts';
 import { followComponent, resolveComponent, resolveView } from '../quorum/component.ts';
 import { resolveCoordinator } from './coordinator.ts';
-import type { Statement } from '../../readings/statement.ts';
 
 /**
  * Who decides on the leader of a system, and how its members show it.

@@ -1,8 +1,8 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import type { Checked } from '../clients/check-log.ts';
 import { majorityOf } from '../quorum/quorum.ts';
-import type { Statement } from '../../readings/statement.ts';
 
 /** The ids of another group may not have been resolved to nodes. */
 const isCalled = ({ node, memberId }: Statement, name: string | null): boolean =>

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { createGroup } from '#lib/consensus/group.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { planOf } from '#lib/detection/plan.ts';
 import { isMinor } from '#lib/diagnosis/incident-events.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { NODE_STATES } from '#lib/model/clusters/node.ts';
-
-import { createGroup } from '../../group.ts';
 
 /*
  * Transcripts of a cluster with members a, b and c. A line is a time in seconds with what the members respond then:

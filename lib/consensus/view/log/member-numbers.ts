@@ -1,11 +1,11 @@
+import type { MemberReports } from '#lib/consensus/readings/member-reports.ts';
+import { integer } from '#lib/consensus/readings/statement.ts';
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { MemberReports } from '../../readings/member-reports.ts';
-import { integer } from '../../readings/statement.ts';
-import type { Statement } from '../../readings/statement.ts';
 import type { ViewOptions } from '../view.ts';
 import { createGrowth } from './performance.ts';
 import type { MemberPerformance } from './performance.ts';

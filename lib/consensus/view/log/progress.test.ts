@@ -3,10 +3,10 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createProgress } from './progress.ts';
-import type { Statement } from '../../readings/statement.ts';
 
 const stated = (node: string, observedAt: Ms, more: Partial<Statement>): Statement => ({
   ...{ node, observedAt, memberId: null, groupId: null, role: 'follower', nativeRole: null },

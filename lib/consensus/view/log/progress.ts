@@ -1,9 +1,8 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import type { Statement } from '../../readings/statement.ts';
 
 export interface Commit {
   readonly index: string;

@@ -3,12 +3,12 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { evaluateAll, listError } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
+import type { LogTerms } from '#lib/consensus/readings/statement.ts';
 import type { Protocol } from '#lib/model/clusters/node.ts';
 import { raft } from '#lib/systems/generic/generic.ts';
 
-import { evaluateAll, listError } from '../../readings/rules.ts';
-import type { JsonValue } from '../../readings/rules.ts';
-import type { LogTerms } from '../../readings/statement.ts';
 import { truncationOf } from './truncation.ts';
 import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 

@@ -1,6 +1,5 @@
+import type { LogTerms, Statement, TermStart } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-
-import type { LogTerms, Statement, TermStart } from '../../readings/statement.ts';
 
 /** The end of a member's log that conflicts with the committed log, and that it has to discard in order to catch up. */
 export interface Truncation {

@@ -1,10 +1,9 @@
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { isStrings } from '../../readings/statement.ts';
 
 /** Members that left their group, as it reports itself. They stop on purpose, so they aren't missing. */
 export interface Departures {

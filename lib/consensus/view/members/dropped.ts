@@ -1,8 +1,8 @@
+import { isStrings } from '#lib/consensus/readings/statement.ts';
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 
 import type { NodeLiveness } from '../liveness.ts';
-import { isStrings } from '../../readings/statement.ts';
-import type { Statement } from '../../readings/statement.ts';
 import type { ClusterView, ViewMember } from '../view.ts';
 
 /**

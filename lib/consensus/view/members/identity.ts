@@ -1,3 +1,6 @@
+import { reportsMembers } from '#lib/consensus/readings/adapter.ts';
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterSize, ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
@@ -6,15 +9,12 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { reportsMembers } from '../../readings/adapter.ts';
-import type { Adapter } from '../../readings/adapter.ts';
 import { createAttendance, nextSize } from './expected-size.ts';
 import { POLICIES } from '../leader/leadership-policy.ts';
 import { createLineage } from './lineage.ts';
 import type { NodeLiveness } from '../liveness.ts';
 import { isMajority } from '../quorum/quorum.ts';
 import { rivalsOf } from '../leader/split.ts';
-import type { Roster, Statement } from '../../readings/statement.ts';
 
 /** What members currently say about who they are. */
 export interface IdentityEvidence {

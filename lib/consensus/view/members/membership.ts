@@ -1,13 +1,13 @@
+import type { MemberReports } from '#lib/consensus/readings/member-reports.ts';
+import { dissenters, rosterByRole, rosterOf, sameSet } from '#lib/consensus/readings/statement.ts';
+import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { MemberReports } from '../../readings/member-reports.ts';
 import { isMajority, majorityOf } from '../quorum/quorum.ts';
-import { dissenters, rosterByRole, rosterOf, sameSet } from '../../readings/statement.ts';
-import type { Roster, Statement } from '../../readings/statement.ts';
 import type { VoterGroups } from '../quorum/voter-groups.ts';
 
 /** Follows who belongs to a group, by the reports of its members. */

@@ -1,7 +1,7 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Statement } from '../../readings/statement.ts';
 import type { ViewOptions } from '../view.ts';
 
 /** Members don't report their election timeout, and it may be much longer than the one that we assume. */

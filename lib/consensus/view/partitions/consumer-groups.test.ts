@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { createConsumerGroups } from './consumer-groups.ts';
-import { evaluateAll } from '../../readings/rules.ts';
-import type { JsonValue } from '../../readings/rules.ts';
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 
 const READ_MS = 30_000;
 const CURRENT_MS = 70_000;

@@ -1,9 +1,9 @@
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Writes } from '../quorum/group-quorum.ts';
-import { isStrings } from '../../readings/statement.ts';
 
 /** The replicas in sync that some partitions share. A write waits for all of them, and only a controller can drop one. */
 interface ReplicaSet {

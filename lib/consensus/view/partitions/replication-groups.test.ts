@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
+import { evaluateAll } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
 import { createReplicationGroups, groupEvents } from './replication-groups.ts';
 import type { GroupsQuery, ReplicationGroups } from './replication-groups.ts';
-import { evaluateAll } from '../../readings/rules.ts';
 
 const group = (id: string, leader: string | null, inSync: number, replicas = 3): GroupSeen => ({
   id,

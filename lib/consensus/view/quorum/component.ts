@@ -1,3 +1,4 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
@@ -7,7 +8,6 @@ import { resolveLeader } from '../leader/claims.ts';
 import type { Leadership, LeadershipInput } from '../leader/claims.ts';
 import { majorityOf } from './quorum.ts';
 import type { VoterLiveness } from './quorum.ts';
-import type { Statement } from '../../readings/statement.ts';
 import { groupsMargin } from './voter-groups.ts';
 
 /**

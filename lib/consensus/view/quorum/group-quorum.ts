@@ -1,3 +1,4 @@
+import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
@@ -10,7 +11,6 @@ import { covering, createQuorum, failoverQuorum } from './quorum.ts';
 import type { Server, VoterLiveness } from './quorum.ts';
 import { refusalOf } from './refusals.ts';
 import type { Replicas } from '../partitions/replica-sets.ts';
-import type { Roster, Statement } from '../../readings/statement.ts';
 import type { VoterGroups } from './voter-groups.ts';
 import { withLimits } from './write-limits.ts';
 import type { LimitedQuorum } from './write-limits.ts';

@@ -1,8 +1,8 @@
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Statement } from '../../readings/statement.ts';
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import type { ClusterSnapshot } from '../view.ts';
 

@@ -1,11 +1,10 @@
+import { text } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { FieldName } from '#lib/model/clusters/fields.ts';
 import { isShards } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
-
-import { text } from '../../readings/statement.ts';
 
 /** A member that takes writes, and those that replicate them. */
 export interface Shard {

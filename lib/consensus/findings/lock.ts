@@ -25,7 +25,7 @@ export const checkLock = (facts: ReportedFacts): Finding[] => {
   const state = known?.(holder.node).databaseState;
   if (state == null) return [];
   return [
-    ...when(state === 'stopped' && view.leaderless, 'no-primary'),
+    ...when(view.leaderless, 'no-primary'),
     ...about(state === 'stopped' ? 'holder-stopped' : 'holder-silent', [holder]),
   ];
 };

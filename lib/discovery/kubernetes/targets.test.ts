@@ -377,6 +377,6 @@ test('attached metadata is also that of the namespace, and names what made a pod
 
 test('the conditions of a node are labels', () => {
   const status = { ...NODES[1]?.status, conditions: [{ type: 'Ready', status: 'False' }] };
-  const [group] = ROLES.node.targets({ ...OBJECTS, nodes: [node('n2', { status })] });
+  const [group] = ROLES.node.targets({ ...NONE, nodes: [node('n2', { status })] });
   assert.equal(group?.labels.__meta_kubernetes_node_condition_ready, 'false');
 });

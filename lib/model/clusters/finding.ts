@@ -24,7 +24,7 @@ export const IMPACTS = {
   unreadable: 'hides',
   split: 'stops-writes',
   'all-down': 'stops-writes',
-  /** The database is stopped on the member that holds the leader lock. */
+  /** The database is stopped or silent on the member that holds the leader lock. */
   'no-primary': 'stops-writes',
   'quorum-lost': 'stops-writes',
   'no-leader': 'stops-writes',

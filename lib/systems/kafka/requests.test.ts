@@ -143,6 +143,7 @@ test('a broker lists the controllers and all brokers, even those out of service'
   });
   assert.deepEqual(said, {
     clusterId: 'c',
+    clientAddresses: ['10.0.0.3:9092 10.0.0.3:9093 3', '[fd00::4]:9092 [fd00::4]:9092 4'],
     members: [
       ...[1, 2, 3].map((id) => entry(id, true, `10.0.0.${id}:9093`)),
       entry(4, false, '[fd00::4]:9092'),
@@ -177,7 +178,7 @@ const PARTITIONS = [
   { id: 'secret-0', leader: 2, replicas: 1, inSync: 1, minInSync: null, replicaIds: '2', inSyncIds: '2' },
 ];
 
-test('lists the partitions of all topics, however many responses that takes, and reads their settings once', async () => {
+test('lists the partitions of all topics, however many responses that takes, and doesn’t repeat a denied request', async () => {
   const node = await startKafkaNode(TOPICS);
   const prober = proberOf(node.port, 'partitions');
   for (let round = 0; round < 3; round += 1) {
@@ -187,7 +188,22 @@ test('lists the partitions of all topics, however many responses that takes, and
       replicaSets: REPLICA_SETS,
     });
   }
-  assert.equal(node.settingsReads(), 2, 'one for each response with new topics');
+  assert.equal(node.settingsReads(), 4);
+});
+
+test('of many topics, only those whose setting decides the verdict are read every time', async () => {
+  const names = Array.from({ length: 150 }, (_, i) => `t${i}`);
+  const node = await startKafkaNode({
+    role: 'broker',
+    topics: Object.fromEntries(
+      names.map((name) => [name, [{ leader: 1, replicas: [1, 2], inSync: name === 't0' ? [1] : [1, 2] }]]),
+    ),
+    minInSync: Object.fromEntries(names.map((name) => [name, name === 't1' ? '2' : '1'])),
+  });
+  const prober = proberOf(node.port, 'partitions');
+  await answerOf(prober);
+  await answerOf(prober);
+  assert.equal(node.settingsReads(), names.length + 2);
 });
 
 test('a request about the whole cluster goes to a broker, whichever address is configured', async () => {

@@ -68,10 +68,13 @@ export const requiredIndexOf = ({ positions, maxLag }: Known): number | null =>
  * Whether `/cluster` has no leader, and shows this member as too far behind to become one. While a primary writes, that
  * lag says little: it compares positions that are up to `loop_wait` apart.
  */
-export const isLeftBehind = ({ memberId, maxLag }: Known, body: Body): boolean => {
+export const isLeftBehind = ({ memberId, url, maxLag }: Known, body: Body): boolean => {
   const members = membersIn(body);
+  // Patroni 3.0 doesn't report its own name.
+  const own = members.find(
+    ({ name, api_url: api }) => name === memberId || URL.parse(api)?.host === URL.parse(String(url))?.host,
+  );
   return (
-    members.every(({ role }) => !role.endsWith('leader')) &&
-    members.some(({ name, lag }) => name === memberId && lag > Number(maxLag ?? Infinity))
+    members.every(({ role }) => !role.endsWith('leader')) && (own?.lag ?? 0) > Number(maxLag ?? Infinity)
   );
 };

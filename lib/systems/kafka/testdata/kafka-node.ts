@@ -25,6 +25,7 @@ export interface Partition {
   readonly leader: number;
   readonly replicas: readonly number[];
   readonly inSync: readonly number[];
+  readonly offline?: readonly number[];
 }
 
 /** What a node knows. Error codes are those of the Kafka protocol. */
@@ -55,6 +56,8 @@ export interface KafkaState {
   readonly topics?: Readonly<Record<string, readonly Partition[]>>;
   /** `min.insync.replicas` by topic. */
   readonly minInSync?: Readonly<Record<string, string>>;
+  /** Its log directories that have failed. */
+  readonly offlineLogs?: readonly string[];
   /** The consumer groups that it coordinates. */
   readonly groups?: readonly ConsumerGroup[];
   /** The end of the log of each partition that it leads, by topic. */
@@ -79,6 +82,8 @@ const [FETCH, METADATA, API_VERSIONS, DESCRIBE_CONFIGS, DESCRIBE_QUORUM, DESCRIB
 const [LIST_OFFSETS, OFFSET_FETCH, DESCRIBE_GROUPS, LIST_GROUPS] = [2, 9, 15, 16];
 const [GROUP_DENIED, DENIED, OUTDATED_EPOCH] = [30, 31, 74];
 const CONTROLLERS = 2;
+const DESCRIBE_LOG_DIRS = 35;
+const STORAGE_ERROR = 56;
 
 type Respond = (state: KafkaState, request: Reader, version: number) => Writer;
 
@@ -225,9 +230,9 @@ const partitions: Respond = ({ topics = {} }, request) => {
         .appendString(each)
         .appendUUID(NO_ID)
         .appendBoolean(false)
-        .appendArray([...(topics[each] ?? [])], (partition, { leader, replicas, inSync }, index) => {
+        .appendArray([...(topics[each] ?? [])], (partition, { leader, replicas, inSync, offline = [] }, index) => {
           partition.appendInt16(0).appendInt32(index).appendInt32(leader).appendInt32(0);
-          for (const nodes of [replicas, inSync, [], [], []]) ids(partition, nodes);
+          for (const nodes of [replicas, inSync, [], [], offline]) ids(partition, nodes);
         })
         .appendInt32(0),
     );
@@ -351,8 +356,18 @@ const listOffsets: Respond = ({ ends = {} }) =>
     )
     .appendTaggedFields();
 
+const logDirs: Respond = ({ offlineLogs = [] }) =>
+  Writer.create()
+    .appendInt32(0)
+    .appendInt16(0)
+    .appendArray([...offlineLogs], (each, name) =>
+      each.appendInt16(STORAGE_ERROR).appendString(name).appendArray([], () => undefined).appendInt64(-1n).appendInt64(-1n),
+    )
+    .appendTaggedFields();
+
 const RESPONSES: Readonly<Record<number, Respond>> = {
   [FETCH]: fetch,
+  [DESCRIBE_LOG_DIRS]: logDirs,
   [LIST_OFFSETS]: listOffsets,
   [OFFSET_FETCH]: offsetFetch,
   [DESCRIBE_GROUPS]: describeGroups,
@@ -381,7 +396,9 @@ const responseTo = (state: KafkaState, frame: Buffer): { readonly key: number; r
 export const startKafkaNode = async (initial: KafkaState) => {
   let state: KafkaState = initial;
   const requests: number[] = [];
+  let connections = 0;
   const server = createServer((socket) => {
+    connections += 1;
     socket.unref();
     let pending = Buffer.alloc(0);
     socket.on('error', () => undefined);
@@ -403,6 +420,7 @@ export const startKafkaNode = async (initial: KafkaState) => {
     become: (next: KafkaState): void => {
       state = next;
     },
+    connections: (): number => connections,
     stopListening: (): void => void server.close(),
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { chownSync, mkdirSync, statSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
+import { after, before, describe, test } from 'node:test';
+
+import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
+import type { PostgresServer } from '#bench/harness/postgres.ts';
+import { mountSmallDisk } from '#bench/harness/small-disk.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import type { Access } from '#lib/model/targets/access.ts';
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+
+import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
+
+const login = (password: string): Access => ({
+  authorization: `Basic ${btoa(`quorate:${password}`)}`,
+  tls: null,
+});
+
+void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
+  let server: PostgresServer;
+  before(async () => {
+    server = await startPostgres();
+    await server.query('CREATE SCHEMA quorate AUTHORIZATION quorate');
+  });
+  after(() => server.remove());
+  const read = (more: Partial<ClientTarget> = {}) =>
+    checkOnce({ system: 'patroni', port: server.port, access: login(PASSWORD), ...more });
+  const write = (more: Partial<ClientTarget> = {}) => read({ write: WRITE, ...more });
+
+  void test('a login tells a primary from a standby, which refuses the write', async (t) => {
+    const { port, remove } = await startPostgres({ standbyOf: server });
+    t.after(remove);
+    assert.partialDeepStrictEqual(await read(), { outcome: 'ok', did: 'read', isWritable: true });
+    assert.equal((await read({ port })).isWritable, false);
+    assert.equal((await write({ port })).outcome, 'failed');
+  });
+
+  void test('a missing or wrong password, database, permission or TLS is no outage', async (t) => {
+    process.env.PGPASSWORD = PASSWORD;
+    t.after(() => delete process.env.PGPASSWORD);
+    const tls = {
+      ca: null,
+      cert: null,
+      key: null,
+      serverName: null,
+      insecure: false,
+      minVersion: null,
+      maxVersion: null,
+    };
+    for (const wrong of [
+      { access: login('') },
+      { access: login('wrong') },
+      { database: 'none' },
+      { access: { ...login(PASSWORD), tls } },
+    ]) {
+      assert.partialDeepStrictEqual(await read(wrong), { outcome: 'ok', did: 'connect' });
+      assert.equal((await write(wrong)).outcome, 'denied');
+    }
+    assert.equal((await write({ write: { ...WRITE, name: 'pg_catalog.other' } })).outcome, 'denied');
+  });
+
+  void test('the write keeps one row, and doesn’t touch a table of another shape', async () => {
+    for (let i = 0; i < 3; i += 1) assert.equal((await write()).outcome, 'ok');
+    assert.equal((await server.query('TABLE quorate.quorate_write_check')).length, 1);
+    await server.query('CREATE TABLE orders (id int PRIMARY KEY); GRANT ALL ON orders TO quorate');
+    assert.equal((await write({ write: { ...WRITE, name: 'orders' } })).outcome, 'denied');
+  });
+
+  void test('no connections left is an outage, unless the limit is that of our own role', async () => {
+    await server.query('ALTER DATABASE postgres CONNECTION LIMIT 0');
+    assert.partialDeepStrictEqual(await read(), { outcome: 'unreachable', isTurnedAway: true });
+    assert.equal((await write()).outcome, 'failed');
+    await server.query('ALTER DATABASE postgres CONNECTION LIMIT -1; ALTER ROLE quorate CONNECTION LIMIT 0');
+    assert.equal((await write()).outcome, 'denied');
+    await server.query('ALTER ROLE quorate CONNECTION LIMIT -1');
+  });
+
+  void test('the write fails on a full disk, where an update alone would succeed', async (t) => {
+    const disk = mountSmallDisk();
+    if (disk === null) return t.skip('needs the right to mount');
+    t.after(disk.remove);
+    const { uid, gid } = statSync(String((await server.query('SHOW data_directory'))[0]?.data_directory));
+    mkdirSync(`${disk.folder}/data`);
+    chownSync(`${disk.folder}/data`, uid, gid);
+    await server.query(`CREATE TABLESPACE small LOCATION '${disk.folder}/data'`);
+    const { database } = (await server.createDatabase('TABLESPACE small')).settings;
+    assert.equal((await write({ database })).outcome, 'ok');
+    await disk.fill();
+    assert.match((await write({ database })).error ?? '', /No space left on device/);
+    disk.repair();
+    assert.equal((await write({ database })).outcome, 'ok');
+    await server.query(`DROP DATABASE ${database}`);
+  });
+
+  void test('commits that wait for a standby fail, and leave one backend behind', async () => {
+    const waitFor = async (standby: string): Promise<void> => {
+      await server.query(`ALTER SYSTEM SET synchronous_standby_names = '${standby}'`);
+      await server.query('SELECT pg_reload_conf()');
+    };
+    const waits = async (): Promise<string> =>
+      (await server.query(`SELECT wait_event FROM pg_stat_activity WHERE usename = 'quorate'`))
+        .map((row) => row.wait_event)
+        .join();
+    const fails = async (): Promise<boolean> =>
+      (await write({ write: { ...WRITE, timeoutMs: 1000 } })).outcome === 'failed';
+    await waitFor('absent');
+    await eventually('a commit waits', async () => (await fails()) && (await waits()).includes('SyncRep'));
+    for (let i = 0; i < 2; i += 1) await eventually('another write fails', fails);
+    await eventually('only the first one waits', async () => (await waits()) === 'SyncRep');
+    await waitFor('');
+    assert.equal((await write()).outcome, 'ok');
+  });
+});
+
+test('a server that never answers gets three connections at most', async (t) => {
+  const sockets: Socket[] = [];
+  const server = createServer((socket) => sockets.push(socket)).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  t.after(() => {
+    for (const socket of sockets) socket.destroy();
+    server.close();
+  });
+  const { port } = server.address() as AddressInfo; // it is TCP
+  const write = () => checkOnce({ system: 'patroni', port, write: { ...WRITE, timeoutMs: 500 } });
+  while (sockets.length < 3) await write();
+  assert.equal((await write()).outcome, 'unreachable');
+  assert.equal(sockets.length, 3);
+});
+
+test('a blocked address gets no connection', async () => {
+  for (const system of ['patroni', 'kafka'])
+    assert.match((await checkOnce({ system, host: '0.0.0.0', port: 1 })).error ?? '', /blocked address/);
+});

@@ -23,7 +23,8 @@ export const secured: Secured = (secrets) => {
   const client = createJavaClient('ZooKeeperClient', CLASSES, secrets);
   const ask = (command: string, at: readonly Member[], ...args: string[]): Promise<void> =>
     client(command, at.map(clientOf).join(), String(WRITE_MS), ...args);
-  const write = (running: readonly Member[]): Promise<void> => ask('write', running, VALUE);
+  // Given several servers, the client would draw one, and wait for it longer than a write may take.
+  const write = (running: readonly Member[]): Promise<void> => ask('write', running.slice(0, 1), VALUE);
   return {
     id: 'zookeeper',
     needs: { ...NEEDS_JAVA, [JARS]: 'the dependencies of bench/java/zookeeper.xml in ZOOKEEPER_JARS' },

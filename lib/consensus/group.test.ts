@@ -162,7 +162,7 @@ test('names discovered nodes after their members, unless another host has a node
     ['status', 'members', 'health', 'leaderStats', 'client'],
     'what is absent is not asked again',
   );
-  assert.deepEqual(endpointsOf('two.n1'), ['status', 'members', 'metrics', 'health']);
+  assert.deepEqual(endpointsOf('two.n1'), ['status', 'members', 'metrics', 'health', 'client']);
   assert.deepEqual(endpointsOf('10.0.2.1:2379'), ['connect'], 'nobody knows yet what it is');
   assert.equal(plan.clusters.get('open')?.members[0]?.readError, 'answered 401');
 });

@@ -112,11 +112,16 @@ export const heardBeforeSilence = (runtime: NodeRuntime, at: Ms): Ms | null =>
 export const unwitnessedMs = ({ witnessedAt, withheld }: MonitoredNode, at: Ms): Ms | null =>
   witnessedAt === null || withheld ? null : at - witnessedAt;
 
-/** The time since anyone heard a node. Unlike the silence that is judged, it includes our own pauses. Null: never heard. */
+/** A node may have failed at any time during a longer pause of ours, so that pause isn't counted. */
+const COUNTED_PAUSE_MS: Ms = 60_000;
+
+/** The time since anyone heard a node. Unlike the silence that is judged, it includes our short pauses. Null: never heard. */
 export const elapsedSilenceMs = (entry: MonitoredNode, at: Ms): Ms | null => {
   const { runtime } = entry;
   const heardAt = runtime.plan.via === undefined ? runtime.lastHeard() : null;
-  return unwitnessedMs(entry, at) ?? (heardAt === null ? runtime.silenceMs(at) : at - heardAt);
+  const judgedMs = runtime.silenceMs(at);
+  const isCounted = heardAt !== null && at - heardAt - (judgedMs ?? 0) <= COUNTED_PAUSE_MS;
+  return unwitnessedMs(entry, at) ?? (isCounted ? at - heardAt : judgedMs);
 };
 
 /** Since when a node has been silent, by the wall clock; null: its silence is too short to be shown. */

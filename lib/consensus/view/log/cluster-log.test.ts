@@ -186,7 +186,7 @@ logs(
       kv lost quorum.
       kv is unavailable.
     2.0  a:a/7 b:a/7 c:a/7 b=up c=up
-      a became leader of kv (term 7).
+      a still leads kv: there was no election (term 7).
       kv regained quorum.
       kv is healthy.
 `,

@@ -19,8 +19,9 @@ export const checkLock = (facts: ReportedFacts): Finding[] => {
   const stated = [...view.outlook.statedBy.values()];
   const holder = stated.find(({ role }) => role === 'candidate');
   if (holder === undefined) {
-    const ready = stated.filter(({ standby }) => standby === 'ready');
-    return about('unpromotable', ready.every(({ node }) => uncounted?.get(node) === 'behind') ? ready : []);
+    if (view.leader.state !== 'none') return [];
+    const ready = stated.flatMap(({ node, standby }) => (standby === 'ready' ? node : [])).sort();
+    return about('unpromotable', ready.every((node) => uncounted?.get(node) === 'behind') ? ready : []);
   }
   const state = known?.(holder.node).databaseState;
   if (state == null) return [];

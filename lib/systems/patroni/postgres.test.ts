@@ -117,8 +117,10 @@ test('replicas of a busy primary count, whatever lag /cluster shows', () => {
 });
 
 test('the verdict says why nobody takes over', () => {
-  const { why } = last(play({ lag: 6e6, killed: { n1: 0 }, holder: (tMs) => (tMs < 0 ? 'n1' : null) }));
-  assert.deepEqual(why, { code: 'why.unpromotable', params: { nodes: 'n2, n3' } });
+  for (const evidence of [{ lag: 6e6 }, { position: (member: string) => (member === 'n1' ? 6e6 : 1) }]) {
+    const { why } = last(play({ ...evidence, killed: { n1: 0 }, holder: (tMs) => (tMs < 0 ? 'n1' : null) }));
+    assert.deepEqual(why, { code: 'why.unpromotable', params: { nodes: 'n2, n3' } });
+  }
 });
 
 test('a stopped PostgreSQL isn’t blamed on the configuration store', () => {

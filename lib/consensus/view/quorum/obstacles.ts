@@ -37,9 +37,10 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
     return true;
   const { lastIndex, appliedIndex } = known(node);
-  const { requiredIndex } = known(leader.node ?? node);
+  // What a leader has required still holds after it has failed.
+  const leaders = leader.node === null ? members.map((each) => each.node) : [leader.node];
   const position = Math.max(Number(lastIndex ?? 0), Number(appliedIndex ?? Infinity));
-  if (typeof requiredIndex === 'number' && position < requiredIndex) return true;
+  if (leaders.some((each) => position < Number(known(each).requiredIndex ?? 0))) return true;
   const applied = known(node).writtenAt;
   const written = known(leader.node ?? node).writtenAt;
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { chownSync, mkdirSync, statSync } from 'node:fs';
+import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
+import { tmpdir } from 'node:os';
 import { after, before, describe, test } from 'node:test';
 
+import { makeCertificates } from '#bench/harness/etcd.ts';
 import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
 import type { PostgresServer } from '#bench/harness/postgres.ts';
 import { mountSmallDisk } from '#bench/harness/small-disk.ts';
@@ -18,6 +20,16 @@ const login = (password: string): Access => ({
   authorization: `Basic ${btoa(`quorate:${password}`)}`,
   tls: null,
 });
+
+const TLS = {
+  ca: null,
+  cert: null,
+  key: null,
+  serverName: null,
+  insecure: false,
+  minVersion: null,
+  maxVersion: null,
+};
 
 void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
   let server: PostgresServer;
@@ -41,25 +53,40 @@ void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
   void test('a missing or wrong password, database, permission or TLS is no outage', async (t) => {
     process.env.PGPASSWORD = PASSWORD;
     t.after(() => delete process.env.PGPASSWORD);
-    const tls = {
-      ca: null,
-      cert: null,
-      key: null,
-      serverName: null,
-      insecure: false,
-      minVersion: null,
-      maxVersion: null,
-    };
     for (const wrong of [
       { access: login('') },
       { access: login('wrong') },
       { database: 'none' },
-      { access: { ...login(PASSWORD), tls } },
+      { access: { ...login(PASSWORD), tls: TLS } },
     ]) {
       assert.partialDeepStrictEqual(await read(wrong), { outcome: 'ok', did: 'connect' });
       assert.equal((await write(wrong)).outcome, 'denied');
     }
     assert.equal((await write({ write: { ...WRITE, name: 'pg_catalog.other' } })).outcome, 'denied');
+  });
+
+  void test('TLS is used where the server offers it, and verified if it is configured', async (t) => {
+    const folder = mkdtempSync(`${tmpdir()}/quorate-tls-`);
+    t.after(() => rmSync(folder, { recursive: true }));
+    const { ca, cert, key } = await makeCertificates(folder);
+    const secure = await startPostgres();
+    t.after(secure.remove);
+    secure.put('server.crt', readFileSync(cert, 'utf8'));
+    secure.put('server.key', readFileSync(key, 'utf8'));
+    secure.put('pg_hba.conf', 'local all all trust\nhostssl all all all scram-sha-256\n');
+    await secure.query('ALTER SYSTEM SET ssl = on');
+    await secure.restart();
+    const did = async (tls: Access['tls']) => {
+      const result = await read({ port: secure.port, access: { ...login(PASSWORD), tls } });
+      return result.outcome === 'ok' && result.did;
+    };
+    const trusted = { ...TLS, ca: readFileSync(ca, 'utf8') };
+    assert.deepEqual(await Promise.all([null, trusted, TLS, { ...trusted, serverName: 'other' }].map(did)), [
+      'read',
+      'read',
+      'connect',
+      'connect',
+    ]);
   });
 
   void test('the write keeps one row, and doesn’t touch a table of another shape', async () => {

@@ -42,7 +42,7 @@ const PROOFS: Readonly<
   elections: { args: ['bench/elections.ts', '--built'] },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
   kafka: {
-    args: ['--test', '--conditions=react-server', 'lib/systems/kafka/real-kafka.real.test.ts'],
+    args: ['--test', '--conditions=react-server', 'lib/systems/kafka/**/*.real.test.ts'],
     isUnbuilt: true,
     needsKafka: true,
   },

@@ -67,7 +67,8 @@ const start = async (t: TestContext, { isClosed = false, firstBroker = 1, state,
         'a node may stop',
         async ({ level }) => level === 'healthy' && (await watch.okToStop('kafka-2')).answer === 'yes',
       ),
-    untilWhy: (code: string) => watch.until(code, ({ why }) => why?.code === code),
+    untilWhy: (code: string) =>
+      watch.until(code, ({ leader, why }) => leader?.state === 'one' && why?.code === code),
   };
 };
 

@@ -89,9 +89,13 @@ const createConnecting = (target: KafkaTarget, connector: Connector) => {
       if (last === null) throw failure;
       return last;
     },
-    /** The first address didn't respond in time. */
+    /** The first address didn't respond in time. A relayed heartbeat takes turns only among the known brokers. */
     skip: () => {
-      addresses = [...addresses.slice(1), ...addresses.slice(0, 1)];
+      const count =
+        target.request === 'member'
+          ? new Set([seed, ...(lastBrokers.get(seed) ?? addresses)]).size
+          : addresses.length;
+      addresses = [...addresses.slice(1, count), ...addresses.slice(0, 1), ...addresses.slice(count)];
     },
   };
 };

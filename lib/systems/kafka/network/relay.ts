@@ -39,7 +39,8 @@ export const createRelayedRead = (
         last = status;
         answeredAt = mono();
       });
-    await Promise.all([Promise.race([pending, sleep(FORWARD_MS)]), ping()]);
+    const forwarded = last === null && !isOwn ? pending : Promise.race([pending, sleep(FORWARD_MS)]);
+    await Promise.all([forwarded, ping()]);
     const ageMs = mono() - answeredAt;
     if (last !== null && last !== 'silent' && ageMs < LEADERLESS_MS) return last;
     if (isOwn || (last !== null && last !== 'silent' && ageMs < UNPROVEN_MS)) return CANDIDATE;
@@ -49,8 +50,8 @@ export const createRelayedRead = (
 
 /** How long a node that we have never reached has for itself. */
 const HEAD_START_MS: Ms = 200;
-/** How often the way that isn't in use is tried. */
-const RETRY_MS = { direct: 30_000, relayed: 2000 } as const;
+/** How often the way that isn't in use is tried, and how long that may take: a broker needs several logins at first. */
+const RETRY_MS = { direct: 30_000, relayed: 5000 } as const;
 
 /**
  * Probes a controller through a broker while no controller answers us itself.
@@ -63,46 +64,37 @@ export const withRelay = (
   { mono }: Clock,
 ): Prober => {
   let way: keyof typeof RETRY_MS | null = null;
+  let isClosed = false;
   let trial: { readonly flight: Flight; readonly at: Ms } | null = null;
-  const tryOut = (other: keyof typeof RETRY_MS): void => {
-    if (trial !== null && mono() - trial.at < RETRY_MS[other]) return;
+  /** @returns its answer if it works, and is used from now on */
+  const tryOut = async (other: keyof typeof RETRY_MS): Promise<ProbeAnswer | null> => {
+    if (isClosed || (trial !== null && mono() - trial.at < RETRY_MS[other])) return null;
     trial?.flight.expire();
-    const flight = { direct, relayed }[other].probe(true, ({ outcome }) => {
-      if (outcome === 'ok') way = other;
-    });
-    trial = { flight, at: mono() };
+    const { promise, resolve } = Promise.withResolvers<ProbeAnswer>();
+    trial = { flight: { direct, relayed }[other].probe(true, resolve), at: mono() };
+    const answer = await promise;
+    if (answer.outcome !== 'ok') return null;
+    way = other;
+    return answer;
   };
   /** A closed listener mustn't look like a crash, so the node's own failure counts only if the other way fails, too. */
   const tryBoth: Prober['probe'] = (fresh, done) => {
-    let own: ProbeAnswer | null = null;
-    let second: Flight | null = null;
-    let hasSecondFailed = false;
-    let hasLanded = false;
-    const land = (answer: ProbeAnswer, by: typeof way): void => {
-      if (hasLanded) return;
-      hasLanded = true;
-      way = by;
-      clearTimeout(timer);
-      done(answer);
-    };
-    const askBroker = (): void => {
-      second ??= relayed.probe(fresh, (answer) => {
-        hasSecondFailed = answer.outcome !== 'ok';
-        if (!hasSecondFailed) land(answer, 'relayed');
-        else if (own !== null) land(own, null);
-      });
-    };
-    const timer = setTimeout(askBroker, HEAD_START_MS);
-    const first = direct.probe(fresh, (answer) => {
-      own = answer;
-      if (answer.outcome === 'ok') land(answer, 'direct');
-      else if (hasSecondFailed) land(answer, null);
-      else askBroker();
+    const own = Promise.withResolvers<ProbeAnswer>();
+    const first = Promise.withResolvers<ProbeAnswer>();
+    const flight = direct.probe(fresh, (answer) => {
+      own.resolve(answer);
+      if (answer.outcome !== 'ok') return;
+      way = 'direct';
+      first.resolve(answer);
     });
+    void Promise.race([own.promise, sleep(HEAD_START_MS)])
+      .then(() => (way === null ? tryOut('relayed') : null))
+      .then((answer) => first.resolve(answer ?? own.promise));
+    void first.promise.then(done);
     return {
       expire: () => {
-        first.expire();
-        second?.expire();
+        flight.expire();
+        first.resolve(own.promise);
       },
     };
   };
@@ -114,15 +106,16 @@ export const withRelay = (
       }
       if (way === null) return tryBoth(fresh, done);
       if (way === 'relayed') {
-        tryOut('direct');
+        void tryOut('direct');
         return relayed.probe(fresh, done);
       }
       return direct.probe(fresh, (answer) => {
-        if (answer.outcome !== 'ok' && isNeeded()) tryOut('relayed');
+        if (answer.outcome !== 'ok' && isNeeded()) void tryOut('relayed');
         done(answer);
       });
     },
     close: () => {
+      isClosed = true;
       direct.close();
       relayed.close();
     },

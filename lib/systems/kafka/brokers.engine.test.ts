@@ -74,9 +74,9 @@ const start = async (t: TestContext, { isClosed = false, firstBroker = 1, state,
 
 void describe('Kafka by its brokers', { concurrency: true }, () => {
   void test('a broker that takes no new clients stops some writes, although its controller answers', async (t) => {
-    const { nodes, until, untilYes, untilWhy, okToStop } = await start(t, {});
+    const { nodes, clients, until, untilYes, untilWhy, okToStop } = await start(t, {});
     await untilYes();
-    await until('the broker was checked twice', () => (nodes[2]?.connections() ?? 0) > 2);
+    await until('the broker was reached', () => clients()?.members.get('kafka-3')?.outcome === 'ok');
     nodes[2]?.stopListening();
     const { findings } = await untilWhy('why.no-connections');
     assert.partialDeepStrictEqual(findings, [{ effect: 'stops-some-writes', subjects: ['kafka-3'] }]);

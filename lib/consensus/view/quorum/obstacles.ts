@@ -32,15 +32,19 @@ const isCutOff = ({ cluster, outlook: { statedBy } }: ClusterSnapshot, stated: S
   return misses(leader, node) || misses(node, leader);
 };
 
-const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
-  const own = members.find((each) => each.node === node);
-  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
-    return true;
+/** Whether the system's own limit on lag keeps a member from taking over. */
+const lacksRequiredIndex = ({ members, leader }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
   const { lastIndex, appliedIndex } = known(node);
   // What a leader has required still holds after it has failed.
   const leaders = leader.node === null ? members.map((each) => each.node) : [leader.node];
   const position = Math.max(Number(lastIndex ?? 0), Number(appliedIndex ?? Infinity));
-  if (leaders.some((each) => position < Number(known(each).requiredIndex ?? 0))) return true;
+  return leaders.some((each) => position < Number(known(each).requiredIndex ?? 0));
+};
+
+const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
+  const own = members.find((each) => each.node === node);
+  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
+    return true;
   const applied = known(node).writtenAt;
   const written = known(leader.node ?? node).writtenAt;
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
@@ -74,7 +78,7 @@ export const obstacleOf = (
   if (reported !== undefined) return reported;
   if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
-  return isBehind(view, known, node) ? 'behind' : null;
+  return isBehind(view, known, node) || lacksRequiredIndex(view, known, node) ? 'behind' : null;
 };
 
 /**
@@ -100,6 +104,7 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
       const isCertain =
         since.index !== now.index ||
         known(node).obstacle === 'behind' ||
+        lacksRequiredIndex(view, known, node) ||
         view.members.some((each) => each.node === node && each.isLagging === true);
       if (isCertain && now.at - since.at >= LASTING_MS) uncounted.set(node, obstacle);
     }

@@ -396,9 +396,7 @@ const responseTo = (state: KafkaState, frame: Buffer): { readonly key: number; r
 export const startKafkaNode = async (initial: KafkaState) => {
   let state: KafkaState = initial;
   const requests: number[] = [];
-  let connections = 0;
   const server = createServer((socket) => {
-    connections += 1;
     socket.unref();
     let pending = Buffer.alloc(0);
     socket.on('error', () => undefined);
@@ -420,7 +418,6 @@ export const startKafkaNode = async (initial: KafkaState) => {
     become: (next: KafkaState): void => {
       state = next;
     },
-    connections: (): number => connections,
     stopListening: (): void => void server.close(),
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,

@@ -45,7 +45,13 @@ const paramsOf = (
   Object.fromEntries(
     (PARAMS.get(code) ?? []).map(({ name, isNumber, format = '' }) => [
       name,
-      isNumber ? numberOf(name) : format === 'select' ? choice : (FORMATTED[format] ?? `its-${name}`),
+      isNumber
+        ? numberOf(name)
+        : format === 'select'
+          ? name === 'named'
+            ? 'yes'
+            : choice
+          : (FORMATTED[format] ?? `its-${name}`),
     ]),
   );
 

@@ -36,14 +36,17 @@ test('requests go to the address of the member, unless the endpoint has a port o
   assert.deepEqual(target, { kind: 'tcp', host: 'fd00::1', port: 2181, send: 'srvr' });
 });
 
-test('only requests about the whole cluster may be put to another node', () => {
+test('only requests about the whole cluster, or that can be relayed, may be put to another node', () => {
   const others = [toHostPort('10.0.0.2:9092')];
-  const othersOf = (name: string): unknown => {
+  const othersOf = (name: string, system = 'kafka'): unknown => {
     const { target } =
-      requestTo({ ...memberAt('10.0.0.1:9093'), others }, endpointOf('kafka', name)) ?? assert.fail();
+      requestTo({ ...memberAt('10.0.0.1:9093'), others }, endpointOf(system, name)) ?? assert.fail();
     return target.kind === 'wire' ? target.others : null;
   };
-  assert.deepEqual([othersOf('member'), othersOf('members'), othersOf('partitions')], [[], others, others]);
+  assert.deepEqual(
+    [othersOf('hello', 'mongodb'), othersOf('member'), othersOf('partitions')],
+    [[], others, others],
+  );
 });
 
 test('whatever a member reports as a name, it can’t add a command to the next request', () => {

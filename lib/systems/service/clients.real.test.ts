@@ -12,12 +12,10 @@ import { REDIS, redisCommand } from '#bench/harness/redis.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import { zookeeperCommand } from '#bench/harness/zookeeper.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
-import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
-import { createConnector } from '#lib/runtime/network/connector.ts';
+import { portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
-import { probeOnce } from './probe-once.ts';
+import { checkOnce } from '../testdata/client-check.ts';
 
 const ZOOKEEPER = '/usr/share/java/zookeeper.jar';
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-clients-'));
@@ -36,22 +34,13 @@ const write = async (system: string, addresses: string[], keys: object = {}): Pr
   const loaded = load(system, keys);
   const check = (loaded.ok && loaded.config.clusters[0]?.writeCheck) || assert.fail(JSON.stringify(loaded));
   const [first = assert.fail(), ...others] = addresses.map(toHostPort);
-  const { body } = await probeOnce(
-    {
-      kind: 'client',
-      system,
-      host: hostOf(first),
-      port: portOf(first, 0),
-      others,
-      isTls: false,
-      access: check.access,
-      write: check,
-      fallback: null,
-    },
-    30_000,
-    { clock: { wall: () => Date.now(), mono: () => performance.now() }, connector: createConnector() },
-  );
-  const { outcome, error = '' } = ClientResultSchema.parse(JSON.parse(Buffer.from(body ?? []).toString()));
+  const { outcome, error = '' } = await checkOnce({
+    system,
+    port: portOf(first, 0),
+    others,
+    access: check.access,
+    write: { ...check, timeoutMs: 30_000 },
+  });
   return `${outcome} ${error}`.trim();
 };
 const as = (password: string) => ({ basic_auth: { username: 'quorate', password } });
@@ -84,6 +73,13 @@ test('one’s own request goes on to the next member if one doesn’t take it', 
   assert.equal(await write('raft', [follower, leader], { path: '/kv/a' }), 'ok');
   assert.match(await write('raft', [follower], { path: '/kv/a' }), /^failed .*503/);
   assert.match(await write('raft', [leader], { path: '/typo' }), /^denied .*404/);
+});
+
+test('a proxy that doesn’t pass the default read is no failure of the cluster', async (t) => {
+  const proxy = await serve((_request, response) => void response.writeHead(503).end('no route'));
+  t.after(() => proxy.stop());
+  for (const system of ['etcd', 'consul'])
+    assert.equal((await checkOnce({ system, port: portOf(toHostPort(proxy.address), 0) })).outcome, 'denied');
 });
 
 test('etcd’s write leaves no revision, and needs what a put needs', { skip: noEtcd ?? false }, async (t) => {

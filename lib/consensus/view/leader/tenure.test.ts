@@ -32,6 +32,7 @@ test('too few responses do not make a group leaderless', () => {
   assert.equal(tenure.isLeaderlessFor(2000, 1999), false);
   assert.equal(tenure.isLeaderlessFor(2000, 2000), true);
   tenure.follow(without('unknown'), 2500, 2500);
+  assert.equal(tenure.isLeaderlessFor(2000, 3000), true, 'one late response doesn’t end the outage');
   assert.equal(tenure.isLeaderlessFor(2000, 9000), false);
 });
 

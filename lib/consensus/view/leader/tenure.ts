@@ -6,6 +6,9 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Leadership } from './claims.ts';
 
+/** A single late response must not make an outage look over. */
+const UNREAD_MS: Ms = 2000;
+
 /**
  * Follows who leads a group, and since when.
  * @param restored the leader before this monitor restarted
@@ -14,11 +17,13 @@ export const createTenure = (restored: ClusterStatus['leader']) => {
   let leader: { readonly node: NodeId; readonly term: Term | null; readonly since: Ms } | null =
     restored?.node == null ? null : { node: restored.node, term: restored.term, since: restored.since ?? 0 };
   let leaderlessSince: Ms | null = null;
+  let unreadSince: Ms | null = null;
   return {
     /** The last known leader. */
     leader: (): { readonly node: NodeId; readonly term: Term | null } | null => leader,
     /** @param wall the current wall-clock time, for display only */
     follow: (found: Leadership, now: Ms, wall: Ms): NonNullable<ClusterStatus['leader']> => {
+      unreadSince = found.state === 'unknown' ? (unreadSince ?? now) : null;
       if (found.state === 'one' && found.node !== null) {
         const isSame =
           leader !== null &&
@@ -29,13 +34,16 @@ export const createTenure = (restored: ClusterStatus['leader']) => {
         leaderlessSince = null;
         return { ...found, since: leader.since };
       }
-      // With too few responses we can't tell whether there is a leader, so the cluster doesn't count as leaderless.
+      // With too few responses for longer, we can't tell whether there is a leader, so the cluster doesn't count as leaderless.
       // Nor does a group that has no leader when it works.
-      if (found.state === 'unknown' || found.state === 'one') leaderlessSince = null;
-      else leaderlessSince ??= now;
+      if (now - (unreadSince ?? now) >= UNREAD_MS || found.state === 'one') leaderlessSince = null;
+      else if (unreadSince === null) leaderlessSince ??= now;
       return { ...found, since: null };
     },
     /** Whether there has been no leader for at least `ms`. */
-    isLeaderlessFor: (ms: Ms, now: Ms): boolean => leaderlessSince !== null && now - leaderlessSince >= ms,
+    isLeaderlessFor: (ms: Ms, now: Ms): boolean =>
+      leaderlessSince !== null &&
+      now - (unreadSince ?? now) < UNREAD_MS &&
+      (unreadSince ?? now) - leaderlessSince >= ms,
   };
 };

@@ -45,7 +45,8 @@ export const RoleLanes = ({
   const { members } = history;
   const shortened = useMemberNames(cluster, 8);
   const voters = useMemo(() => new Set(cluster.summary.voters.map((voter) => voter.node)), [cluster]);
-  const votersKey = [...voters].join(' ');
+  // A server without Sentinels needs only its own word.
+  const votersKey = (voters.size === 0 ? members.map(({ node }) => node) : [...voters]).join(' ');
   const derived = useMemo(
     () => ({
       terms: termSpans(members),

@@ -161,7 +161,7 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
       className="min-w-[min(100%,640px)] flex-1"
     >
       <p className="lede col-start-2 mt-1" data-testid="lede">
-        {said !== headline && said} {lede(cluster, history)}
+        {said.startsWith(headline) ? said.slice(headline.length) : said} {lede(cluster, history)}
       </p>
       {refusal !== null && (
         <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>

@@ -39,7 +39,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     expr: 'quorate_node_degraded == 1',
     severity: 'warning',
     summary: '{{ $labels.node }} is degraded.',
-    description: 'This alert lasts until its checks succeed in the usual time again.',
+    description: 'This alert lasts until it works as usual again.',
   },
   {
     name: 'NodeUnstable',

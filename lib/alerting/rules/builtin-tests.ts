@@ -78,7 +78,7 @@ export const TESTS: Readonly<Record<string, string>> = {
           - exp_labels: { node: kv-1, severity: warning }
             exp_annotations:
               summary: kv-1 is degraded.
-              description: This alert lasts until its checks succeed in the usual time again.
+              description: This alert lasts until it works as usual again.
       - { alertname: NodeDegraded, eval_time: 20s, exp_alerts: [] }
 `,
   NodeUnstable: `
@@ -127,8 +127,6 @@ export const TESTS: Readonly<Record<string, string>> = {
         values: 1x10
       - series: quorate_cluster_unreadable_members{cluster="unread"}
         values: 3x10
-      - series: quorate_cluster_unknown{cluster="unread"}
-        values: 1x10
       - series: quorate_cluster_voters{cluster="lost"}
         values: 3x10
     alert_rule_test:

@@ -39,8 +39,8 @@ const srvr: Rules = {
   outstanding: { text: '^Outstanding: (\\d+)$', scale: 1 },
   quorate_zookeeper_outstanding_requests: { field: 'outstanding' },
   assumes: {
-    derive: ({ nativeRole, voterCount, members }) =>
-      nativeRole === 'leader' && (voterCount ?? members) == null ? 'voters' : null,
+    derive: ({ nativeRole, voterCount, members, size }) =>
+      nativeRole === 'leader' && (voterCount ?? members ?? size) == null ? 'voters' : null,
   },
   denial: [
     { text: '^(srvr is not executed because it is not in the whitelist)' },

@@ -23,7 +23,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} is degraded."
-          description: This alert lasts until its checks succeed in the usual time again.
+          description: This alert lasts until it works as usual again.
       - alert: NodeUnstable
         expr: quorate_node_unstable == 1
         labels:

@@ -44,6 +44,8 @@ export interface NodePlan {
   readonly detection?: Partial<Sensitivity>;
   /** How long the user allows its responses to take. Absent: no limit was set. */
   readonly allowedMs?: Ms;
+  /** How long its peers need to tell whether they still hear it. Absent: it has none. */
+  readonly peerSilenceMs?: Ms;
 }
 
 /**
@@ -266,6 +268,7 @@ const planCluster = (
       pool: cluster.name,
       ...(cluster.via === undefined ? {} : { via: cluster.via }),
       ...(cluster.detection === undefined ? {} : { detection: cluster.detection }),
+      ...(adapter === null ? {} : { peerSilenceMs: adapter.peerSilenceMs }),
       etaMs: live?.intervalMs ?? CONNECT.intervalMs,
       liveness: live?.key ?? null,
     });

@@ -119,3 +119,11 @@ test('counts the gaps that each limit would have called down, without restarts, 
   assert.deepEqual(alarms(6 * 86_400_000), [125_000, [3, 1, 1, 0]]);
   assert.deepEqual(alarms(8 * 86_400_000), [0, [0, 0, 0, 0]]);
 });
+
+test('a member that we can’t reach isn’t down before its peers could say that they hear it', () => {
+  const job = playJob(
+    'clusters: [{ name: cache, system: redis, members: [{ address: "h:1" }, { address: "h:2" }] }]',
+  );
+  job.run(60);
+  assert.equal(job.secondsUntilDown(LOST), 7);
+});

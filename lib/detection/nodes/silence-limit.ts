@@ -24,12 +24,14 @@ export interface SilenceLimit {
 /** How late a heartbeat must be for a confirmed verdict, unless nodes of the job have come back from longer gaps. */
 const PAUSE_MS: Ms = 9000;
 const LOST_MS: Ms = 2500;
+/** The peers of a suspect member are asked every second. */
+const PEERS_ASKED_MS: Ms = 1500;
 /** Without room above the longest gaps so far, every slightly longer one would be another false verdict. */
 const HEADROOM = 1.2;
 
 /** After how much silence a node is down, with what its job has learned so far. */
 export const silenceLimit = (
-  { etaMs, allowedMs = 0 }: Pick<NodePlan, 'etaMs' | 'allowedMs'>,
+  { etaMs, allowedMs = 0, peerSilenceMs = 0 }: Pick<NodePlan, 'etaMs' | 'allowedMs' | 'peerSilenceMs'>,
   { tolerateMs, maxSilenceMs, preset }: DetectionConfig,
   { detector, downLimit }: Suspicion,
   { lateness, unreachable }: Pool,
@@ -50,8 +52,10 @@ export const silenceLimit = (
       detector.expectedMs() + Math.max(leastMs, HEADROOM * seen.reachedBy(allowed));
     if (confirmation !== 'new-connections')
       atMost(Math.max(detector.timeToPhi(downLimit), beyond(lateness, 0)), 'phi');
-    if (confirmation !== 'none') atMost(beyond(lateness, PAUSE_MS), 'confirmation');
-    if (confirmation === 'host-lost') atMost(beyond(unreachable, LOST_MS), 'confirmation');
+    // Our own probes all take the same path, so they mustn't decide before a member's peers could speak for it.
+    const peersMs = peerSilenceMs + PEERS_ASKED_MS;
+    if (confirmation !== 'none') atMost(beyond(lateness, Math.max(PAUSE_MS, peersMs)), 'confirmation');
+    if (confirmation === 'host-lost') atMost(beyond(unreachable, Math.max(LOST_MS, peersMs)), 'confirmation');
   } else atMost(detector.timeToPhi(downLimit), 'phi');
   if (confirmation !== 'host-lost') atLeast(etaMs + allowedMs);
   atMost(maxSilenceMs, 'max-silence');

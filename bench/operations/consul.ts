@@ -5,7 +5,8 @@ import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '../real/secured-system.ts
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
-const POLICY = 'agent_prefix "" { policy = "read" }\noperator = "read"';
+const POLICY =
+  'agent_prefix "" { policy = "read" }\noperator = "read"\nkey "quorate/read-check" { policy = "read" }';
 
 export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
   const master = randomUUID();

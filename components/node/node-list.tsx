@@ -102,7 +102,7 @@ export const NodeList = () => {
             <td className="wide wrap text-ink-2">
               {[node.labels.zone, node.labels.rack, hostName(node)].filter(Boolean).join(', ')}
             </td>
-            <td className="num text-ink-2">{shownState(node) === node.state && since(node.since)}</td>
+            <td className="num text-ink-2">{shownState(node) !== 'degraded' && since(node.since)}</td>
           </tr>
         ))}
       </Table>

@@ -78,7 +78,7 @@ const Facts = ({ node }: { node: NodeDto }) => {
         <StateMark state={shownState(node)} />{' '}
         <span className="text-ink-3">
           {isMaintained(node) && `${t(`ui.state.${node.state}`)}, `}
-          {shownState(node) === node.state && since(node.since)}
+          {shownState(node) !== 'degraded' && since(node.since)}
         </span>
         <Flags flags={node.flags} />
       </Fact>

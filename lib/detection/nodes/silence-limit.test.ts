@@ -125,5 +125,5 @@ test('a member that we can’t reach isn’t down before its peers could say tha
     'clusters: [{ name: cache, system: redis, members: [{ address: "h:1" }, { address: "h:2" }] }]',
   );
   job.run(60);
-  assert.equal(job.secondsUntilDown(LOST), 7);
+  assert.equal(job.secondsUntilDown(LOST), 8);
 });

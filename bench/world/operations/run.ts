@@ -33,8 +33,12 @@ const claimsOf = (
   const { main } = site;
   const status = clusters.get('kv');
   const level = levelOf(site);
+  // A member that has stopped twice in a short time isn't trusted again at once.
+  const isFlapping = level === 'healthy' && nodes.values().some(({ flags }) => flags.includes('flapping'));
   return {
-    level: [status?.level, level],
+    level: isFlapping
+      ? [['degraded', 'at-risk'].includes(status?.level ?? ''), true]
+      : [status?.level, level],
     split: [status?.splitLeaders !== undefined, site.writable > 1],
     missing: [status?.size?.missing.length, site.missing],
     voters: [status?.quorum?.voters, main.entries.length],

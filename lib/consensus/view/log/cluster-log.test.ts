@@ -176,7 +176,7 @@ logs(
 
 logs(
   'without a majority there is no quorum, whatever the remaining member claims',
-  1,
+  0,
   `
     0.0  a:a/7 b:a/7 c:a/7
       a was the leader of kv when first seen (term 7).

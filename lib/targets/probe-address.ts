@@ -78,9 +78,9 @@ export const probeAddress = async (
     kind === 'grpc' || kind === 'dns'
       ? { ...(await detectCheck(kind, target, connector, now, access)), status: null }
       : await detectAny(target, connector, now, access);
-  const found = seen.found.toSorted(
-    (a, b) => rankOf(a, target, seen.status) - rankOf(b, target, seen.status),
-  );
+  // The path of metrics asks for no check, and their system says more than a plain scrape.
+  const status = seen.found.some((each) => each.kind === 'exporter') ? null : seen.status;
+  const found = seen.found.toSorted((a, b) => rankOf(a, target, status) - rankOf(b, target, status));
   return { ...seen, address, scheme, found, elapsedMs: now() - began };
 };
 

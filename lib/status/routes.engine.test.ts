@@ -139,6 +139,7 @@ const MEASURED = new Set([
     'detector',
     'heardBy',
     'readingAgeMs',
+    'basis',
     'observedAt',
     'peers',
     'commit',

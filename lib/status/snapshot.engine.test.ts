@@ -20,6 +20,7 @@ import { snapshot } from './snapshot.ts';
 /** Measurements that aren't stored, or less often than they are shown. All other fields must agree. */
 const MEASURED = new Set([
   'readingAgeMs',
+  'basis',
   'observedAt',
   'mostSuspect',
   'commit',

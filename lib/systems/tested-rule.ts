@@ -26,7 +26,10 @@ export const tested = (
   const filled = (text: string): string =>
     quoted(
       text
-        .replace(/\{\{ \$labels\.(\w+) \}\}/g, (_all, name: string) => labels[name] ?? '')
+        .replace(
+          /\{\{ (?:or )?\$labels\.(\w+)(?: \$labels\.\w+)? \}\}/g,
+          (_all, name: string) => labels[name] ?? '',
+        )
         .replace(/\{\{[^}]*\$value[^}]*\}\}/g, value),
     );
   const input = Object.entries(series).flatMap(([name, values]) => [

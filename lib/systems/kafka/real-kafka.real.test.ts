@@ -4,7 +4,16 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { Admin, Connection, Consumer, FeatureUpgradeTypes, Producer, stringDeserializers, stringSerializers, updateFeaturesV1 } from '@platformatic/kafka';
+import {
+  Admin,
+  Connection,
+  Consumer,
+  FeatureUpgradeTypes,
+  Producer,
+  stringDeserializers,
+  stringSerializers,
+  updateFeaturesV1,
+} from '@platformatic/kafka';
 
 import { createKafka, hasKafka } from '#bench/harness/kafka.ts';
 import { eventually } from '#bench/harness/wait.ts';
@@ -40,7 +49,11 @@ test(
   async () => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-kafka-'));
     const kafka = await createKafka({ jars: JARS, folder, roles: Array(3).fill('controller,broker') });
-    const { live, until, stop } = watchCluster({ name: 'events', system: 'kafka', seeds: [kafka.nodes[0]?.broker] });
+    const { live, until, stop } = watchCluster({
+      name: 'events',
+      system: 'kafka',
+      seeds: [kafka.nodes[0]?.broker],
+    });
     try {
       for (const node of kafka.nodes) node.start();
       const status = () => live()?.status;

@@ -234,10 +234,10 @@ heartbeats:
   assert.deepEqual(
     jobs.map(({ name, timeoutMs, pull, push }) => [name, timeoutMs, pull, push]),
     [
-      ['hasty', 1000, { kind: 'http', scheme: 'http', path: '/', status: [], access }, null],
-      ['calm', 5000, { kind: 'http', scheme: 'http', path: '/up', status: [200, 429], access }, null],
+      ['hasty', 10_000, { kind: 'http', scheme: 'http', path: '/', status: [], access }, null],
+      ['calm', 10_000, { kind: 'http', scheme: 'http', path: '/up', status: [200, 429], access }, null],
       ['port', 3000, { kind: 'tcp' }, null],
-      ['pushed', 1000, null, { intervalMs: 60_000, closed: true, tokenHash: null }],
+      ['pushed', 10_000, null, { intervalMs: 60_000, closed: true, tokenHash: null }],
     ],
   );
 });
@@ -297,4 +297,13 @@ embed: { allowed_origins: ["https://wiki.example"] }
     configStatusOf(manager, load(''), { listen: '127.0.0.1:9320', dataFolder: '/data' }).configured,
     false,
   );
+});
+
+test('write_check takes any spelling of a flag', () => {
+  const intervals = ['True', 'yes', '{}', '', 'OFF', 'false'].map(
+    (value) =>
+      load(`clusters:\n  - name: a\n    system: etcd\n    seeds: [a:1]\n    write_check: ${value}\n`)
+        .clusters[0]?.writeCheck?.intervalMs,
+  );
+  assert.deepEqual(intervals, [5000, 5000, 5000, 5000, undefined, undefined]);
 });

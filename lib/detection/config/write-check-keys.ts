@@ -6,6 +6,7 @@ import type { Access } from '#lib/model/targets/access.ts';
 import type { WriteCheck } from '#lib/model/targets/client-check.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { flag } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
 
 const settings = z.strictObject({
@@ -35,15 +36,11 @@ const settings = z.strictObject({
 
 /** `true` and an empty value stand for the defaults. */
 export const writeCheckKeys = z
-  .preprocess(
-    (value) =>
-      value === true || value === 'true' || value === null
-        ? {}
-        : value === false || value === 'false'
-          ? undefined
-          : value,
-    settings.optional(),
-  )
+  .preprocess((value) => {
+    const isOn = value === null || flag.safeParse(value).data;
+    if (isOn === undefined) return value;
+    return isOn ? {} : undefined;
+  }, settings.optional())
   .optional()
   .describe(
     'Confirms by a [small write](../write-check.md) that the cluster works. Write `{}` for the defaults.',

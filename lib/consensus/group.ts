@@ -1,6 +1,5 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -37,8 +36,9 @@ import { createBlindSpots } from './view/blind-spots.ts';
 import { basisOf } from './view/clients/basis.ts';
 import type { Basis } from './view/clients/basis.ts';
 import { createClientChecks } from './view/clients/client-checks.ts';
-import type { ClientChecks, ClientEvidence, WriteLimits } from './view/clients/client-checks.ts';
+import type { ClientChecks, ClientEvidence } from './view/clients/client-checks.ts';
 import { isExplained } from './view/clients/explained.ts';
+import type { ClusterPlan } from './view/cluster-plan.ts';
 import type { Headings } from './view/headings.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
@@ -62,28 +62,7 @@ import { unreadableIn } from './view/readability.ts';
 import { createRecovery } from './view/recovery.ts';
 import type { Recovery } from './view/recovery.ts';
 import { shownCluster } from './view/shown-cluster.ts';
-import type { ClusterSnapshot, ViewMember } from './view/view.ts';
-
-/** How to monitor a cluster. */
-export interface ClusterPlan {
-  readonly id: string;
-  readonly system: string;
-  /** Null: a group without consensus, or a system that isn't detected yet. */
-  readonly adapter: Adapter | null;
-  readonly electionTimeoutMs: Ms;
-  /** Whether `members` are only the seeds, for lack of a member list. Absent: false. */
-  readonly areSeeds?: boolean;
-  /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
-  readonly seriesMs?: Ms;
-  /** Absent: it has none. */
-  readonly writeCheck?: WriteLimits;
-  readonly members: readonly (ViewMember & {
-    /** Labels such as zone, rack and host. */
-    readonly labels: Labels;
-    /** Why its system couldn't be detected, verbatim. */
-    readonly readError: string | null;
-  })[];
-}
+import type { ClusterSnapshot } from './view/view.ts';
 
 /** The numbers of a cluster, in addition to its status. */
 export interface GroupNumbers {

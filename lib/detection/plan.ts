@@ -1,7 +1,7 @@
 import { requestTo, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
-import type { ClusterPlan } from '#lib/consensus/group.ts';
+import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
 import { MEMBER_RECONNECT_MS } from '#lib/model/targets/certificate.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';

@@ -4,8 +4,8 @@ import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { ClusterPlan } from '../group.ts';
 import type { Adapter } from '../readings/adapter.ts';
+import type { ClusterPlan } from '../view/cluster-plan.ts';
 import { POLICIES } from '../view/leader/leadership-policy.ts';
 import type { NodeLiveness } from '../view/liveness.ts';
 import { groupEvents } from '../view/partitions/replication-groups.ts';

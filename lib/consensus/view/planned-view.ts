@@ -1,9 +1,9 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 
-import type { ClusterPlan } from '../group.ts';
 import { reportsMembers, statementEndpoint } from '../readings/adapter.ts';
 import type { Adapter } from '../readings/adapter.ts';
 import { currentMs, endpointsWith, groupEndpoints } from '../readings/endpoints.ts';
+import type { ClusterPlan } from './cluster-plan.ts';
 import { createClusterView } from './view.ts';
 import type { ClusterView } from './view.ts';
 

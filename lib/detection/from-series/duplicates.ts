@@ -1,5 +1,6 @@
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
-import type { ClusterPlan, Group } from '#lib/consensus/group.ts';
+import type { Group } from '#lib/consensus/group.ts';
+import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
 import { sameSet } from '#lib/consensus/readings/statement.ts';
 
 import { instancesOf, sourceOf } from './remembered.ts';

@@ -1,4 +1,4 @@
-import type { ClusterPlan } from '#lib/consensus/group.ts';
+import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { SeriesSource } from '#lib/systems/series-source.ts';
 

@@ -1,0 +1,27 @@
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Adapter } from '../readings/adapter.ts';
+import type { WriteLimits } from './clients/client-checks.ts';
+import type { ViewMember } from './view.ts';
+
+/** How to monitor a cluster. */
+export interface ClusterPlan {
+  readonly id: string;
+  readonly system: string;
+  /** Null: a group without consensus, or a system that isn't detected yet. */
+  readonly adapter: Adapter | null;
+  readonly electionTimeoutMs: Ms;
+  /** Whether `members` are only the seeds, for lack of a member list. Absent: false. */
+  readonly areSeeds?: boolean;
+  /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
+  readonly seriesMs?: Ms;
+  /** Absent: it has none. */
+  readonly writeCheck?: WriteLimits;
+  readonly members: readonly (ViewMember & {
+    /** Labels such as zone, rack and host. */
+    readonly labels: Labels;
+    /** Why its system couldn't be detected, verbatim. */
+    readonly readError: string | null;
+  })[];
+}

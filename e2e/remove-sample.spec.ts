@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 
 import { expect, test } from '@playwright/test';
 
@@ -98,10 +99,14 @@ test('the sample is removed during an incident, for good, and a user’s service
   await sample.healthy();
   await product.stop();
   product = await startProduct({ dataDir });
-  expect(
-    execFileSync(process.execPath, ['bin/quorate.ts', 'demo', 'remove', '--url', product.url], {
-      encoding: 'utf8',
-    }),
-  ).toBe('The sample and its data are removed.\n');
+  // A blocking call would keep us from noticing that the server has closed an idle connection.
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    'bin/quorate.ts',
+    'demo',
+    'remove',
+    '--url',
+    product.url,
+  ]);
+  expect(stdout).toBe('The sample and its data are removed.\n');
   await expectOnlyOwnData(at);
 });

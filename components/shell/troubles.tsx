@@ -12,12 +12,21 @@ import { useSnapshot } from './live.ts';
 
 /** More would push the clusters off the screen. */
 const SHOWN = 3;
+const WARNINGS = new Set([
+  'disk-low',
+  'limit',
+  'hub',
+  'replica',
+  'replicas-differ',
+  'task',
+  'metrics-copies',
+]);
 
 const Trouble = ({ trouble: { id, kind, subject, reason } }: { trouble: StatusDto['troubles'][number] }) => {
   const t = useTranslations();
   const { isEditor } = useRights();
   const [isDismissing, setDismissing] = useState(false);
-  const isWarning = ['disk-low', 'limit', 'hub', 'replica', 'metrics-copies'].includes(kind);
+  const isWarning = WARNINGS.has(kind);
   const dismiss = (): void => {
     setDismissing(true);
     request('delete /api/troubles/{trouble}', { trouble: id }).catch((cause: unknown) => {

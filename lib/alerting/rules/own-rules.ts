@@ -35,6 +35,18 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (replica) => `Quorate can’t count on its replica ${replica}.`,
     advice: 'It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances.',
   },
+  'replicas-differ': {
+    name: 'MonitorReplicasDiffer',
+    severity: 'warning',
+    summary: (part) => `Quorate’s replicas differ in ${part}.`,
+    advice: 'A takeover would change what is monitored or who is notified. Give all replicas the same files.',
+  },
+  task: {
+    name: 'MonitorTaskFailing',
+    severity: 'warning',
+    summary: (task) => `A background task of Quorate keeps failing: ${task}.`,
+    advice: 'Quorate keeps trying. The alert resolves when the task succeeds.',
+  },
   damage: {
     name: 'MonitorDataDamaged',
     severity: 'critical',

@@ -33,6 +33,8 @@ export const RUNBOOKS = [
   'MonitorThreadCrashing',
   'MetricsStoreFailing',
   'MetricsCountedTwice',
+  'MonitorReplicasDiffer',
+  'MonitorTaskFailing',
   'MonitorLimitReached',
   'ReceiverFailing',
   'HeartbeatFailing',

@@ -251,6 +251,20 @@ groups:
         annotations:
           summary: Quorate can’t count on its replica {{ $labels.subject }}.
           description: "It may not take over if the leader fails. Repair it, or remove it under Settings ▸ Instances. Details: {{ $labels.reason }}"
+      - alert: MonitorReplicasDiffer
+        expr: quorate_monitor_trouble{kind="replicas-differ"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate’s replicas differ in {{ $labels.subject }}.
+          description: "A takeover would change what is monitored or who is notified. Give all replicas the same files. Details: {{ $labels.reason }}"
+      - alert: MonitorTaskFailing
+        expr: quorate_monitor_trouble{kind="task"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "A background task of Quorate keeps failing: {{ $labels.subject }}."
+          description: "Quorate keeps trying. The alert resolves when the task succeeds. Details: {{ $labels.reason }}"
       - alert: MonitorDataDamaged
         expr: quorate_monitor_trouble{kind="damage"} == 1
         labels:

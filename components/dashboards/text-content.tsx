@@ -1,9 +1,11 @@
 import Markdown from 'markdown-to-jsx/react';
 
 import { visible } from '#lib/messages/visible.ts';
+import { markdownElement } from '#lib/view/markdown-element.ts';
 
 const OPTIONS = {
   disableParsingRawHTML: true,
+  createElement: markdownElement,
   forceBlock: true,
   overrides: {
     // The page has its own outline, and loads nothing from other sites.

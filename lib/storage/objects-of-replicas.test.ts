@@ -41,3 +41,15 @@ test('what a failover has lost is stored again, removals included', async () => 
   await objects.flush();
   assert.deepEqual(written, ['a=null', 'c="c"']);
 });
+
+test('a kind can’t grow beyond its limit, but one that is beyond it opens and can shrink', async () => {
+  const mib = (id: string, size: number) => id.repeat(size * 2 ** 20);
+  const { objects, tokens } = open(mib('a', 34));
+  await assert.rejects(
+    objects.change(() => tokens.put('b')),
+    { code: 'too-large', message: /32 MiB/ },
+  );
+  await objects.change(() => tokens.put(mib('a', 33)));
+  await objects.change(() => tokens.put(mib('a', 31), 'b'));
+  assert.equal(tokens.all().length, 2);
+});

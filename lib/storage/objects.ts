@@ -21,6 +21,9 @@ import { SqliteObjects } from './state/sqlite-objects.ts';
 
 const FAILURE_MS: Ms = 10_000;
 
+/** All objects stay in memory, where they take about three times the size of their JSON. */
+const MAX_KIND_MIB = 32;
+
 const keyOf = ({ kind, id }: ObjectEdit): string => `${kind} ${id}`;
 
 const byKey = (rows: readonly ObjectRow[]): Map<string, ObjectRow> =>
@@ -107,11 +110,12 @@ export class Objects {
 
   /**
    * Runs synchronous work after all earlier changes. Its edits take effect together, once they are stored.
-   * @throws what the work throws, or with code `unavailable`; nothing has changed then
+   * @throws what the work throws, or with code `unavailable` or `too-large`; nothing has changed then
    */
   change<T>(work: () => T): Promise<T> {
     return this.#inTurn(async () => {
       const { result, edits } = this.#stage(work);
+      this.#checkSize(edits);
       if (edits.length > 0) await this.#store(edits);
       return result;
     });
@@ -177,6 +181,23 @@ export class Objects {
   /** The same, but a failure is only reported. Call it regularly. */
   maintain(): Promise<void> {
     return this.flush().catch(() => undefined);
+  }
+
+  /** A kind that is over its limit already can still shrink. */
+  #checkSize(edits: readonly ObjectEdit[]): void {
+    const sizeOf = (rows: readonly (ObjectEdit | undefined)[]): number =>
+      rows.reduce((sum, row) => sum + Buffer.byteLength(row?.value ?? ''), 0);
+    for (const [kind, own] of Map.groupBy(edits, (edit) => edit.kind)) {
+      const growth = sizeOf(own) - sizeOf(own.map((edit) => this.#rows?.get(keyOf(edit))));
+      if (
+        growth > 0 &&
+        growth + sizeOf(this.stored().filter((row) => row.kind === kind)) > MAX_KIND_MIB * 2 ** 20
+      )
+        throw refusal(
+          'too-large',
+          `all objects of the kind "${kind}" may take ${MAX_KIND_MIB} MiB together; delete some first`,
+        );
+    }
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {

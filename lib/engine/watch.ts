@@ -29,6 +29,7 @@ import { sleepSync } from '#lib/runtime/clock.ts';
 import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
+import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 
 export interface WatchOptions {
@@ -150,8 +151,11 @@ export const createWatch = (
   };
   const step = (input: Input, at = now()): Effects => {
     const effects = monitor.step(input, at);
-    for (const { node, cluster, cause } of effects.failures)
-      console.error(`quorate: checking ${node ?? cluster ?? 'all nodes'} failed:`, cause);
+    for (const { node, cluster, cause } of effects.failures) {
+      const task = `checking ${node ?? cluster ?? 'all nodes'}`;
+      console.error(`quorate: ${task} failed:`, cause);
+      taskFailed(task, cause, RARE_TASK);
+    }
     if (!isObserver) outbox.add(effects.events, effects.series);
     if (effects.probes !== null) probes.sync(effects.probes);
     for (const { key, afterMs, fresh } of effects.requests)

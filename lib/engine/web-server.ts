@@ -11,6 +11,7 @@ import type { WebConfig } from '#lib/config/web-config.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 import { expiryOf, isAllowed } from '#lib/runtime/network/server-tls.ts';
 
@@ -88,6 +89,7 @@ export const createWebServer = (
       allowed = new WeakSet();
       logLoaded(config);
     } catch (cause) {
+      taskFailed('reloading the web configuration', cause, { everyMs: REFRESH_MS });
       if (rejection === messageOf(cause)) return;
       rejection = messageOf(cause);
       console.error(`web configuration rejected; the previous one stays active: ${rejection}`);

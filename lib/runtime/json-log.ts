@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import type { WriteStream } from 'node:fs';
 
-import { messageOf } from '#lib/model/message-of.ts';
+import { RARE_TASK, taskFailed } from './task-failures.ts';
 
 /** Lines that wait for a slow disk; beyond it, they are dropped. */
 const MAX_WAITING_BYTES = 1024 * 1024;
@@ -14,7 +14,7 @@ const streamOf = (file: string): WriteStream => {
   if (known !== undefined) return known;
   const stream = createWriteStream(file, { flags: 'a' });
   stream.once('error', (cause) => {
-    console.error(`quorate: ${file} can’t be written: ${messageOf(cause)}`);
+    taskFailed(`writing ${file}`, cause, RARE_TASK);
     stream.destroy();
   });
   open.set(file, stream);

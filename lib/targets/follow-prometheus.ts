@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 import { readPrometheus } from './prometheus.ts';
 import type { AddedTarget } from './added-target.ts';
@@ -29,7 +30,8 @@ export const followPrometheus = async (options: FollowOptions): Promise<void> =>
   const follow = async (target: AddedTarget): Promise<boolean> => {
     const seen = await readPrometheus(target, connector, now);
     added.noteReading(target.id, seen !== null);
-    return seen !== null && added.retarget(target.id, seen.targets, seen.leftOut);
+    if (seen === null) throw new Error('its list of targets can’t be read');
+    return added.retarget(target.id, seen.targets, seen.leftOut);
   };
   while (!signal.aborted) {
     await sleep(everyMs, undefined, { signal, ref: false }).catch(() => undefined); // aborted
@@ -37,7 +39,12 @@ export const followPrometheus = async (options: FollowOptions): Promise<void> =>
       ? []
       : added.list().filter(({ kind, isPaused }) => kind === 'prometheus' && isPaused !== true);
     const changes = await Promise.all(
-      followed.map((target) => follow(target).catch(() => false)), // rejected, or disk full: retried next time
+      followed.map((target) =>
+        follow(target).catch((cause: unknown) => {
+          taskFailed(`following the targets of ${target.name}`, cause, { everyMs });
+          return false;
+        }),
+      ),
     );
     if (changes.includes(true)) onChange();
   }

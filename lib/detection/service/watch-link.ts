@@ -12,6 +12,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 
 import type { DataPeer, WatchPeer } from './peers.ts';
@@ -45,14 +46,12 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
   const seriesCame = Promise.withResolvers<void>();
   /** Whether the series of delivered events may not have fit into their delivery. */
   let areSeriesOwed = false;
-  let isReported = false;
   const inbox = createInbox((batch, refs) => {
     try {
       options.appender.append(batch, refs);
     } catch (cause) {
       // `watch` must get rid of its events even if there is no room for the series of new nodes.
-      if (!isReported) console.error(`quorate: series of new nodes are left out: ${String(cause)}`);
-      isReported = true;
+      taskFailed('storing the series of nodes', cause);
     }
   });
   const served: DataPeer = {
@@ -87,12 +86,12 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
     options
       .readMachines()
       .then((machines) => watch.remote().measured(machines))
-      .catch(() => undefined); // the next round sends new ones
+      .catch((cause: unknown) => taskFailed('reading the metrics of hosts', cause, { everyMs: MACHINES_MS }));
   const sendClusterReadings = (): Promise<void> =>
     options
       .readClusters()
       .then((readings) => watch.remote().series(readings))
-      .catch(() => undefined); // without readings, the clusters become unknown
+      .catch((cause: unknown) => taskFailed('reading clusters from their series', cause));
 
   return {
     /** What other features serve in `watch`. */

@@ -2,6 +2,7 @@ import { emptyProjection } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { Event, NewEvent } from '#lib/model/event.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StorePeer } from '#lib/storage/store-peer.ts';
 
@@ -37,7 +38,7 @@ export const createEventLog = (store: () => Pick<Remote<StorePeer>, 'putCheckpoi
         if (checkpoint !== null) await store().putCheckpoint(checkpoint);
       } catch (cause) {
         // The next change reads the events that this one missed, and a later checkpoint replaces this one.
-        console.error(`quorate: events are stored, but not processed yet: ${String(cause)}`);
+        taskFailed('processing stored events', cause, { everyMs: 60_000 });
       }
     },
   };

@@ -13,6 +13,7 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { requestBytes } from '#lib/runtime/network/request-once.ts';
 import { retryAfterMs, retryDelayMs } from '#lib/runtime/network/retry.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
 
 import { Spool } from '../spool.ts';
@@ -151,7 +152,8 @@ class Sender<Item> {
   }
 
   /** Begins to send what waits, unless that is happening already or failed a moment ago. */
-  begin(): void {
+  begin(kind: string): void {
+    if (this.#failure !== null) taskFailed(`forwarding ${kind} to ${this.destination.name}`, this.#failure);
     if (this.#turn !== null || this.#options.clock.mono() < this.#nextAt) return;
     this.#turn = this.#sendAll()
       .catch((cause: unknown) => this.#retry(messageOf(cause), 0))
@@ -328,9 +330,9 @@ export const createForwarder = <Item, Type extends string>(
         try {
           await follow();
           await save();
-          if (isRunning) for (const sender of senders) sender.begin();
+          if (isRunning) for (const sender of senders) sender.begin(kind);
         } catch (cause) {
-          console.error(`quorate: ${kind} can’t be forwarded: ${messageOf(cause)}`);
+          taskFailed(`forwarding ${kind}`, cause, { everyMs: AGAIN_MS });
           await options.pause(AGAIN_MS, signal);
         }
       }

@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { batchesOf } from '#lib/runtime/push-bodies.ts';
 import type { PushPath, PushRequest, PushResponse } from '#lib/runtime/push-route.ts';
 import { replaceDefaultLookup } from '#lib/runtime/network/names/lookup.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 type Receive = (request: PushRequest) => Promise<PushResponse>;
 
@@ -117,6 +118,9 @@ export const followTopics = (
         await read();
       } catch (cause) {
         error = messageOf(cause);
+        // The client tries several times before it throws.
+        if (!signal.aborted)
+          taskFailed(`reading ${topics.join(', ')} from Kafka`, cause, { everyMs: 60_000 });
         await setTimeout(RETRY_MS, undefined, { signal }).catch(() => undefined);
       }
   };

@@ -9,6 +9,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { isExhausted, orIfMissing } from '#lib/runtime/file-errors.ts';
 import { keepAside, setAside, tryAside } from '#lib/runtime/set-aside.ts';
+import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import { writeFailed } from '#lib/runtime/troubles.ts';
 import { toVerify } from '#lib/storage/files.ts';
 import { createDamages } from '#lib/storage/damages.ts';
@@ -199,7 +200,7 @@ export class LogStore {
       this.#current = await this.#openHead(current.number + 1);
       this.#flushInBackground(current);
     } catch (cause) {
-      console.error(`quorate: log lines stay in memory: ${messageOf(cause)}`);
+      taskFailed('compressing log lines', cause);
     } finally {
       this.#isRotating = false;
     }
@@ -222,7 +223,7 @@ export class LogStore {
         await rm(path.join(this.#options.folder, `${full.number}.journal`));
         await this.#deleteOld();
       } catch (cause) {
-        console.error(`quorate: old log lines can’t be deleted: ${messageOf(cause)}`); // the next start does it
+        taskFailed('deleting old log lines', cause, RARE_TASK); // the next start does it
       }
     })();
   }
@@ -258,7 +259,10 @@ export class LogStore {
     const next = Math.min(...this.#segments.map(({ to }) => to)) / 1000 + retentionMs - clock.wall();
     this.#expiry = globalThis
       .setTimeout(
-        () => void this.#deleteOld().catch((cause: unknown) => console.error(`quorate: ${messageOf(cause)}`)),
+        () =>
+          void this.#deleteOld().catch((cause: unknown) =>
+            taskFailed('deleting old log lines', cause, RARE_TASK),
+          ),
         Math.min(MAX_TIMER_MS, Math.max(1000, next)),
       )
       .unref();

@@ -4,6 +4,7 @@ import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { repeat } from '#lib/runtime/clock.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 import { maintainedNow } from './reservations.ts';
 import type { ReservationsOptions } from './reservations.ts';
@@ -51,7 +52,8 @@ export const runMaintenance = (
     const stale = written.filter(({ id }) => overdue.every((each) => each.id !== id)).map(seriesOf);
     if (stale.length > 0) appender.append({ at: clock.wall(), values: [], stale });
     written = overdue;
-    // A dead thread and a failing disk are reported elsewhere; the next turn tries again.
-    await Promise.allSettled([flag(), ...overdue.map(follow)]);
+    for (const result of await Promise.allSettled([flag(), ...overdue.map(follow)]))
+      if (result.status === 'rejected' && !signal.aborted)
+        taskFailed('following maintenances', result.reason);
   });
 };

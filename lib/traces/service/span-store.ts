@@ -6,6 +6,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import { OpenFiles } from '#lib/runtime/open-files.ts';
+import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import { writeFailed } from '#lib/runtime/troubles.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import { createDamages } from '#lib/storage/damages.ts';
@@ -93,7 +94,7 @@ const deleteOld = async (
     bytes -= sizeOf(segment);
     full.splice(full.indexOf(segment), 1);
     await removeSegment(files, segment).catch((cause: unknown) =>
-      console.error(`quorate: old spans can’t be deleted: ${messageOf(cause)}`),
+      taskFailed('deleting old spans', cause, RARE_TASK),
     );
   }
 };
@@ -195,7 +196,7 @@ export const createSpanStore = ({
       await state.addTable();
       storeFull(state);
     } catch (cause) {
-      console.error(`quorate: spans stay in their journal: ${messageOf(cause)}`); // the next request tries again
+      taskFailed('compressing spans', cause); // the next request tries again
     } finally {
       isAdding = false;
     }

@@ -14,6 +14,7 @@ import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 const TURN_MS: Ms = 1000;
 /** Alertmanager forgets an alert that isn't sent again, so each one is repeated this often (Prometheus's default). */
@@ -144,18 +145,16 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
   };
 
   const turn = async (entry: Followed, signal: AbortSignal): Promise<void> => {
-    if (entry.isBusy || clock.mono() < entry.retryAt || options.duty?.standing() === 'quiet') return;
+    if (options.duty?.standing() === 'quiet') return;
+    if (entry.error !== null)
+      taskFailed(`sending alerts to Alertmanager ${new URL(entry.server.url).host}`, entry.error);
+    if (entry.isBusy || clock.mono() < entry.retryAt) return;
     entry.isBusy = true;
     try {
       await update(entry, signal);
       entry.error = null;
     } catch (cause) {
-      const error = messageOf(cause);
-      if (!signal.aborted && entry.error === null)
-        console.error(
-          `quorate: Alertmanager ${new URL(entry.server.url).host} doesn’t get our alerts: ${error}`,
-        );
-      entry.error = error;
+      entry.error = messageOf(cause);
       entry.retryAt = clock.mono() + RETRY_MS;
     }
     entry.isBusy = false;

@@ -1,9 +1,10 @@
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 import { unevaluated } from '../group.ts';
 import type { RuleState } from '../group.ts';
-import type { Rule } from '../rule.ts';
+import type { Rule, RuleGroup } from '../rule.ts';
 
 /** Events for rules that started to fail, and for those that recovered. */
 export const healthEvents = (
@@ -29,3 +30,18 @@ export const healthEvents = (
       },
     ];
   });
+
+/** Rules that read another store wait for its samples after a start. */
+const FAILING_MS = 180_000;
+
+/** Reports the rules of a group whose evaluation has failed: they neither fire nor resolve. */
+export const reportFailedRules = (
+  { rules, intervalMs }: RuleGroup,
+  states: ReadonlyMap<string, RuleState>,
+): void => {
+  for (const { id, name } of rules) {
+    const error = states.get(id)?.error ?? null;
+    if (error !== null)
+      taskFailed(`evaluating the rule ${name}`, error, { everyMs: intervalMs, patienceMs: FAILING_MS });
+  }
+};

@@ -22,7 +22,7 @@ import { evaluationSamples, evaluationSeries } from './group-evaluations.ts';
 import type { GroupEvaluation } from './group-evaluations.ts';
 import { allGroups, groupIdOf } from './rule-groups.ts';
 import type { RuleParts } from './rule-groups.ts';
-import { healthEvents } from './rule-health.ts';
+import { healthEvents, reportFailedRules } from './rule-health.ts';
 import { createRuleSchedule } from './rule-schedule.ts';
 import { createTransitionStore } from './transition-store.ts';
 import type { TransitionStoreOptions } from './transition-store.ts';
@@ -267,6 +267,7 @@ export class RuleManager {
       if (ours.has(id) && health === 'ok') this.#inheritance?.evaluated(alerts.values());
     const failed = [...made.rules.values()].filter(({ health }) => health === 'err').length;
     this.#noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
+    reportFailedRules(group, made.rules);
     const end = Math.max(clock.wall(), at + 1); // a stale marker with the timestamp of a sample would end nothing
     for (const [id, state] of made.rules)
       if (ours.has(id)) this.#states.set(id, state);

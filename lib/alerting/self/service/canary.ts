@@ -12,9 +12,9 @@ import type { ScrapeAppender } from '#lib/metrics/tsdb/appender.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
 import type { CanaryStage, CanaryStatus } from '#lib/model/alerts/canary.ts';
-import { messageOf } from '#lib/model/message-of.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
 import { serveCanary } from './canary-server.ts';
@@ -152,8 +152,7 @@ export const createCanary = ({ clock, monitor, commitSamples }: CanaryOptions): 
         const url = await serveCanary({ metrics, onDelivery }, signal);
         target = targetOf(url, monitor, clock.wall() + FIRST_SCRAPE_MS);
       } catch (cause) {
-        if (!signal.aborted)
-          console.error(`quorate: the canary can’t listen on 127.0.0.1: ${messageOf(cause)}`);
+        if (!signal.aborted) taskFailed('starting the canary on 127.0.0.1', cause, RARE_TASK);
       }
     },
     targets: () => (target === null ? [] : [target]),

@@ -7,6 +7,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
 import type { Canary } from './canary.ts';
@@ -95,6 +96,11 @@ export const createHeartbeat = (options: HeartbeatOptions) => {
           const error = await report(heartbeat.url, signal).catch(messageOf);
           if (!signal.aborted) record(error);
         }
+        if (heartbeat !== null && before !== null)
+          taskFailed('self.heartbeat', before, {
+            everyMs: TIMEOUT_MS,
+            patienceMs: heartbeat.intervalMs + 3 * TIMEOUT_MS,
+          });
         await pause(REST_MS, signal);
       }
     },

@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { AT_ONCE, createTaskFailures } from './task-failures.ts';
+
+/** The seconds at which a task that fails at these seconds is reported. */
+const reportedAt = (seconds: number[], timing = {}) => {
+  let now = 0;
+  const reported: number[] = [];
+  const failed = createTaskFailures(
+    () => now * 1000,
+    () => reported.push(now),
+  );
+  for (now of seconds) failed('copying', new Error('refused'), timing);
+  return reported;
+};
+
+test('a task is reported once it has failed for 30 s', () => {
+  assert.deepEqual(reportedAt([0, 10, 20, 30, 40]), [30, 40]);
+  assert.deepEqual(reportedAt([0, 60], { everyMs: 60_000 }), [60]);
+});
+
+test('a task that has recovered begins anew', () => {
+  assert.deepEqual(reportedAt([0, 10, 20, 40, 50, 60]), []);
+});
+
+test('a failure that no retry mends is reported at once', () => {
+  assert.deepEqual(reportedAt([5], AT_ONCE), [5]);
+});

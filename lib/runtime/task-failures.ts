@@ -1,0 +1,44 @@
+import { LRUCache } from 'lru-cache';
+
+import { messageOf } from '#lib/model/message-of.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { TroubleReport } from '#lib/model/trouble.ts';
+
+import { reportTrouble } from './troubles.ts';
+
+export interface TaskTiming {
+  /** The longest time between two attempts. A task that misses two has recovered, or no longer exists. */
+  readonly everyMs?: Ms;
+  /** How long it may fail before a person is told. */
+  readonly patienceMs?: Ms;
+}
+
+/** For failures that no retry mends, such as a rejected file. */
+export const AT_ONCE: TaskTiming = { patienceMs: 0 };
+/** For work whose next attempt may be hours away. */
+export const RARE_TASK: TaskTiming = { patienceMs: 0, everyMs: 1_800_000 };
+
+const SLACK_MS: Ms = 5000;
+
+/** Returns a function like `taskFailed`. @param now monotonic */
+export const createTaskFailures = (now: () => Ms, report: (trouble: TroubleReport) => void) => {
+  const failing = new LRUCache<string, { readonly since: Ms; readonly until: Ms }>({ max: 1000 });
+  return (task: string, cause: unknown, { everyMs = 5000, patienceMs = 30_000 }: TaskTiming = {}): void => {
+    const at = now();
+    const reason = messageOf(cause);
+    const lastsMs = 2 * everyMs + SLACK_MS;
+    const known = failing.get(task);
+    const isNew = known === undefined || known.until < at;
+    const since = isNew ? at : known.since;
+    failing.set(task, { since, until: at + lastsMs });
+    if (at - since >= patienceMs) report({ kind: 'task', subject: task, reason, lastsMs });
+    else if (isNew) console.warn(`${task} failed, and is tried again: ${reason}`);
+  };
+};
+
+/**
+ * Every background loop calls this in each turn in which its work fails. The first failure is logged. Failures that go on
+ * become a notice and the alert `MonitorTaskFailing`, even if some attempts between them succeed.
+ * The task is named like "remote_write to mimir". Neither it nor the cause may contain secrets.
+ */
+export const taskFailed = createTaskFailures(() => performance.now(), reportTrouble);

@@ -277,7 +277,7 @@ ${LANDINGS.map((landing) =>
 ${rowOf('**all**', kills)}
 
 Most duplicates for one kill and one integration: ${most}. Messages that came again with another \`Idempotency-Key\` or content, or shared their key with another: ${mismatches}.`);
-  return kills.every(({ lost }) => lost === 0) && most <= 1 && mismatches === 0;
+  return kills.every(({ lost }) => lost === 0) && most <= ALERTS && mismatches === 0;
 };
 
 const [first, second, several] = await Promise.all([
@@ -289,7 +289,5 @@ console.log(`Before each \`kill -9\`, ${ALERTS} alerts fire or resolve, each wit
 A message is lost unless the receiver answered a request with it. Every further request with it is a duplicate, even if the first wasn't answered.
 Where a kill landed is read from the database that it left, and from the receiver.`);
 const results = [report('One integration', [...first, ...second]), report('Three integrations', several)];
-console.log(
-  '\nEach integration has one message in flight at a time, so a kill repeats at most one message for each integration.',
-);
+console.log('\nA kill repeats only the messages in flight: at most one for each group.');
 process.exitCode = results.every(Boolean) ? 0 : 1;

@@ -10,6 +10,8 @@ export const ALERTMANAGER_URL = 'http://monitor.example';
 
 export interface Alertmanager {
   readonly url: string;
+  /** Has its `alertmanager.yml`. */
+  readonly folder: string;
   stop(): Promise<void>;
 }
 

@@ -387,3 +387,58 @@ test('without send_resolved, an alert that fires again is sent again, also besid
   dispatcher.update(alert('a', 150), 150);
   assert.deepEqual(shown(deliver(dispatcher, 230)), ['a']);
 });
+
+/** Lets an alert fire through edits of its receiver. Each is a list of types, and has another URL of Quorate. */
+const throughEdits = (edits: string[], stored = (entry: NotificationLogEntry) => entry) => {
+  let memories: NotificationLogEntry[] = [];
+  return edits.map((kinds, i) => {
+    const [hook = assert.fail()] = receiverOf(true).integrations;
+    const receiver = {
+      ...receiverOf(true),
+      integrations: kinds.split(' ').map((kind) => ({ ...hook, kind })),
+    };
+    const at = 100 * (i + 1);
+    const dispatcher = createDispatcher(
+      [route],
+      new Map([['ops', receiver]]),
+      memories,
+      [alert('a', 0)],
+      at,
+      undefined,
+      `http://replica-${i}`,
+    );
+    const { notifications, remembered } = dispatcher.flush(at);
+    const settled = notifications.flatMap(
+      ({ group, key }) => dispatcher.settled(group.id, key, true).remembered,
+    );
+    memories = [...remembered, ...settled].map((entry) => (i === 0 ? stored(entry) : entry));
+    return {
+      sent: notifications.map(({ group }) => group.integration).join(),
+      dedupKey: remembered[0]?.dedupKey,
+    };
+  });
+};
+
+test('an edit of a receiver notifies its new integrations, and only them', () => {
+  const edits = ['slack', 'webhook slack', 'pagerduty', 'slack pagerduty pagerduty', 'pagerduty'];
+  assert.deepEqual(
+    throughEdits(edits).map(({ sent }) => sent),
+    ['slack/0', 'webhook/0', 'pagerduty/0', 'slack/0,pagerduty/1', ''],
+  );
+});
+
+test('entries of earlier versions get an identity without a repeated message', () => {
+  const earlier = ({ integration: _id, dedupKey: _key, ...entry }: NotificationLogEntry) => ({
+    ...entry,
+    id: 'old',
+  });
+  assert.deepEqual(
+    throughEdits(['slack', 'slack', 'webhook slack'], earlier).map(({ sent }) => sent),
+    ['slack/0', '', 'webhook/0'],
+  );
+});
+
+test('a group keeps its deduplication key when Quorate’s URL changes', () => {
+  const [first, second] = throughEdits(['pagerduty', 'pagerduty']);
+  assert.equal(second?.dedupKey, first?.dedupKey ?? assert.fail());
+});

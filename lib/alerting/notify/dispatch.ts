@@ -20,6 +20,7 @@ import { incidentMessageOf } from './incident-message.ts';
 import type { IncidentMessage } from './incident-message.ts';
 import {
   accepted,
+  currentEntry,
   endsSilently,
   expiryOf,
   isOrphan,
@@ -137,11 +138,17 @@ export const createDispatcher = (
   alerts: Iterable<RoutedAlert>,
   at: Ms,
   checks: AlertChecks = UNCHECKED,
+  externalUrl = '',
 ): Dispatcher => {
-  const before = new Map([...remembered].map((memory) => [memory.id, memory]));
+  const before = new Map(
+    [...remembered].map((memory) => [
+      memory.id,
+      currentEntry(memory, receivers.get(memory.receiver), externalUrl),
+    ]),
+  );
   const groups = new Map<string, Group>();
   const { groupsOf, hold, letGo } = createMemberships();
-  const groupIds = createGroupIds(routes, receivers);
+  const groupIds = createGroupIds(routes, receivers, [...before.values()]);
 
   /** @param isStored the alert was restored; its row may exist only because another integration needs it */
   const update = (alert: RoutedAlert, now: Ms, isStored = false): void => {
@@ -159,7 +166,9 @@ export const createDispatcher = (
         before.delete(id);
         const isNew = known === undefined || known.keptUntil !== undefined;
         group = groupOf(
-          isNew ? newEntry(place, known, Math.max(now, alert.startsAt + firstWaitMs(route))) : known,
+          isNew
+            ? newEntry(place, known, Math.max(now, alert.startsAt + firstWaitMs(route)), externalUrl)
+            : known,
           route,
         );
         groups.set(id, group);

@@ -2,6 +2,7 @@ import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import { routesOf } from './addressing.ts';
+import { integrationIds } from './integration-id.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 import { groupKeyOf, groupLabelsOf } from './route.ts';
 import type { Receiver, Route } from './route.ts';
@@ -11,6 +12,7 @@ export interface GroupPlace {
   readonly id: string;
   readonly route: Route;
   readonly webhook: number;
+  readonly integration: string;
   readonly labels: Labels;
   readonly key: string;
 }
@@ -18,14 +20,21 @@ export interface GroupPlace {
 /**
  * Finds the groups of alerts.
  * @param routes independent trees; an alert goes through each of them
+ * @param stored these groups keep their ids, which earlier versions derived in another way
  */
-export const createGroupIds = (routes: readonly Route[], receivers: ReadonlyMap<string, Receiver>) => {
+export const createGroupIds = (
+  routes: readonly Route[],
+  receivers: ReadonlyMap<string, Receiver>,
+  stored: readonly { id: string; receiver: string; integration?: string | undefined; key: string }[],
+) => {
+  const storedIds = new Map(
+    stored.map(({ id, receiver, integration, key }) => [[receiver, integration, key].join('\u0000'), id]),
+  );
   /** Caches ids until the next flush, so that a thousand alerts of a group take one hash per integration. */
   const ids = new Map<string, string>();
-  const idOf = (receiver: string, webhook: number, key: string): string => {
-    const parts = [receiver, String(webhook), key];
+  const idOf = (...parts: [receiver: string, integration: string, key: string]): string => {
     const text = parts.join('\u0000');
-    const id = ids.get(text) ?? hashParts(parts);
+    const id = ids.get(text) ?? storedIds.get(text) ?? hashParts(parts);
     ids.set(text, id);
     return id;
   };
@@ -47,9 +56,15 @@ export const createGroupIds = (routes: readonly Route[], receivers: ReadonlyMap<
       };
       return routes.flatMap((root) =>
         routesOf(root, alert).flatMap(({ route, key }) =>
-          (receivers.get(route.receiver)?.integrations ?? []).map((_integration, webhook) => {
+          integrationIds(receivers.get(route.receiver)).map((integration, webhook) => {
             const group = groupOf(route, key);
-            return { id: idOf(route.receiver, webhook, group.key), route, webhook, ...group };
+            return {
+              id: idOf(route.receiver, integration, group.key),
+              route,
+              webhook,
+              integration,
+              ...group,
+            };
           }),
         ),
       );

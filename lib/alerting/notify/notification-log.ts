@@ -3,7 +3,8 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { GroupPlace } from './group-ids.ts';
-import type { Route } from './route.ts';
+import { integrationIds } from './integration-id.ts';
+import type { Receiver, Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 
 /** A message as a chat shows it. */
@@ -44,6 +45,10 @@ export interface NotificationLogEntry {
   readonly receiver: string;
   /** The index of the integration of the receiver. All were webhooks once, and databases keep the name. */
   readonly webhook: number;
+  /** One of `integrationIds`. Entries of earlier versions lack it and `dedupKey`, until `currentEntry` adds both. */
+  readonly integration?: string | undefined;
+  /** Pagers match a resolution with its trigger by this. It is stored, because Quorate's URL may change between them. */
+  readonly dedupKey?: string;
   readonly key: string;
   readonly labels: Labels;
   readonly nextFlushAt: Ms;
@@ -58,18 +63,38 @@ export interface NotificationLogEntry {
   readonly keptUntil?: Ms | undefined;
 }
 
+/** Differs between the groups of a monitor, and between monitors. */
+export const dedupKeyOf = (externalUrl: string, groupKey: string): string =>
+  hashParts([externalUrl, groupKey]);
+
+/** A stored entry with the index that its integration has now, which is -1 if it was removed. */
+export const currentEntry = (
+  entry: NotificationLogEntry,
+  receiver: Receiver | undefined,
+  externalUrl: string,
+): NotificationLogEntry => {
+  if (receiver === undefined) return entry;
+  const ids = integrationIds(receiver);
+  const integration = entry.integration ?? ids[entry.webhook];
+  const dedupKey = entry.dedupKey ?? dedupKeyOf(externalUrl, entry.key);
+  return { ...entry, integration, dedupKey, webhook: ids.indexOf(integration ?? '') };
+};
+
 /**
  * The log entry of a group that gets its first alert.
  * @param kept what the integration was notified of before, if the group's alerts resolved while they were silenced
  */
 export const newEntry = (
-  { id, route, webhook, labels, key }: GroupPlace,
+  { id, route, webhook, integration, labels, key }: GroupPlace,
   kept: NotificationLogEntry | undefined,
   nextFlushAt: Ms,
+  externalUrl: string,
 ): NotificationLogEntry => ({
   id,
   receiver: route.receiver,
   webhook,
+  integration,
+  dedupKey: kept?.dedupKey ?? dedupKeyOf(externalUrl, key),
   key,
   labels,
   nextFlushAt,
@@ -109,7 +134,7 @@ export const knowsEnd = (lastDelivery: Delivery | null, { id, endsAt, changedAt 
 export const notificationKey = (memory: NotificationLogEntry, alerts: readonly RoutedAlert[]): string => {
   const changedAt = Math.max(latestDelivery(memory)?.at ?? 0, ...alerts.map((alert) => alert.changedAt));
   const states = alerts.map((alert) => `${alert.id} ${alert.endsAt === null ? 'firing' : 'resolved'}`).sort();
-  return `${hashParts([memory.receiver, String(memory.webhook), memory.key, ...states])}-${changedAt.toString(36)}`;
+  return `${hashParts([memory.receiver, memory.integration ?? '', memory.key, ...states])}-${changedAt.toString(36)}`;
 };
 
 /**

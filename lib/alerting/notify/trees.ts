@@ -11,6 +11,7 @@ export interface Routing {
   /** Independent routing trees with their own receivers; an alert goes through each of them. */
   readonly routes: readonly Route[];
   readonly receivers: ReadonlyMap<string, Receiver>;
+  readonly externalUrl?: string;
 }
 
 /** A dispatcher for each routing tree, which together behave like one. */
@@ -35,7 +36,7 @@ const merged = (parts: readonly Flush[]): Flush => ({
  * @param before the dispatchers until now, if they were created for the same alerts; otherwise null
  */
 export const createTreeDispatchers = (
-  { routes, receivers }: Routing,
+  { routes, receivers, externalUrl }: Routing,
   remembered: Iterable<NotificationLogEntry>,
   alerts: () => readonly RoutedAlert[],
   at: Ms,
@@ -53,7 +54,10 @@ export const createTreeDispatchers = (
     const restored = ids.flatMap((id) => groups.get(id) ?? []);
     for (const id of ids) groups.delete(id);
     if (known === undefined) routed ??= alerts();
-    trees.set(key, known ?? createDispatcher([route], receivers, restored, routed ?? [], at, checks));
+    trees.set(
+      key,
+      known ?? createDispatcher([route], receivers, restored, routed ?? [], at, checks, externalUrl),
+    );
   }
   // The first flush deletes the groups of receivers that are gone.
   const orphans = [...groups.values()].flat();

@@ -37,6 +37,7 @@ export const dingtalk = defineReceiverType({
     },
   ],
   config: { key: 'dingtalk_configs', sendResolved: true, globals: {}, withoutEffect: [] },
+  rateLimits: [{ messages: 20, perMs: 60_000 }],
   request: (settings, message) => ({
     url: settings.url,
     ...(settings.secret === ''

@@ -59,6 +59,10 @@ export const feishu = defineReceiverType({
     },
   ],
   config: { key: 'feishu_configs', sendResolved: true, globals: {}, withoutEffect: [] },
+  rateLimits: [
+    { messages: 100, perMs: 60_000 },
+    { messages: 5, perMs: 1000 },
+  ],
   request: (settings, message) => {
     const lines = alertLines(message, MAX_TEXT, POST);
     const paragraphs = lines.map(paragraphOf);

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { PLAIN } from './markup.ts';
@@ -80,8 +79,7 @@ export const opsgenie = defineReceiverType({
     withoutEffect: [],
     essential: ['api_key', 'responders'],
   },
-  request: (settings, message, write) => {
-    const alias = hashParts([message.externalURL, message.groupKey]);
+  request: (settings, message, write, _at, alias) => {
     const source = write(settings.source) ?? 'Quorate';
     const alerts = withPath(settings.api_url, '/v2/alerts');
     const urlOf = (part: string): string =>

@@ -1,7 +1,5 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/alerts/fingerprint.ts';
-
 import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
@@ -88,10 +86,8 @@ export const pagerDuty = defineReceiverType({
       return { ...Object.fromEntries(kept), routing_key: key, service_key: key };
     },
   },
-  request: (settings, message, write) => {
+  request: (settings, message, write, _at, id) => {
     const action = message.status === 'firing' ? 'trigger' : 'resolve';
-    // The same for all messages of a group, and different for the groups of other monitors.
-    const id = hashParts([message.externalURL, message.groupKey]);
     const summary = shorten(write(settings.description)?.trim() || headlineOf(message), MAX_SUMMARY);
     const details = detailsOf(settings.details, message, write);
     const client = {

@@ -5,7 +5,9 @@ import { unseenIn } from '#lib/messages/visible.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { dedupKeyOf } from '../notify/notification-log.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
+import type { RateLimit } from '../notify/throttle.ts';
 import { createWriter } from './writer.ts';
 import type { Writer } from './writer.ts';
 
@@ -158,13 +160,21 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
   /** In the order of the form. */
   readonly fields: readonly SettingField[];
   readonly config: ConfigEntries<Key>;
+  /** What the service documents for one address. Without them, only its status 429 slows messages down. */
+  readonly rateLimits?: readonly RateLimit[];
   /**
    * Renders a notification.
    * @param at when it is sent, for templates that say how long ago something was
+   * @param dedupKey the same for all messages of a group; absent: it is derived from the message
    * @throws ZodError if the settings are invalid
    * @throws SettingError if they give no destination for this message
    */
-  readonly request: (settings: unknown, message: WebhookPayload, at: Ms) => ReceiverRequest;
+  readonly request: (
+    settings: unknown,
+    message: WebhookPayload,
+    at: Ms,
+    dedupKey?: string,
+  ) => ReceiverRequest;
 }
 
 /** What the configuration file adds to the settings of every type. */
@@ -184,16 +194,18 @@ export const defineReceiverType = <
       message: WebhookPayload,
       write: Writer,
       at: Ms,
+      dedupKey: string,
     ) => ReceiverRequest;
   },
 ): ReceiverType<Kind, Key> => ({
   ...definition,
-  request: (settings, message, at) =>
+  request: (settings, message, at, dedupKey = dedupKeyOf(message.externalURL, message.groupKey)) =>
     definition.request(
       definition.settings.parse(settings),
       message,
       createWriter(message, at, sharedSettings.parse(settings).templateFiles),
       at,
+      dedupKey,
     ),
 });
 

@@ -81,6 +81,7 @@ export const telegram = defineReceiverType({
     globals: { api_url: 'telegram_api_url', bot_token: 'telegram_bot_token' },
     withoutEffect: [],
   },
+  rateLimits: [{ messages: 20, perMs: 60_000 }],
   request: (settings, message, write) => {
     const mode = settings.parse_mode;
     const written = fitting(mode === 'HTML' ? write.html(settings.message) : write(settings.message), mode);

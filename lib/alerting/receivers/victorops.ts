@@ -1,7 +1,5 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/alerts/fingerprint.ts';
-
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, lineTemplate, template, withPath } from './receiver-type.ts';
 import { alertLines, headlineOf, shorten } from './text.ts';
@@ -52,7 +50,7 @@ export const victorOps = defineReceiverType({
     withoutEffect: [],
     essential: ['routing_key'],
   },
-  request: (settings, message, write) => {
+  request: (settings, message, write, _at, dedupKey) => {
     const keys = [settings.api_key, write.required('routing_key', settings.routing_key)];
     const type = write(settings.message_type);
     const firingType = type === 'INFO' || type === 'WARNING' ? type : 'CRITICAL';
@@ -63,7 +61,7 @@ export const victorOps = defineReceiverType({
           Object.entries(settings.custom_fields).map(([name, text]) => [name, write(text) ?? '']),
         ),
         message_type: message.status === 'resolved' ? 'RECOVERY' : firingType,
-        entity_id: hashParts([message.externalURL, message.groupKey]),
+        entity_id: dedupKey,
         entity_display_name: write(settings.entity_display_name) ?? headlineOf(message),
         state_message: shorten(
           write(settings.state_message) ?? alertLines(message, MAX_MESSAGE, PLAIN).join('\n'),

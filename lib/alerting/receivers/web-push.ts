@@ -1,6 +1,5 @@
 import { z } from 'zod';
 
-import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import { SECRET } from '#lib/model/rights/secret.ts';
 
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
@@ -49,10 +48,10 @@ export const webPush = defineReceiverType({
     },
   ],
   config: { key: 'webpush_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: ({ endpoint, p256dh, auth }, message) => {
-    const { externalURL, groupKey, status, acknowledgeURL } = message;
+  request: ({ endpoint, p256dh, auth }, message, _write, _at, dedupKey) => {
+    const { externalURL, status, acknowledgeURL } = message;
     // A message replaces the previous one of its group, at the push service and on the screen.
-    const topic = hashParts([externalURL, groupKey]);
+    const topic = dedupKey;
     return {
       url: endpoint,
       body: {

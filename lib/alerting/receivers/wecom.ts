@@ -23,6 +23,7 @@ export const wecom = defineReceiverType({
     },
   ],
   config: { key: 'wecom_configs', sendResolved: true, globals: {}, withoutEffect: [] },
+  rateLimits: [{ messages: 20, perMs: 60_000 }],
   request: (settings, message) => ({
     url: settings.url,
     body: {

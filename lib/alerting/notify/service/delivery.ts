@@ -13,6 +13,8 @@ export interface Delivery extends Pick<
   readonly message: WebhookPayload;
   /** Deduplication key, sent as `Idempotency-Key`. All attempts use the same key. */
   readonly key: string;
+  /** The same for all messages of a group; absent: it is derived from the message. */
+  readonly dedupKey?: string | undefined;
   /** Null or absent: the message neither updates another nor is updated. */
   readonly incident?: IncidentMessage | null;
 }

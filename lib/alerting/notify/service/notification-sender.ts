@@ -62,7 +62,12 @@ export const createNotificationSender = (connector = createConnector(), pushKeys
   const { exchange, close } = createHttpSender(connector, pushKeys);
   const sendMail = createMailSender(connector);
   const attempt = async (delivery: Delivery, signal: AbortSignal): Promise<Posted> => {
-    const request = receiverTypeOf(delivery.kind).request(delivery.settings, delivery.message, Date.now());
+    const request = receiverTypeOf(delivery.kind).request(
+      delivery.settings,
+      delivery.message,
+      Date.now(),
+      delivery.dedupKey,
+    );
     const either = AbortSignal.any([signal, AbortSignal.timeout(delivery.timeoutMs)]);
     if ('mail' in request) return sendMail(request, delivery, either);
     const submit: Submit = async (change) => {

@@ -20,7 +20,7 @@ import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/sta
 import { addressOf } from '../addressing.ts';
 import type { Decision } from '../decision.ts';
 import type { Flush } from '../dispatch.ts';
-import { reportedIn } from '../notification-log.ts';
+import { currentEntry, reportedIn } from '../notification-log.ts';
 import type { NotificationLogEntry } from '../notification-log.ts';
 import { createResolutions } from '../resolutions.ts';
 import type { Resolution } from '../resolutions.ts';
@@ -243,6 +243,10 @@ export class Notifications {
     const isSameAlerts =
       showsSameAlerts(this.#routing, next) &&
       !this.#alerts.values().some(({ labels }) => RECEIVER_LABEL in labels);
+    // Entries of earlier versions get their identity from the routing under which they were read.
+    const { receivers, externalUrl } = this.#routing;
+    for (const [id, entry] of this.#memories)
+      this.#memories.set(id, currentEntry(entry, receivers.get(entry.receiver), externalUrl));
     this.#routing = next;
     this.#isOnCall = createRoster(next.rotations);
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());

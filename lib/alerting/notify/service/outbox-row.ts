@@ -1,11 +1,13 @@
-import { zstdCompressSync } from 'node:zlib';
+import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Notification } from '../alert-group.ts';
 import type { InhibitRule } from '../inhibit.ts';
+import type { NotificationLogEntry } from '../notification-log.ts';
 import { webhookPayload } from '../payload.ts';
+import type { WebhookPayload } from '../payload.ts';
 import type { Rotation } from '../rotation.ts';
 import type { Receiver, Route } from '../route.ts';
 
@@ -17,6 +19,12 @@ export interface Routing {
   readonly externalUrl: string;
   readonly externalLabels: Labels;
 }
+
+/** A message as it is stored. Those of earlier versions have only the webhook's fields. */
+export type StoredMessage = WebhookPayload & Pick<NotificationLogEntry, 'integration' | 'dedupKey'>;
+
+export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
+  JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
 
 /** Copies the result, because zlib returns a view of a larger buffer. */
 const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSync(JSON.stringify(payload)));
@@ -39,7 +47,11 @@ export const outboxRow = (
       receiver: group.receiver,
       webhook: group.webhook,
       groupId: group.id,
-      payload: compress(webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts)),
+      payload: compress({
+        ...webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts),
+        integration: group.integration,
+        dedupKey: group.dedupKey,
+      }),
       alerts: alerts.map((alert) => alert.id),
       state: 'waiting',
       attempts: 0,

@@ -74,7 +74,6 @@ const start = async (t: TestContext, onRequest: (clock: { now: number }) => void
     server.close();
     server.closeAllConnections();
   });
-  /** Sends at most one message, because all messages share a webhook. */
   const turn = (): Promise<void> => {
     outbox.turn();
     return outbox.idle();
@@ -87,7 +86,7 @@ const row = (key: string, at: number): OutboxRow => ({
   receiver: 'ops',
   webhook: 0,
   groupId: key,
-  payload: zstdCompressSync('{}'),
+  payload: zstdCompressSync(JSON.stringify(firing)),
   alerts: [],
   state: 'waiting',
   attempts: 0,
@@ -101,7 +100,7 @@ test('a group whose messages are rejected does not delay the other groups of its
   const { outbox, turn, requests } = await start(t, (clock) => (clock.now += 10_000));
   outbox.add(['500', 'b', 'c'].map((key) => row(key, START)));
   for (let i = 0; i < 4; i += 1) await turn();
-  assert.deepEqual(requests, ['500', 'b', 'c', '500']);
+  assert.deepEqual(requests.slice(0, 3).sort(), ['500', 'b', 'c']);
 });
 
 test('a message is sent again if the service reports its rate limit with status 200', async (t) => {
@@ -110,10 +109,10 @@ test('a message is sent again if the service reports its rate limit with status 
   outbox.add(['errcode 45009', 'errcode 93000'].map((key) => ({ ...row(key, START), webhook: 1, payload })));
   await turn();
   await turn();
-  assert.deepEqual(
-    attempts.map(({ state }) => state),
-    ['waiting', 'failed'],
-  );
+  assert.deepEqual(attempts.map(({ key, state }) => `${key} ${state}`).sort(), [
+    'errcode 45009 waiting',
+    'errcode 93000 failed',
+  ]);
 });
 
 test('after the clock went back, messages are neither delayed nor retried without a pause', async (t) => {
@@ -132,7 +131,7 @@ test('after the clock went back, messages are neither delayed nor retried withou
 
 test('gives up on permanent errors immediately, and retries after temporary ones', async (t) => {
   const { clock, outbox, turn, attempts } = await start(t);
-  for (const status of ['400', '404', '302', '429', '503']) {
+  for (const status of ['400', '404', '302', '503', '429', 'waits for the rate limit']) {
     outbox.add([row(status, START)]);
     await turn();
   }
@@ -142,8 +141,8 @@ test('gives up on permanent errors immediately, and retries after temporary ones
       ['400', 'failed', 0],
       ['404', 'failed', 0],
       ['302', 'failed', 0],
-      ['429', 'waiting', 60_000],
       ['503', 'waiting', 1000],
+      ['429', 'waiting', 60_000],
     ],
   );
 });
@@ -228,5 +227,45 @@ test('a message to a receiver that was removed from the configuration is given u
   assert.deepEqual(
     attempts.map(({ state, lastError }) => [state, lastError]),
     Array(2).fill(['failed', 'its receiver was removed from the configuration']),
+  );
+});
+
+const stored = (more: object) => zstdCompressSync(JSON.stringify({ ...firing, ...more }));
+const ofSeverity = (key: string, severity: string): OutboxRow => ({
+  ...row(key, START),
+  payload: stored({ alerts: [{ ...firing.alerts[0], labels: { severity } }] }),
+});
+
+test('a critical message starts while warnings wait, and takes the earlier one of its group along', async (t) => {
+  const { outbox } = await start(t);
+  const send = t.mock.method(sender, 'send');
+  outbox.add(Array.from({ length: 12 }, (_, i) => ofSeverity(`w${i}`, 'warning')));
+  outbox.turn();
+  outbox.add([ofSeverity('page', 'critical'), { ...ofSeverity('worse', 'critical'), groupId: 'w11' }]);
+  outbox.turn();
+  assert.equal(
+    send.mock.calls.map((call) => call.arguments[0]?.key).join(),
+    'w0,w1,w2,w3,w4,w5,w6,w7,w11,page',
+  );
+  while (!outbox.isEmpty()) await outbox.idle();
+});
+
+test('a waiting message follows its integration, and goes to no other that has taken its position', async (t) => {
+  const { outbox, turn } = await start(t);
+  const send = t.mock.method(sender, 'send');
+  outbox.add(
+    ['wecom/0', 'slack/0'].map((integration) => ({
+      ...row(integration, START),
+      payload: stored({ integration, dedupKey: 'k' }),
+    })),
+  );
+  await turn();
+  assert.deepEqual(
+    send.mock.calls.map(({ arguments: [{ kind, dedupKey, message }] }) => [
+      kind,
+      dedupKey,
+      'dedupKey' in message,
+    ]),
+    [['wecom', 'k', false]],
   );
 });

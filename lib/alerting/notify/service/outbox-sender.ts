@@ -1,22 +1,22 @@
-import { zstdDecompressSync } from 'node:zlib';
-
 import type { Duty } from '#lib/alerting/duty.ts';
+import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
-import { message } from '#lib/messages/message.ts';
-import type { EventDraft } from '#lib/model/event.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { retryDelayMs } from '#lib/runtime/network/retry.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
-import type { Attempt, OutboxRow, StateChange } from '#lib/storage/state/state-store.ts';
+import type { OutboxRow, StateChange } from '#lib/storage/state/state-store.ts';
 
 import type { IncidentMessage } from '../incident-message.ts';
+import { integrationIds } from '../integration-id.ts';
 import type { Receipt } from '../notification-log.ts';
 import { mayRepeat } from '../payload.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Receiver } from '../route.ts';
+import { Throttle, urgencyOf } from '../throttle.ts';
+import { attemptEvent, attemptOf, BACK_OFF, pauseAfter } from './attempts.ts';
 import type { Posted } from './delivery.ts';
-import { isPassing } from './delivery.ts';
 import type { NotificationSender } from './notification-sender.ts';
+import { storedMessageIn } from './outbox-row.ts';
 import type { ResponseLinks } from './response-links.ts';
 
 export interface SenderOptions {
@@ -36,8 +36,6 @@ export interface SenderOptions {
   readonly onStored: (row: OutboxRow) => void;
 }
 
-const BACK_OFF = { minMs: 1000, maxMs: 300_000 };
-const GIVE_UP_MS = 86_400_000;
 /** An integration with more waiting messages gets only the newest one of each group. */
 const MAX_BACKLOG = 20;
 
@@ -51,86 +49,45 @@ const REMOVED: Posted = {
 const isDue = (row: OutboxRow, now: Ms): boolean =>
   row.attempts === 0 || row.nextAt <= now || row.nextAt - now > BACK_OFF.maxMs;
 
-/** The id of an integration: its receiver and its index there. */
-export const integrationOf = (receiver: string, webhook: number): string => `${receiver}#${webhook}`;
-
-/** The outcome of an attempt. */
-const attemptOf = (row: OutboxRow, posted: Posted, isLast: boolean, at: Ms, random: number): Attempt => {
-  const attempts = row.attempts + 1;
-  const base = { key: row.key, attempts, lastError: posted.error };
-  if (posted.error === null) return { ...base, state: 'sent', nextAt: at, settledAt: at };
-  if (isLast || !isPassing(posted) || at - row.createdAt >= GIVE_UP_MS)
-    return { ...base, state: 'failed', nextAt: at, settledAt: at };
-  const requestedMs = Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? 0);
-  const nextAt = at + retryDelayMs(BACK_OFF, attempts, { requestedMs, jitter: random });
-  return { ...base, state: 'waiting', nextAt, settledAt: null };
-};
-
-/** The stored message, with a link to acknowledge its alerts if some fire. */
-const messageIn = ({ payload, key, createdAt }: OutboxRow, links: ResponseLinks): WebhookPayload => {
-  const message = JSON.parse(zstdDecompressSync(payload).toString()) as WebhookPayload; // written by `outboxRow`
-  return message.status === 'firing'
+/** The message with a link to acknowledge its alerts, if some fire. */
+const withLink = (
+  message: WebhookPayload,
+  { key, createdAt }: OutboxRow,
+  links: ResponseLinks,
+): WebhookPayload =>
+  message.status === 'firing'
     ? { ...message, acknowledgeURL: `${message.externalURL}/respond/${links.tokenFor(key, createdAt)}` }
     : message;
-};
 
-const attemptEvent = (row: OutboxRow, name: string, posted: Posted, attempt: Attempt, at: Ms): EventDraft => {
-  const params = { receiver: name, alerts: row.alerts.length };
-  const detail = {
-    key: row.key,
-    receiver: name,
-    lane: integrationOf(row.receiver, row.webhook),
-    status: posted.status,
-    attempts: attempt.attempts,
-    alerts: row.alerts,
-  };
-  if (posted.error === null)
-    return {
-      kind: 'notification.sent',
-      severity: 'info',
-      cluster: null,
-      node: null,
-      title: message(posted.post?.isUpdate === true ? 'notification.updated' : 'notification.sent', params),
-      detail,
-    };
-  const title =
-    attempt.state === 'failed'
-      ? message('notification.given-up', { ...params, error: posted.error })
-      : message('notification.failed', { ...params, error: posted.error, againMs: attempt.nextAt - at });
-  return {
-    kind: 'notification.failed',
-    severity: 'warning',
-    cluster: null,
-    node: null,
-    title,
-    detail: { ...detail, error: posted.error },
-  };
-};
+/** Where a waiting message goes, and how soon. */
+interface Destination {
+  /** One of `integrationIds`. */
+  readonly integration: string;
+  readonly throttle: Throttle;
+  readonly urgency: number;
+}
 
 /**
  * Messages to an integration with a backlog for which there is a newer message of the same group. The newer one
  * contains the state of every alert in the group. Any alert that it omits has resolved, and the receiver already knows
  * that, doesn't want resolutions, or was never notified that the alert fired.
- * @param failing integrations whose last attempt failed
  */
-const superseded = (rows: readonly OutboxRow[], failing: ReadonlySet<string>): OutboxRow[] => {
+const superseded = (rows: readonly OutboxRow[], throttleOf: (row: OutboxRow) => Throttle): OutboxRow[] => {
   const newest = new Map(rows.map((row) => [row.groupId, row]));
-  const backlog = new Map<string, number>();
-  for (const row of rows) {
-    const lane = integrationOf(row.receiver, row.webhook);
-    backlog.set(lane, (backlog.get(lane) ?? 0) + 1);
-  }
-  return rows.filter((row) => {
-    const lane = integrationOf(row.receiver, row.webhook);
-    return newest.get(row.groupId) !== row && (failing.has(lane) || (backlog.get(lane) ?? 0) > MAX_BACKLOG);
-  });
+  return [...Map.groupBy(rows, throttleOf)]
+    .flatMap(([throttle, backlog]) => (throttle.isFailing || backlog.length > MAX_BACKLOG ? backlog : []))
+    .filter((row) => newest.get(row.groupId) !== row);
 };
 
-/** Sends the messages in the outbox: one at a time to each integration, and those of a group in order. */
+/** Sends the messages in the outbox: the most severe first, several groups at once, and those of a group in order. */
 export class OutboxSender {
   readonly #options: SenderOptions;
   readonly #rows = new Map<string, OutboxRow>();
-  readonly #busy = new Map<string, Promise<void>>();
+  /** By payload, which the attempts of a message share. */
+  readonly #destinations = new WeakMap<Uint8Array, Destination>();
+  /** By receiver and integration. */
+  readonly #throttles = new Map<string, Throttle>();
+  readonly #sending = new Set<Promise<void>>();
   /** Keys of the messages that are being sent or dropped. */
   readonly #onTheWay = new Set<string>();
   /** Keys of the messages that another replica may have sent. */
@@ -138,8 +95,6 @@ export class OutboxSender {
   #dropping: Promise<void> | null = null;
   /** Whether messages were added or an integration failed since superseded ones were last dropped. */
   #hasNews = false;
-  /** Integrations whose last attempt failed. */
-  readonly #failing = new Set<string>();
   /** Groups whose last message failed. */
   readonly #held = new Map<string, { readonly failures: number; readonly until: Ms }>();
 
@@ -160,30 +115,26 @@ export class OutboxSender {
 
   /** Starts to send the messages that are due; returns immediately. */
   turn(): void {
-    const now = this.#options.clock.wall();
+    const { clock, signal, duty } = this.#options;
     if (this.#hasNews && this.#dropping === null) {
       this.#hasNews = false;
       this.#dropping = this.#dropSuperseded().finally(() => (this.#dropping = null));
     }
-    const first = new Map<string, OutboxRow>();
-    for (const row of this.#rows.values()) if (!first.has(row.groupId)) first.set(row.groupId, row);
-    // The longest waiting message goes first, so a group that keeps failing doesn't delay others of its receiver.
-    const due = [...first.values()]
-      .filter((row) => isDue(row, now) && !this.#onTheWay.has(row.key))
-      .sort((a, b) => a.nextAt - b.nextAt);
-    for (const row of due) {
-      const lane = integrationOf(row.receiver, row.webhook);
-      if (this.#busy.has(lane) || this.#options.signal.aborted) continue;
-      if (this.#options.duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER) continue;
+    if (signal.aborted) return;
+    for (const { row, urgency } of this.#due(clock.wall())) {
+      if (duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER) continue;
+      const { throttle } = this.#destinationOf(row);
+      if (!throttle.tryStart(urgency, clock.mono())) continue;
       this.#onTheWay.add(row.key);
       const sending = this.#send(row)
         .catch(() => undefined) // rejects only during shutdown; the message stays in the outbox
         .finally(() => {
-          this.#busy.delete(lane);
+          throttle.end(urgency);
+          this.#sending.delete(sending);
           this.#onTheWay.delete(row.key);
           if (!this.#rows.has(row.key)) this.turn();
         });
-      this.#busy.set(lane, sending);
+      this.#sending.add(sending);
     }
   }
 
@@ -192,8 +143,9 @@ export class OutboxSender {
   }
 
   waitingFor(receiver: string, webhook: number): number {
-    return [...this.#rows.values()].filter((row) => row.receiver === receiver && row.webhook === webhook)
-      .length;
+    return [...this.#rows.values()].filter(
+      (row) => row.receiver === receiver && this.#indexOf(row) === webhook,
+    ).length;
   }
 
   /**
@@ -218,7 +170,48 @@ export class OutboxSender {
 
   /** Resolves when no message is in flight. */
   async idle(): Promise<void> {
-    await Promise.all([this.#dropping, ...this.#busy.values()]);
+    await Promise.all([this.#dropping, ...this.#sending]);
+  }
+
+  /**
+   * The next message of each group, if it is due. It is as urgent as those that wait behind it. Among equals, the
+   * longest waiting goes first, so a group that keeps failing doesn't delay the others.
+   */
+  #due(now: Ms): { readonly row: OutboxRow; readonly urgency: number }[] {
+    const next = new Map<string, { readonly row: OutboxRow; urgency: number }>();
+    for (const row of this.#rows.values()) {
+      const first = next.get(row.groupId) ?? { row, urgency: 0 };
+      first.urgency = Math.max(first.urgency, this.#destinationOf(row).urgency);
+      next.set(row.groupId, first);
+    }
+    return [...next.values()]
+      .filter(({ row }) => isDue(row, now) && !this.#onTheWay.has(row.key))
+      .sort((a, b) => b.urgency - a.urgency || a.row.nextAt - b.row.nextAt);
+  }
+
+  #destinationOf(row: OutboxRow): Destination {
+    const known = this.#destinations.get(row.payload);
+    if (known !== undefined) return known;
+    const message = storedMessageIn(row);
+    const receiver = this.#options.receiverOf(row.receiver);
+    const ids = integrationIds(receiver);
+    const integration = message.integration ?? ids[row.webhook] ?? '';
+    const kind = receiver?.integrations[ids.indexOf(integration)]?.kind;
+    const id = `${row.receiver} ${integration}`;
+    const throttle =
+      this.#throttles.get(id) ??
+      new Throttle(kind === undefined ? [] : (receiverTypeOf(kind).rateLimits ?? []));
+    const destination = { integration, throttle, urgency: urgencyOf(message) };
+    this.#throttles.set(id, throttle);
+    this.#destinations.set(row.payload, destination);
+    return destination;
+  }
+
+  /** The index that the integration of a message has now; -1: it was removed. */
+  #indexOf(row: OutboxRow): number {
+    return integrationIds(this.#options.receiverOf(row.receiver)).indexOf(
+      this.#destinationOf(row).integration,
+    );
   }
 
   async #settle(row: OutboxRow, name: string, posted: Posted, isLast: boolean): Promise<void> {
@@ -252,37 +245,38 @@ export class OutboxSender {
     return this.#options.log.apply(() => ({ change: { discarded: [key] }, result: undefined }));
   }
 
-  async #send(row: OutboxRow): Promise<void> {
-    const { sender, receiverOf, links, signal, duty, incidentMessageOf } = this.#options;
+  async #send(waiting: OutboxRow): Promise<void> {
+    const row = { ...waiting, webhook: this.#indexOf(waiting) };
+    const { clock, sender, receiverOf, links, signal, duty, incidentMessageOf } = this.#options;
     const receiver = receiverOf(row.receiver);
     const integration = receiver?.integrations[row.webhook];
     const name = receiver?.name ?? row.receiver;
     if (integration === undefined) return this.#settle(row, name, REMOVED, true);
     const isOnce = duty === undefined || (duty.standing() === 'sole' && !this.#inherited.has(row.key));
-    const message = isOnce ? messageIn(row, links) : mayRepeat(messageIn(row, links));
+    const { integration: _id, dedupKey, ...stored } = storedMessageIn(row);
+    const message = withLink(isOnce ? stored : mayRepeat(stored), row, links);
     const incident = incidentMessageOf(row);
-    const posted = await sender.send({ ...integration, message, key: row.key, incident }, signal);
+    const posted = await sender.send({ ...integration, message, key: row.key, dedupKey, incident }, signal);
     if (row.receiver === CANARY_RECEIVER) return this.#discard(row);
-    const lane = integrationOf(row.receiver, row.webhook);
+    const { throttle } = this.#destinationOf(row);
     if (posted.error === null) {
-      if (this.#failing.delete(lane))
-        console.info(`notifications to ${name} (${integration.kind}) work again`);
+      if (throttle.isFailing) console.info(`notifications to ${name} (${integration.kind}) work again`);
       this.#held.delete(row.groupId);
     } else {
       console.warn(
         `notification to ${name} (${integration.kind}) failed, attempt ${row.attempts + 1}: ${posted.error}`,
       );
-      this.#failing.add(lane);
       this.#hasNews = true;
       this.hold(row.groupId);
     }
+    throttle.answered(posted.error === null, clock.mono() + pauseAfter(posted));
     if (signal.aborted && posted.error !== null) return undefined; // it stays in the outbox for the next start
     return this.#settle(row, name, posted, false);
   }
 
   async #dropSuperseded(): Promise<void> {
     const { clock, log, onEnd } = this.#options;
-    const dropped = superseded([...this.#rows.values()], this.#failing).filter(
+    const dropped = superseded([...this.#rows.values()], (row) => this.#destinationOf(row).throttle).filter(
       ({ key }) => !this.#onTheWay.has(key),
     );
     if (dropped.length === 0) return;

@@ -1,5 +1,5 @@
 import type { LastDelivery } from '#lib/alerting/notify/service/delivery-statuses.ts';
-import { integrationOf } from '#lib/alerting/notify/service/outbox-sender.ts';
+import { integrationOf } from '#lib/alerting/notify/service/attempts.ts';
 import type { ReceiverView } from '#lib/alerting/service/services.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';

@@ -1,0 +1,75 @@
+import { message } from '#lib/messages/message.ts';
+import type { EventDraft } from '#lib/model/event.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { retryDelayMs } from '#lib/runtime/network/retry.ts';
+import type { Attempt, OutboxRow } from '#lib/storage/state/state-store.ts';
+
+import type { Posted } from './delivery.ts';
+import { isPassing } from './delivery.ts';
+
+export const BACK_OFF = { minMs: 1000, maxMs: 300_000 };
+const GIVE_UP_MS = 86_400_000;
+
+/** The id of an integration: its receiver and its index there. */
+export const integrationOf = (receiver: string, webhook: number): string => `${receiver}#${webhook}`;
+
+/** The outcome of an attempt. */
+export const attemptOf = (
+  row: OutboxRow,
+  posted: Posted,
+  isLast: boolean,
+  at: Ms,
+  random: number,
+): Attempt => {
+  const attempts = row.attempts + 1;
+  const base = { key: row.key, attempts, lastError: posted.error };
+  if (posted.error === null) return { ...base, state: 'sent', nextAt: at, settledAt: at };
+  if (isLast || !isPassing(posted) || at - row.createdAt >= GIVE_UP_MS)
+    return { ...base, state: 'failed', nextAt: at, settledAt: at };
+  const requestedMs = Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? 0);
+  const nextAt = at + retryDelayMs(BACK_OFF, attempts, { requestedMs, jitter: random });
+  return { ...base, state: 'waiting', nextAt, settledAt: null };
+};
+
+export const attemptEvent = (
+  row: OutboxRow,
+  name: string,
+  posted: Posted,
+  attempt: Attempt,
+  at: Ms,
+): EventDraft => {
+  const params = { receiver: name, alerts: row.alerts.length };
+  const detail = {
+    key: row.key,
+    receiver: name,
+    lane: integrationOf(row.receiver, row.webhook),
+    status: posted.status,
+    attempts: attempt.attempts,
+    alerts: row.alerts,
+  };
+  if (posted.error === null)
+    return {
+      kind: 'notification.sent',
+      severity: 'info',
+      cluster: null,
+      node: null,
+      title: message(posted.post?.isUpdate === true ? 'notification.updated' : 'notification.sent', params),
+      detail,
+    };
+  const title =
+    attempt.state === 'failed'
+      ? message('notification.given-up', { ...params, error: posted.error })
+      : message('notification.failed', { ...params, error: posted.error, againMs: attempt.nextAt - at });
+  return {
+    kind: 'notification.failed',
+    severity: 'warning',
+    cluster: null,
+    node: null,
+    title,
+    detail: { ...detail, error: posted.error },
+  };
+};
+
+/** How long an integration gets no message at all after a response, because a rate limit applies to all its groups. */
+export const pauseAfter = ({ status, isTemporary, retryAfterMs }: Posted): Ms =>
+  status === 429 || isTemporary === true ? Math.min(BACK_OFF.maxMs, retryAfterMs ?? BACK_OFF.minMs) : 0;

@@ -18,7 +18,7 @@ import { scrapeJobsInFiles } from './scrape-config-files.ts';
 import { scrapeJobs } from './scrape-jobs.ts';
 import type { ScrapeJob } from './scrape-jobs.ts';
 import type { SampleStorageConfig } from './storage.ts';
-import { metricStore } from './metric-store.ts';
+import { metricStore, withRetriesFor } from './metric-store.ts';
 import type { MetricStore, metricStoreKeys } from './metric-store.ts';
 
 export interface MetricBlocks {
@@ -60,14 +60,15 @@ export const readMetricBlocks = (
     ...duplicates(root.scrape_classes ?? [], 'scrape_classes', 'scrape class', places),
   );
   const writes = remoteWrites(root.remote_write ?? [], reading);
+  const store = metricStore(stores, writes, scrapes, reading);
   return {
     evaluationIntervalMs: root.global?.evaluation_interval ?? EVALUATION_MS,
     ruleQueryOffsetMs: global.rule_query_offset,
     queryLogFile:
       global.query_log_file === undefined ? null : path.resolve(access.folder, global.query_log_file),
     scrapes,
-    remoteWrites: writes,
-    metricStore: metricStore(stores, writes, scrapes, reading),
+    remoteWrites: withRetriesFor(store, writes, reading),
+    metricStore: store,
     remoteReads: remoteReads(root.remote_read ?? [], reading),
     otlp: otlpSettings(root.otlp ?? otlpKeys.parse({})),
   };

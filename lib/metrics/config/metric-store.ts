@@ -17,6 +17,8 @@ export interface MetricStore extends RemoteServer {
   readonly type: 'victoriametrics' | 'mimir' | 'thanos';
   /** How long samples may take to get there. Rules read data of this age. */
   readonly delayMs: Ms;
+  /** A lost sample counts for this long, within which the next one of its series is sent. */
+  readonly lossMs: Ms;
   /** The names of the entries of `remote_write` that lead there. */
   readonly writtenBy: readonly string[];
   /** The name shared by monitors that write the same series; null: no other does. */
@@ -47,6 +49,8 @@ export const GROUP_LABEL = 'quorate_replica_group';
 const MIN_DELAY_MS: Ms = 30_000;
 /** For a batch to be sent and become searchable. */
 const INGEST_MS: Ms = 15_000;
+/** The usual interval of pushed samples. */
+const PUSH_MS: Ms = 60_000;
 
 /**
  * Makes the monitors of one database a replica group, unless the file names one. External labels tell sites apart that
@@ -100,19 +104,22 @@ export const metricStore = (
     name: entry.name ?? entry.type,
     type: entry.type,
     delayMs: entry.write_delay ?? Math.max(MIN_DELAY_MS, waitMs + INGEST_MS),
+    lossMs: 1.5 * Math.max(PUSH_MS, ...scrapes.map(({ intervalMs }) => intervalMs)),
     writtenBy,
     replicaGroup,
     replicaLabel: entry.replica_label ?? (entry.type === 'mimir' ? '__replica__' : 'quorate_replica'),
   };
 };
 
-/**
- * The labels by which the store recognizes a replica's copies. VictoriaMetrics needs equal labels instead.
- * @param destination the name of an entry of `remote_write`
- */
-export const replicaLabels = (store: MetricStore | null, destination: string, monitor: string): Labels => {
-  if (store === null || store.replicaGroup === null || !store.writtenBy.includes(destination)) return {};
-  if (store.type === 'victoriametrics') return {};
-  const replica = { [store.replicaLabel]: monitor };
-  return store.type === 'mimir' ? { ...replica, [GROUP_LABEL]: store.replicaGroup } : replica;
-};
+/** Rules can't read what a rate limit has dropped, so writes to the store retry status 429 unless the file says otherwise. */
+export const withRetriesFor = (
+  store: MetricStore | null,
+  writes: readonly RemoteWriteConfig[],
+  reading: Reading,
+): RemoteWriteConfig[] =>
+  writes.map((write, i) =>
+    store?.writtenBy.includes(write.name) === true &&
+    reading.writtenAt(['remote_write', i, 'queue_config', 'retry_on_http_429']) == null
+      ? { ...write, retriesRateLimit: true }
+      : write,
+  );

@@ -11,6 +11,7 @@ import { describeResponse } from '#lib/runtime/network/describe-response.ts';
 import { requestBytes } from '#lib/runtime/network/request-once.ts';
 import { retryAfterMs, retryDelayMs } from '#lib/runtime/network/retry.ts';
 
+import { GROUP_LABEL } from '../config/metric-store.ts';
 import type { RemoteWriteConfig } from '../config/remote.ts';
 
 const ANSWER_BYTES = 16 * 1024;
@@ -26,8 +27,12 @@ const HEADERS: Readonly<Record<WriteVersion, Readonly<Record<string, string>>>> 
 /** Receivers of version 2.0 say how many samples they have stored. Older ones accept its requests and store nothing. */
 const WRITTEN = 'x-prometheus-remote-write-samples-written';
 
-/** After this many refusals in a row, the rest of a refused batch isn't tried. */
-const MAX_REFUSALS = 100;
+/** Refused batches may cost this many further requests at once, and then one for each batch. */
+const MAX_SPARE_REQUESTS = 100;
+/** Mimir stores the valid part of a request, and names the first error (Mimir documentation, "Distributor"). */
+const MIMIR_ERROR = /\berr-mimir-[a-z-]{1,60}/;
+/** The server has these samples or newer ones, as when a span is sent again after a crash. */
+const ALREADY_THERE = /out.of.order.sample|sample.out.of.order|duplicate.(?:sample|timestamp)/;
 
 /**
  * The halves of a refused batch. The later series come first, because after a restart a batch may begin with series
@@ -59,7 +64,12 @@ const withoutHistograms = (series: readonly SentSeries[]): SentSeries[] =>
 type Settled =
   | { readonly kind: 'accepted' }
   /** `isWhole`: one bad sample may have kept the server from storing the others. */
-  | { readonly kind: 'rejected'; readonly error: string; readonly isWhole: boolean };
+  | {
+      readonly kind: 'rejected';
+      readonly error: string;
+      readonly isWhole: boolean;
+      readonly isLoss: boolean;
+    };
 
 /** What happened to one request. */
 type Outcome =
@@ -83,6 +93,8 @@ export interface DestinationOptions {
   readonly clock: Clock;
   readonly connector: Connector;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
+  /** Called with series whose samples the server may never get. */
+  readonly onLoss?: (series: readonly SentSeries[], error: string) => void;
 }
 
 /** Sends batches to one server, and repeats each until the server has accepted or refused it. */
@@ -103,6 +115,9 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
   let version: WriteVersion = config.version;
   /** Why the last request failed; null: it was accepted. */
   let error: string | null = null;
+  /** Why each request that is being repeated has failed. */
+  const retrying = new Map<readonly SentSeries[], string>();
+  let spareRequests = MAX_SPARE_REQUESTS;
 
   const request = async (body: Uint8Array, sent: WriteVersion, signal: AbortSignal): Promise<Outcome> => {
     const client =
@@ -133,14 +148,17 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
       if (sent === 2 && (status === 415 || (status < 300 && headers[WRITTEN] === undefined)))
         return { kind: 'unknown-version' };
       if (status >= 200 && status < 300) return { kind: 'accepted' };
-      const reason = describeResponse(status, text);
+      const answer = new TextDecoder().decode(text);
+      const errorId = MIMIR_ERROR.exec(answer)?.[0];
+      const reason = `${describeResponse(status, text)}${errorId === undefined ? '' : `: ${errorId}`}`;
       const isRetried = status >= 500 || (status === 429 && config.retriesRateLimit);
       return isRetried
         ? { kind: 'failed', error: reason, afterMs: retryAfterMs(headers['retry-after'], clock.wall()) }
         : {
             kind: 'rejected',
             error: reason,
-            isWhole: status === 400 && headers[WRITTEN] === undefined,
+            isWhole: status === 400 && headers[WRITTEN] === undefined && errorId === undefined,
+            isLoss: !ALREADY_THERE.test(answer),
           };
     } catch (cause) {
       client.destroy().catch(() => undefined);
@@ -169,10 +187,12 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
       }
       error = 'error' in outcome ? outcome.error : null;
       if (outcome.kind !== 'failed') {
+        retrying.delete(series);
         if (outcome.kind === 'accepted') counters.bytes += body.length;
         return outcome;
       }
       if (signal.aborted) break;
+      retrying.set(series, outcome.error);
       counters.retried += countOf(series);
       failures += 1;
       await pause(retryDelayMs(backOff, failures, { requestedMs: outcome.afterMs }), signal);
@@ -183,6 +203,8 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
   return {
     counters,
     error: (): string | null => error,
+    /** Why a request is being repeated; null: none is. */
+    retryError: (): string | null => retrying.values().next().value ?? null,
     version: (): WriteVersion => version,
     /**
      * Sends a batch. Resolves when the server has accepted or refused it. Some servers refuse a whole request because
@@ -196,23 +218,26 @@ export const createDestination = (config: RemoteWriteConfig, options: Destinatio
     ): Promise<boolean> => {
       const all = config.sendsHistograms ? selected : withoutHistograms(selected);
       if (all.length + metadata.length === 0) return true;
+      spareRequests = Math.min(MAX_SPARE_REQUESTS, spareRequests + 1);
+      // Mimir's HA tracker treats a whole request like its first series.
+      const byTracking = Map.groupBy(all, ({ labels }) => GROUP_LABEL in labels);
       /** The next one is at the end. */
-      const parts = [all];
-      let refusals = 0;
+      const parts: (readonly SentSeries[])[] = all.length === 0 ? [all] : [...byTracking.values()];
       for (let series = parts.pop(); series !== undefined; series = parts.pop()) {
         const outcome = await settle(series, metadata, signal);
         if (outcome === null) return false;
         if (outcome.kind === 'accepted') {
-          refusals = 0;
           counters.samples += countOf(series);
           counters.exemplars += series.reduce((sum, { exemplars = [] }) => sum + exemplars.length, 0);
           counters.metadata += metadata.length;
           continue;
         }
-        refusals += 1;
-        const smaller = outcome.isWhole && refusals < MAX_REFUSALS ? halves(series) : [];
-        if (smaller.length === 0) counters.failed += countOf(series);
+        const smaller = outcome.isWhole && spareRequests >= 2 ? halves(series) : [];
+        spareRequests -= smaller.length;
         parts.push(...smaller.toReversed());
+        if (smaller.length > 0 || countOf(series) === 0) continue;
+        counters.failed += countOf(series);
+        if (outcome.isLoss) options.onLoss?.(series, outcome.error);
       }
       return true;
     },

@@ -38,6 +38,7 @@ const setUp = (start = beginning, oldest: Ms = 0, samples = createSamples(() => 
     destination: {
       counters: { samples: 0, failed: 0, retried: 0, exemplars: 0, metadata: 0, bytes: 0, requests: 0 },
       error: () => null,
+      retryError: () => null,
       version: () => 1,
       send: async (series: readonly SeriesPoints[]) => {
         for (const { labels, samples: points } of series)

@@ -21,6 +21,8 @@ const positionSchema = z.object({
   record: z.number(),
   /** The time of the oldest late sample that hasn't been sent. */
   late: z.number().nullable(),
+  /** The last samples that were refused for good. */
+  loss: z.object({ at: z.number(), error: z.string() }).optional(),
 });
 
 /** What a destination has. Nothing is copied: the rest is read from the store when it is sent. */
@@ -68,7 +70,8 @@ export interface QueueOptions {
   readonly destination: Destination;
   readonly samples: Pick<Samples, 'selection' | 'addedSince' | 'records'>;
   readonly scheduler: Scheduler;
-  readonly externalLabels: () => Labels;
+  /** What is added to a series; null: another replica sends it. */
+  readonly externalLabels: (series: Labels) => Labels | null;
   readonly metadata: () => Promise<readonly MetricMetadata[]>;
   /** The oldest time of which samples are kept. */
   readonly oldest: () => Ms;
@@ -116,7 +119,8 @@ export const createRemoteQueue = (options: QueueOptions) => {
   const sendsStarts = (): boolean => hasFeature('st-storage') && destination.version() === 2;
   type IsWanted = (series: SelectedSeries, at: Ms) => boolean;
   const converted = (series: SelectedSeries, isWanted: IsWanted): SeriesPoints | null => {
-    const labels = relabel({ ...options.externalLabels(), ...series.labels });
+    const added = options.externalLabels(series.labels);
+    const labels = added && relabel({ ...added, ...series.labels });
     if (labels === null) return null;
     follow();
     const wanted: Sample[] = [];

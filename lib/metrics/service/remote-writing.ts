@@ -11,13 +11,16 @@ import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 import type { MetricsConfig } from '../config/config.ts';
 import type { RemoteWriteConfig } from '../config/remote.ts';
+import { createLostSamples } from './lost-samples.ts';
+import type { Loss, LostSamples } from './lost-samples.ts';
 import { createDestination } from './remote-destination.ts';
 import type { Destination } from './remote-destination.ts';
 import { createRemoteQueue, parsePosition } from './remote-queue.ts';
-import type { Position, RemoteQueue } from './remote-queue.ts';
+import type { Position, QueueOptions, RemoteQueue } from './remote-queue.ts';
 import type { Samples } from './samples.ts';
 
 /** The state of one entry of `remote_write`. */
@@ -28,7 +31,7 @@ export interface RemoteWriteStatus {
   /** Everything up to this time has been accepted or refused. */
   readonly sentUntil: Ms;
   readonly behindMs: Ms;
-  /** Why the last request failed; null: it was accepted. */
+  /** Why requests fail, or samples were lost in the last minute; null: neither. */
   readonly error: string | null;
   readonly shards: number;
   readonly samples: number;
@@ -44,8 +47,8 @@ export interface RemoteWritingOptions {
   readonly scheduler: Scheduler;
   readonly samples: Pick<Samples, 'selection' | 'addedSince' | 'records' | 'exemplars'>;
   readonly config: () => Pick<MetricsConfig, 'remoteWrites' | 'externalLabels' | 'storage'>;
-  /** What a destination gets besides the external labels, by its name. */
-  readonly replicaLabels?: (name: string) => Labels;
+  /** What a series gets besides the external labels, by the destination's name; null: another replica sends it. */
+  readonly replicaLabels?: (name: string, series: Labels) => Labels | null;
   /** Reads the metadata of each target. */
   readonly metadata: () => Iterable<{ readonly metadata: readonly MetricMetadata[] }>;
   /** The timestamp of the oldest scrape that isn't stored yet; null: all are. */
@@ -61,6 +64,7 @@ interface Running {
   readonly config: RemoteWriteConfig;
   readonly destination: Destination;
   readonly queue: RemoteQueue;
+  readonly lost: LostSamples;
   readonly stopping: AbortController;
   /** What is being sent; null: nothing. */
   turn: Promise<void> | null;
@@ -77,6 +81,13 @@ const TURN_MS: Ms = 1000;
 const SETTLED_MS: Ms = 1000;
 /** How long the spans that are being sent may take to end when this monitor stops. */
 const FINISH_MS: Ms = 400;
+/** A series that is refused may be scraped only this often. */
+const LOSS_MS: Ms = 60_000;
+
+const positionOf = ({ queue, lost }: Running): Position => ({
+  ...queue.position(),
+  loss: lost.last() ?? undefined,
+});
 
 /** One entry for each metric, because many targets expose the same ones. */
 function* byMetric(targets: ReturnType<RemoteWritingOptions['metadata']>): Task<readonly MetricMetadata[]> {
@@ -92,11 +103,12 @@ function* byMetric(targets: ReturnType<RemoteWritingOptions['metadata']>): Task<
 const exemplarSeries = (
   exemplars: readonly StoredExemplar[],
   config: RemoteWriteConfig,
-  externalLabels: Labels,
+  externalLabels: QueueOptions['externalLabels'],
 ): SentSeries[] => {
   const relabel = compileRelabel(config.relabel);
   return exemplars.flatMap(({ series, ...exemplar }) => {
-    const labels = relabel({ ...externalLabels, ...series });
+    const added = externalLabels(series);
+    const labels = added && relabel({ ...added, ...series });
     return labels === null ? [] : [{ labels, samples: [], exemplars: [exemplar] }];
   });
 };
@@ -108,7 +120,7 @@ const exemplarSeries = (
 const sendExemplars = async (
   entry: Running,
   exemplars: Samples['exemplars'],
-  externalLabels: Labels,
+  externalLabels: QueueOptions['externalLabels'],
   signal: AbortSignal,
 ): Promise<void> => {
   const { config, destination } = entry;
@@ -187,17 +199,26 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
     return all;
   };
 
-  const labelsFor = ({ name }: RemoteWriteConfig): Labels => ({
-    ...options.config().externalLabels,
-    ...options.replicaLabels?.(name),
-  });
+  const labelsFor =
+    ({ name }: RemoteWriteConfig) =>
+    (series: Labels): Labels | null => {
+      const own = options.replicaLabels?.(name, series);
+      return own === null ? null : { ...options.config().externalLabels, ...own };
+    };
   const begin = (config: RemoteWriteConfig): Running => {
-    const destination = createDestination(config, options);
+    const lost = createLostSamples(kept.get(config.name)?.loss ?? null);
+    const destination = createDestination(config, {
+      ...options,
+      onLoss: (series, error) => {
+        lost.add(series, { at: clock.wall(), error });
+        taskFailed(`remote_write to ${config.name}`, `samples are lost: ${error}`, { everyMs: LOSS_MS });
+      },
+    });
     const queue = createRemoteQueue({
       ...options,
       config,
       destination,
-      externalLabels: () => labelsFor(config),
+      externalLabels: labelsFor(config),
       oldest: () => {
         const { samplesMs } = options.config().storage;
         return samplesMs === null ? 0 : clock.wall() - samplesMs;
@@ -211,6 +232,7 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
       config,
       destination,
       queue,
+      lost,
       stopping: new AbortController(),
       turn: null,
       nextAt: now,
@@ -225,7 +247,7 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
     if (next === configured) return;
     configured = next;
     const same = new Map(running.map((each) => [JSON.stringify(each.config), each]));
-    for (const each of running) kept.set(each.config.name, each.queue.position());
+    for (const each of running) kept.set(each.config.name, positionOf(each));
     const before = running;
     running = next.map((config) => same.get(JSON.stringify(config)) ?? begin(config));
     for (const each of before)
@@ -257,14 +279,16 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
     if (entry.turn !== null || now < entry.nextAt) return;
     entry.nextAt = now + entry.config.batchMs;
     entry.turn = turn(entry, stopping)
-      .catch((cause: unknown) => console.error(`quorate: remote_write to ${entry.config.name}:`, cause))
+      .catch((cause: unknown) =>
+        taskFailed(`remote_write to ${entry.config.name}`, cause, { everyMs: entry.config.batchMs }),
+      )
       .finally(() => {
         entry.turn = null;
       });
   };
   const keepPositions = async (): Promise<void> => {
     for (const entry of running) {
-      const position = JSON.stringify(entry.queue.position());
+      const position = JSON.stringify(positionOf(entry));
       if (position === entry.kept) continue;
       await keep(entry.config.name, position);
       entry.kept = position;
@@ -272,8 +296,12 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
   };
 
   return {
+    /** The last samples that a destination refused for good. @param metric absent: of any */
+    lastLoss: (name: string, metric?: string): Loss | null =>
+      running.find(({ config }) => config.name === name)?.lost.last(metric) ?? null,
     status: (): RemoteWriteStatus[] =>
-      running.map(({ config, destination, queue }) => {
+      running.map(({ config, destination, queue, lost }) => {
+        const loss = lost.last();
         const { until } = queue.position();
         return {
           name: config.name,
@@ -281,7 +309,10 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
           version: destination.version(),
           sentUntil: until,
           behindMs: Math.max(0, settled() - until),
-          error: destination.error(),
+          error:
+            destination.error() ??
+            destination.retryError() ??
+            (loss !== null && clock.wall() - loss.at < LOSS_MS ? loss.error : null),
           shards: queue.shards(),
           samples: destination.counters.samples,
           failed: destination.counters.failed,
@@ -297,6 +328,8 @@ export const createRemoteWriting = (options: RemoteWritingOptions) => {
       while (!signal.aborted) {
         follow();
         for (const entry of running) {
+          const error = entry.destination.retryError();
+          if (error !== null) taskFailed(`remote_write to ${entry.config.name}`, error);
           entry.queue.follow();
           startTurn(entry, signal);
         }

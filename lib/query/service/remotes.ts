@@ -5,14 +5,16 @@ import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { createRemoteWrite } from '#lib/metrics/service/remote-write.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import { createRemoteWriting } from '#lib/metrics/service/remote-writing.ts';
+import { replicaLabels } from '#lib/metrics/service/replica-labels.ts';
+import type { Writer } from '#lib/metrics/service/replica-labels.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
 import type { createScraping } from '#lib/metrics/service/scraping.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
-import { replicaLabels } from '#lib/metrics/config/metric-store.ts';
 
+import { WATERMARK } from '../remote-store/watermarks.ts';
 import { createRemoteSource } from './remote-source.ts';
 import { createStoreHealth } from '../remote-store/service/health.ts';
 import { createRuleQueries } from '../remote-store/service/rule-queries.ts';
@@ -26,6 +28,8 @@ interface RemotesOptions {
   readonly samples: Samples;
   readonly scraping: ReturnType<typeof createScraping>;
   readonly storage: {
+    /** Absent without replicas. */
+    readonly duty?: { readonly isStandby: boolean } | undefined;
     /** Writes all samples to disk. */
     commitSamples(): Promise<void>;
     /** Stores how far a destination has the samples. */
@@ -43,11 +47,18 @@ const iso = (at: Ms): string => new Date(at).toISOString();
 /** The exchange of samples with other servers: those that send to us, and those that get ours. */
 export const createRemotes = (options: RemotesOptions) => {
   const { samples, scraping, scheduler, storage } = options;
+  const writer: Writer = {
+    monitor: options.monitor,
+    role: storage.duty === undefined ? 'peer' : storage.duty.isStandby ? 'standby' : 'leader',
+    isShared: ({ __name__: metric = '', job }) =>
+      metric === WATERMARK ||
+      (!metric.startsWith('ALERTS') && options.config().scrapes.some(({ name }) => name === job)),
+  };
   const writing = createRemoteWriting({
     ...options,
     registry: options.metrics.registry,
     pause,
-    replicaLabels: (name) => replicaLabels(options.config().metricStore, name, options.monitor),
+    replicaLabels: (name, series) => replicaLabels(options.config().metricStore, name, writer, series),
     metadata: scraping.loop.metadata,
     oldestScrape: scraping.loop.oldest,
     keep: storage.keepPosition,
@@ -80,6 +91,7 @@ export const createRemotes = (options: RemotesOptions) => {
   const store = {
     ...options,
     appender: samples.appender(WATERMARK_SERIES),
+    lastLoss: writing.lastLoss,
     store: () => options.config().metricStore,
   };
   const health = createStoreHealth(store);

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { serve } from '#lib/engine/testdata/servers.ts';
-import { replicaLabels, withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
+import { withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
+import { replicaLabels } from '#lib/metrics/service/replica-labels.ts';
+import type { Writer } from '#lib/metrics/service/replica-labels.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
@@ -35,10 +37,28 @@ const check = async (type: string, labels: object[], times = [900, 995], warning
     .finally(server.stop);
 };
 
+const writer = (monitor: string, role: Writer['role'] = 'peer'): Writer => ({
+  monitor,
+  role,
+  isShared: ({ job }) => job === 'scraped',
+});
+
+test('Mimir gets what only one replica has without the labels of its HA tracker', () => {
+  const sent = (role: Writer['role']) =>
+    [{ job: 'scraped' }, { job: 'pushed' }, { monitor: 'a' }].map((series) =>
+      replicaLabels(storeOf('mimir'), 'out', writer('a', role), series),
+    );
+  const tracked = { __replica__: 'a', quorate_replica_group: 'pair' };
+  assert.deepEqual(sent('leader'), [tracked, {}, {}]);
+  assert.deepEqual(sent('standby'), [tracked, null, {}]);
+  assert.deepEqual(sent('peer'), [tracked, tracked, {}]);
+});
+
 test('a store that keeps the labels of replicas is told its setting', async () => {
-  const pair = (type: string) => ['a', 'b'].map((monitor) => replicaLabels(storeOf(type), 'out', monitor));
+  const pair = (type: string) =>
+    ['a', 'b'].map((monitor) => replicaLabels(storeOf(type), 'out', writer(monitor), {}) ?? {});
   assert.deepEqual(pair('mimir')[0], { __replica__: 'a', quorate_replica_group: 'pair' });
-  assert.deepEqual(replicaLabels(storeOf('mimir'), 'elsewhere', 'a'), {});
+  assert.deepEqual(replicaLabels(storeOf('mimir'), 'elsewhere', writer('a'), {}), {});
   assert.match((await check('mimir', pair('mimir'))).copies ?? '', /ha_cluster_label: quorate_replica_group/);
   assert.match((await check('thanos', pair('thanos'))).copies ?? '', /--query.replica-label=quorate_replica/);
   assert.match((await check('victoriametrics', [{ pod: 'a' }, { pod: 'b' }])).copies ?? '', /differ in pod/);

@@ -1,4 +1,5 @@
 import type { MetricStore } from '#lib/metrics/config/metric-store.ts';
+import type { Loss } from '#lib/metrics/service/lost-samples.ts';
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -18,6 +19,8 @@ export interface StoreOptions {
   readonly monitor: string;
   readonly appender: Appender;
   readonly store: () => MetricStore | null;
+  /** The last samples that an entry of `remote_write` lost. @param metric absent: of any */
+  readonly lastLoss: (destination: string, metric?: string) => Loss | null;
 }
 
 const TURN_MS: Ms = 1000;
@@ -50,6 +53,18 @@ export const createStoreHealth = (options: StoreOptions) => {
       });
     return checking;
   };
+  /** The watermark proves only its own batch, so other batches may be lost behind it. */
+  const lossOf = (metric?: string): string | undefined => {
+    const store = options.store();
+    const loss = store?.writtenBy
+      .flatMap((name) => options.lastLoss(name, metric) ?? [])
+      .find(({ at }) => clock.wall() - at < store.delayMs + store.lossMs);
+    return loss && `it lacks samples that it refused: ${loss.error}`;
+  };
+  const known = (): Findings => {
+    const lack = last?.findings.lack ?? lossOf();
+    return { ...last?.findings, ...(lack !== undefined && { lack }) };
+  };
   const mark = ({ writtenBy, replicaGroup }: MetricStore): void => {
     const at = Math.floor(clock.wall() / 1000) * 1000; // the same on all replicas
     if (writtenBy.length === 0 || at === markedAt) return;
@@ -64,7 +79,7 @@ export const createStoreHealth = (options: StoreOptions) => {
   const turn = async (): Promise<void> => {
     const store = options.store();
     if (store === null) last = null;
-    const { failure, lack, copies } = last?.findings ?? {};
+    const { failure, lack, copies } = known();
     const reason = failure ?? lack;
     if (reason === undefined) wellAt = clock.mono();
     if (store === null) return;
@@ -82,7 +97,9 @@ export const createStoreHealth = (options: StoreOptions) => {
     /** Aborts when this monitor stops. */
     signal,
     /** What the last check found. */
-    known: (): Findings => last?.findings ?? {},
+    known,
+    /** Why recent samples of a metric, or of any, are missing; undefined: none were lost. */
+    lossOf,
     /** Checks the store, unless that was just done. */
     fresh: (store: MetricStore): Promise<Findings> => findings(store, TURN_MS),
     run: (until: AbortSignal): Promise<void> => repeat(TURN_MS, until, turn).finally(() => stopping.abort()),

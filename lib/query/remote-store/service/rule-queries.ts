@@ -4,6 +4,7 @@ import { waitFor } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
+import { selectorsIn } from '#lib/query/promql/promql.ts';
 import type { MatrixSeries, QueryResult } from '#lib/query/promql/value.ts';
 import { createParsing } from '#lib/query/service/parsing.ts';
 import { reportTrouble } from '#lib/runtime/troubles.ts';
@@ -53,8 +54,12 @@ export const createRuleQueries = (options: StoreOptions, health: StoreHealth) =>
     *instant(text: string, at: Ms, intervalMs: Ms): Task<Pick<QueryResult, 'value'>> {
       const store = configured();
       const { failure, lack, isWarmingUp } = yield* waitFor(health.fresh(store));
+      const [loss] = selectorsIn(parse(text)).flatMap(
+        (matchers) =>
+          health.lossOf(matchers.find(({ name, op }) => name === '__name__' && op === '=')?.value) ?? [],
+      );
       const reason =
-        failure ?? lack ?? (isWarmingUp ? 'waiting for enough samples after a start or a gap' : null);
+        failure ?? lack ?? loss ?? (isWarmingUp ? 'waiting for enough samples after a start or a gap' : null);
       if (reason !== null) throw new StoreError(store.name, reason);
       const { signal } = health;
       const to = at - store.delayMs;

@@ -198,12 +198,14 @@ export const createPushes = (): Pushes => {
     planned: Planned,
     at: Ms,
   ): Rejection | null => {
-    const plan = planned(id) ?? unplanned(id) ?? admitNew(jobs, id, heartbeat);
+    // A sender may have no login, so it learns nothing about jobs that it can't push to.
+    const known = jobs.length === 0 ? undefined : (planned(id) ?? unplanned(id));
+    const plan = known ?? admitNew(jobs, id, heartbeat);
     if ('code' in plan) return plan;
     if (!jobs.some((job) => job.name === plan.pool))
       return {
         code: 'not-pushed',
-        message: `${id} belongs to ${plan.pool}, which this sender can’t push to; use another name`,
+        message: `${id} belongs to a job that this sender can’t push to; use another name`,
       };
     const before = heard.get(id) ?? { at, sequence: null };
     const numbered =

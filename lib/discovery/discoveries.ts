@@ -5,8 +5,10 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import type { DiscoveredGroup, DiscoveryConfig, DiscoveryContext } from './discovery.ts';
 import { DISCOVERY_KINDS } from './registry.ts';
+import type { TargetCache } from './target-cache.ts';
 
 interface Followed {
+  readonly config: DiscoveryConfig;
   readonly stop: AbortController;
   readonly first: Promise<void>;
   groups: readonly DiscoveredGroup[];
@@ -16,26 +18,40 @@ interface Followed {
 export interface DiscoveriesOptions {
   readonly connector: Connector;
   readonly resolver?: DiscoveryContext['resolver'];
+  readonly cache?: TargetCache | undefined;
   /** Called when groups or errors have changed, but not for what `configure` waits for. */
   readonly onChange: () => void;
   readonly signal: AbortSignal;
 }
 
+/** The targets of a large Kubernetes cluster change many times a second. */
+const SAVE_MS = 5000;
+
 const keyOf = (entry: DiscoveryConfig): string => JSON.stringify(entry);
 
 /** Follows all discovery mechanisms of a configuration. */
 export const createDiscoveries = (options: DiscoveriesOptions) => {
-  const { connector, resolver = new Resolver(), onChange, signal } = options;
+  const { connector, resolver = new Resolver(), cache, onChange, signal } = options;
   let followed = new Map<string, Followed>();
+  let saving: NodeJS.Timeout | null = null;
+  const save = (): void => {
+    if (saving === null) return;
+    clearTimeout(saving);
+    saving = null;
+    cache?.save([...followed.values()]);
+  };
+  signal.addEventListener('abort', save, { once: true });
 
-  const follow = ({ key, settings, folder, access, areAddresses }: DiscoveryConfig): Followed => {
+  const follow = (config: DiscoveryConfig): Followed => {
+    const { key, settings, folder, access, areAddresses } = config;
     const stop = new AbortController();
     const { promise: first, resolve: begun } = Promise.withResolvers<void>();
-    const entry: Followed = { stop, first, groups: [], errors: [] };
+    const entry: Followed = { config, stop, first, groups: cache?.groupsOf(config) ?? [], errors: [] };
     let hasBegun = false;
     const set = (groups: readonly DiscoveredGroup[], errors: readonly string[]): void => {
       const isSame = JSON.stringify([entry.groups, entry.errors]) === JSON.stringify([groups, errors]);
       Object.assign(entry, { groups, errors });
+      if (!isSame && !signal.aborted) saving ??= setTimeout(save, SAVE_MS).unref();
       if (hasBegun && !isSame) onChange();
       hasBegun = true;
       begun();
@@ -53,6 +69,7 @@ export const createDiscoveries = (options: DiscoveriesOptions) => {
         areAddresses,
         connector,
         resolver,
+        cached: entry.groups,
         found: (groups, errors = []) => set(groups, errors),
         failed,
         signal: AbortSignal.any([stop.signal, signal]),
@@ -71,7 +88,7 @@ export const createDiscoveries = (options: DiscoveriesOptions) => {
       for (const [key, { stop }] of before) if (!followed.has(key)) stop.abort();
       await Promise.all(followed.values().map(({ first }) => first));
     },
-    /** The groups of an entry; empty until it was read for the first time. */
+    /** The groups of an entry; the cached ones until it was read for the first time. */
     groupsOf: (entry: DiscoveryConfig): readonly DiscoveredGroup[] =>
       followed.get(keyOf(entry))?.groups ?? [],
     /** What can't be read at the moment. */

@@ -32,6 +32,8 @@ export interface DiscoveryContext {
   readonly areAddresses: boolean;
   readonly connector: Connector;
   readonly resolver: Pick<Resolver, 'resolve4' | 'resolve6' | 'resolveSrv' | 'resolveMx' | 'resolveNs'>;
+  /** The groups from before the start. They stand in for the parts that can't be read. */
+  readonly cached: readonly DiscoveredGroup[];
   /** Replaces all groups of this entry. @param errors parts that couldn't be read */
   readonly found: (groups: readonly DiscoveredGroup[], errors?: readonly string[]) => void;
   /** Nothing could be read: the previous groups stay. */

@@ -75,7 +75,10 @@ export const dnsDiscovery = discoveryKind({
         throw cause;
       }
     };
-    const groups = new Map<string, readonly DiscoveredGroup[]>();
+    const groups: Map<string, readonly DiscoveredGroup[]> = Map.groupBy(
+      context.cached,
+      ({ labels }) => labels.__meta_dns_name ?? '',
+    );
     const errors = new Map<string, string>();
     const publish = (): void =>
       context.found(

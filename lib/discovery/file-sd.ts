@@ -78,9 +78,9 @@ export const fileDiscovery = discoveryKind({
   shape: { files: z.array(z.string().min(1)).min(1), refresh_interval: positive.default(300_000) },
   hasAccess: false,
   isLocal: true,
-  follow: ({ files, refresh_interval: refreshMs }, { folder, areAddresses, found, signal }) => {
+  follow: ({ files, refresh_interval: refreshMs }, { folder, areAddresses, cached, found, signal }) => {
     let reading = Promise.resolve();
-    let before: readonly DiscoveredGroup[] = [];
+    let before = cached;
     const read = async (): Promise<void> => {
       const { groups, errors } = await readTargetFiles(files, folder, areAddresses, before);
       before = groups;

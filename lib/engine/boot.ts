@@ -13,6 +13,7 @@ import { openSavedViews } from '#lib/dashboards/service/saved-views.ts';
 import { createBackups } from '#lib/data-folder/backup/backups.ts';
 import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { openMainStores } from '#lib/data-folder/main-stores.ts';
+import { openTargetCache } from '#lib/discovery/target-cache.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
@@ -212,6 +213,8 @@ export const startEngine = async (
     now: systemClock.wall,
     onChange,
     record,
+    cache: openTargetCache(folder),
+    rejectedRuleFiles: () => services.data.rejectedRuleFiles(stopping.signal),
   });
   const accounts = openAccounts(objects, systemClock.wall, () =>
     accountSettings(configManager.current(), START),

@@ -11,6 +11,7 @@ import { createNotificationSender } from '#lib/alerting/notify/service/notificat
 import { reachOf } from '#lib/replicas/reach.ts';
 import type { Term } from '#lib/replicas/service/term.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
+import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
@@ -161,7 +162,11 @@ const followRules = async (
   signal: AbortSignal,
 ): Promise<void> => {
   if (duty?.isStandby === true)
-    await repeat(FOLLOW_RULES_MS, signal, () => replica.followRules(reader).catch(console.error));
+    await repeat(FOLLOW_RULES_MS, signal, () =>
+      replica
+        .followRules(reader)
+        .catch((cause: unknown) => taskFailed('following the leader’s rules', cause)),
+    );
 };
 
 /** Thread `data`: scrapes, samples, queries, rules, alerts and notifications. */
@@ -287,6 +292,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         if (ready) sync();
         void alerting.configure(next).catch(() => undefined); // rejects only during shutdown
       },
+      rejectedRuleFiles: alerting.rejectedRuleFiles,
       reach: () => reachOf(scraping.loop.status()),
       ...replicaControl(alerting, storage, stopping.signal),
       metrics: () => {

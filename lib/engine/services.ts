@@ -31,6 +31,8 @@ export interface DataControl {
   status(): DataStatus;
   /** Applies a configuration, with the targets of file discovery by scrape job. */
   configure(config: Config, found: readonly (readonly [string, readonly DiscoveredGroup[]])[]): void;
+  /** Reads the rule files again. @returns why some are rejected */
+  rejectedRuleFiles(signal: AbortSignal): Promise<string[]>;
   metrics(): Promise<string>;
   /** For the end of a replica's term. Messages in flight get a moment to arrive. */
   leftovers(): Promise<Leftovers>;

@@ -8,6 +8,7 @@ import { withDiscoveredMembers } from '#lib/discovery/discovered-members.ts';
 import { createDiscoveries } from '#lib/discovery/discoveries.ts';
 import type { DiscoveredGroup, DiscoveryConfig } from '#lib/discovery/discovery.ts';
 import { relabelledGroups } from '#lib/discovery/relabelled-groups.ts';
+import type { TargetCache } from '#lib/discovery/target-cache.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { message } from '#lib/messages/message.ts';
 import { decodeText } from '#lib/model/strings/decode-text.ts';
@@ -15,7 +16,10 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { repeat } from '#lib/runtime/clock.ts';
+import { fileDigest } from '#lib/runtime/file-digest.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { AT_ONCE, taskFailed } from '#lib/runtime/task-failures.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 
 import type { Config } from './config.ts';
@@ -37,7 +41,7 @@ export interface ConfigManager {
   status(): LoadStatus;
   /** The settings of the file as YAML, without secrets. */
   text(): string;
-  /** @throws Error with every problem if the file is rejected */
+  /** @throws Error with every problem if the file or a rule file is rejected */
   reload(): Promise<void>;
   /** Watches the configuration file. */
   follow(): void;
@@ -62,6 +66,9 @@ export interface ConfigManagerOptions {
   readonly now: () => Ms;
   readonly onChange: () => void;
   readonly record: (event: MainEvent) => void;
+  readonly cache?: TargetCache;
+  /** Reads the rule files of the active configuration. @returns why some are rejected */
+  readonly rejectedRuleFiles?: () => Promise<readonly string[]>;
   /** Ends everything. */
   readonly signal: AbortSignal;
 }
@@ -70,6 +77,13 @@ const discoveredClusters = (clusters: Config['clusters']) =>
   clusters.flatMap(({ name, discovery }) =>
     discovery === undefined ? [] : { name, unrelabelled: [], ...discovery },
   );
+
+const discoveringJobs = ({ scrapes, heartbeats, alerting, clusters }: Config) => [
+  ...scrapes,
+  ...heartbeats,
+  ...alerting.alertmanagers.map((entry) => ({ ...entry, name: 'alertmanagers' })),
+  ...discoveredClusters(clusters),
+];
 
 /** The settings that only a start reads. */
 const databaseOf = ({ postgres }: Config): string =>
@@ -80,6 +94,8 @@ const databaseOf = ({ postgres }: Config): string =>
   });
 
 const OVERLAP_MS: Ms = 1000;
+/** File system events miss changes behind symbolic links, and on network file systems. */
+const CHECK_MS: Ms = 5000;
 
 export const createConfigManager = async ({
   file,
@@ -88,6 +104,8 @@ export const createConfigManager = async ({
   now,
   onChange,
   record,
+  cache,
+  rejectedRuleFiles,
   signal,
 }: ConfigManagerOptions): Promise<ConfigManager> => {
   let loaded = first;
@@ -99,13 +117,9 @@ export const createConfigManager = async ({
   let following = new AbortController();
   /** What `following` watches. */
   let watched = '';
-  const discoveries = createDiscoveries({ connector, onChange: () => onChange(), signal });
-  const discover = ({ scrapes, heartbeats, alerting, clusters }: Config): Promise<void> =>
-    discoveries.configure(
-      [...scrapes, ...heartbeats, ...alerting.alertmanagers, ...discoveredClusters(clusters)].flatMap(
-        (job) => job.discoveries,
-      ),
-    );
+  const discoveries = createDiscoveries({ connector, cache, onChange: () => onChange(), signal });
+  const discover = (config: Config): Promise<void> =>
+    discoveries.configure(discoveringJobs(config).flatMap((job) => job.discoveries));
   const groupsOf = (entries: readonly DiscoveryConfig[]) => entries.flatMap(discoveries.groupsOf);
   /** The members that each entry of the loaded file has had so far. */
   const seen = new WeakMap<object, readonly MemberConfig[]>();
@@ -149,7 +163,17 @@ export const createConfigManager = async ({
       actor: null,
     });
   };
+  const namedFiles = (): string[] => [
+    ...(file === null ? [] : [path.resolve(file)]),
+    ...loaded.files,
+    ...files,
+  ];
+  const readDigests = async (): Promise<Map<string, string | null>> =>
+    new Map(await Promise.all(namedFiles().map(async (name) => [name, await fileDigest(name)] as const)));
+  /** Of the files as they were last read. */
+  let digests = await readDigests();
   const reload = async (): Promise<void> => {
+    digests = await readDigests();
     const read = await readConfig(file);
     files = read.files;
     if (!read.ok) {
@@ -158,7 +182,6 @@ export const createConfigManager = async ({
       refuse(text);
       throw new Error(text);
     }
-    console.info('configuration reloaded');
     for (const warning of read.warnings) console.warn(problemText(warning));
     loaded = read;
     for (const warning of restartWarnings()) console.warn(warning);
@@ -177,10 +200,25 @@ export const createConfigManager = async ({
         detail: { file: name },
         actor: null,
       });
+    const rejections = (await rejectedRuleFiles?.()) ?? [];
+    if (rejections.length > 0) throw new Error(rejections.join('\n'));
+    console.info('configuration reloaded');
+  };
+  const reloadSoon = (): void => void reload().catch(() => undefined); // rejected files report themselves
+  const check = async (): Promise<void> => {
+    for (const [name, digest] of await readDigests()) {
+      if (!digests.has(name)) digests.set(name, digest);
+      if (digests.get(name) !== digest) return reloadSoon();
+    }
+    if (rejected !== null) taskFailed('reloading the configuration', rejected.text, AT_ONCE);
+    for (const { name, discoveries: entries } of discoveringJobs(loaded.config)) {
+      const [error] = entries.flatMap(discoveries.errorsOf);
+      if (error !== undefined) taskFailed(`discovering the targets of ${name}`, error);
+    }
+    return undefined;
   };
   const discovered = (): Discovered => {
-    const { scrapes, heartbeats, alerting } = loaded.config;
-    const servers = alerting.alertmanagers.map((entry) => ({ ...entry, name: 'alertmanagers' }));
+    const { scrapes, heartbeats } = loaded.config;
     const clusters = discoveredClusters(loaded.config.clusters);
     const relabelled = [...heartbeats, ...clusters].map(
       ({ name, unrelabelled, discoveries: entries, relabel }) => ({
@@ -192,7 +230,7 @@ export const createConfigManager = async ({
       heartbeats: relabelled.slice(0, heartbeats.length).map(({ name, groups }) => [name, groups]),
       scrapes: scrapes.map(({ name, discoveries: entries }) => [name, groupsOf(entries)]),
       errors: [
-        ...[...scrapes, ...heartbeats, ...servers, ...clusters].flatMap(({ name, discoveries: entries }) =>
+        ...discoveringJobs(loaded.config).flatMap(({ name, discoveries: entries }) =>
           entries.flatMap(discoveries.errorsOf).map((error) => `${name}: ${error}`),
         ),
         ...relabelled.flatMap(({ name, errors }) => errors.map((error) => `${name}: ${error}`)),
@@ -201,7 +239,7 @@ export const createConfigManager = async ({
   };
   const watchAll = (): void => {
     if (!isFollowing) return;
-    const named = [...(file === null ? [] : [path.resolve(file)]), ...loaded.files, ...files];
+    const named = namedFiles();
     if (JSON.stringify(named) === watched) return;
     watched = JSON.stringify(named);
     // Changes made since the files were read may still be on their way to the previous watchers.
@@ -209,7 +247,7 @@ export const createConfigManager = async ({
     setTimeout(() => previous.abort(), OVERLAP_MS).unref();
     following = new AbortController();
     const either = AbortSignal.any([following.signal, signal]);
-    watchFiles(named, null, () => void reload().catch(() => undefined), either); // reported by `refuse`
+    watchFiles(named, null, reloadSoon, either);
   };
 
   return {
@@ -226,6 +264,7 @@ export const createConfigManager = async ({
     reload,
     follow: () => {
       isFollowing = true;
+      void repeat(CHECK_MS, signal, check);
       watchAll();
     },
   };

@@ -73,7 +73,7 @@ export const processRoutes = [
     },
   }),
   route('post /-/reload', {
-    summary: 'Read the configuration again',
+    summary: 'Read the configuration and its rule files again; fails if one of them is rejected',
     handle: () => {
       if (!flags().lifecycle) throw new Problem('not-enabled', 'Lifecycle API is not enabled.');
       return live().reload();

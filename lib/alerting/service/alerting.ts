@@ -89,6 +89,8 @@ export interface Alerting {
    */
   restore(reader: StateReader, downMs: Ms): Promise<void>;
   configure(config: AlertsConfig): Promise<void>;
+  /** Waits until the rule files of the last configuration are read. @returns why some are rejected */
+  rejectedRuleFiles(): Promise<string[]>;
   /** @param ready resolves when the samples that the first evaluations need are available */
   run(ready: Promise<void>, signal: AbortSignal): Promise<void>;
 }
@@ -264,6 +266,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   let config = options.config;
   const isStandby = options.duty?.isStandby === true;
   let isRestored = false;
+  const restored = Promise.withResolvers<void>();
   let configuring: Promise<void> = Promise.resolve();
 
   const externalUrl = (): string =>
@@ -379,6 +382,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       void receivers.followFile().catch(() => undefined); // reported by the log; the next configuration tries again
       watchdogs.follow(); // the configuration may have changed meanwhile
       isRestored = true;
+      restored.resolve();
     },
     configure: (next) => {
       const before = config;
@@ -394,6 +398,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
         .then(() => undefined);
       return configuring;
     },
+    rejectedRuleFiles: () =>
+      restored.promise.then(() => files.configure(config)).then(() => files.rejections()),
     run: async (ready, signal) => {
       signal.addEventListener('abort', () => files.stop(), { once: true });
       const notifying = notifications.run(signal);

@@ -666,6 +666,7 @@ metricStore: null,
   replica: { list: () => [], remove: async () => true, gateway: { respond: () => false, upgrade: () => false } },
   data: {
     leftovers: async () => ({ unstored: {}, recent: {} }),
+    rejectedRuleFiles: () => Promise.resolve([]),
     reach: async () => ({ up: 0, down: 0, roundMs: 0 }),
     adopt: async () => undefined,
     status: async () => ({

@@ -9,6 +9,7 @@ import type { EventDraft } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Sandbox } from '#lib/runtime/sandbox.ts';
+import { AT_ONCE, taskFailed } from '#lib/runtime/task-failures.ts';
 import { watchFiles } from '#lib/runtime/watch-files.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
@@ -174,6 +175,11 @@ export class RuleFiles {
     return [...this.#problems.values()];
   }
 
+  /** Why files are rejected. As in Prometheus, a missing file isn't rejected. */
+  rejections(): string[] {
+    return [...this.#files.values()].flatMap(({ problem }) => problem ?? []);
+  }
+
   stop(): void {
     this.#following.abort();
     void this.#options.sandbox.stop();
@@ -241,6 +247,8 @@ export class RuleFiles {
       ...[...now].flatMap(([file, { problem }]) => (problem === null ? [] : [[file, problem] as const])),
     ]);
     this.#files = now;
+    for (const [file, problem] of this.#problems)
+      taskFailed(`reading the rule file ${file}`, problem, AT_ONCE);
     const events = this.#problemEvents(before);
     if (!isSame) await onChange();
     if (!isSame || events.length > 0) this.#record(events);

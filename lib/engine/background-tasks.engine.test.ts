@@ -21,7 +21,7 @@ remote_write:
   - { name: closed, url: 'http://127.0.0.1:1/' }
 alerting: { alertmanagers: [{ static_configs: [{ targets: ['127.0.0.1:1'] }] }] }
 clusters: [{ name: kv, system: etcd, http_sd_configs: [{ url: 'http://${refusing.address}/' }] }]
-heartbeats: [{ name: web, tcp: {}, static_configs: [{ targets: ['${refusing.address}'] }] }]
+heartbeats: [{ name: web, static_configs: [{ targets: ['${refusing.address}'] }] }]
 notify:
   route: { receiver: ops, group_by: ['...'], group_wait: 0s }
   receivers: [{ name: ops, webhook_configs: [{ url: '${receiver.url}' }] }]

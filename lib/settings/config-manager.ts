@@ -117,7 +117,14 @@ export const createConfigManager = async ({
   let following = new AbortController();
   /** What `following` watches. */
   let watched = '';
-  const discoveries = createDiscoveries({ connector, cache, onChange: () => onChange(), signal });
+  /** A server may answer while the first files are still read, before the caller has this manager. */
+  let isCreated = false;
+  const discoveries = createDiscoveries({
+    connector,
+    cache,
+    onChange: () => isCreated && onChange(),
+    signal,
+  });
   const discover = (config: Config): Promise<void> =>
     discoveries.configure(discoveringJobs(config).flatMap((job) => job.discoveries));
   const groupsOf = (entries: readonly DiscoveryConfig[]) => entries.flatMap(discoveries.groupsOf);
@@ -250,6 +257,7 @@ export const createConfigManager = async ({
     watchFiles(named, null, reloadSoon, either);
   };
 
+  isCreated = true;
   return {
     current,
     discovered,

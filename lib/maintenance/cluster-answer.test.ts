@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { etcd } from '#lib/systems/etcd/etcd.ts';
 import { simulate } from '#lib/systems/testdata/simulate.ts';
 
-import { ask, summaryOf } from './testdata/stops.ts';
+import { ask } from './testdata/stops.ts';
 
 test('no member may stop once writes queue up, even before that counts as an outage', () => {
   const answers = new Set<string>();
@@ -23,8 +23,10 @@ test('no member may stop once writes queue up, even before that counts as an out
       };
     },
     inspect: (state, at, tMs) => {
-      if (tMs > -1000) answers.add(summaryOf(ask(state, at, { node: ['n2'] })));
+      const { level, findings = [] } = state.groups.get('simulated')?.status() ?? {};
+      if (tMs > -1000 && level !== 'lost')
+        answers.add(`${findings[0]?.kind ?? 'well'}: ${ask(state, at, { node: ['n2'] }).answer}`);
     },
   });
-  assert.deepEqual([...answers].slice(0, 2), ['yes', 'no stalled']);
+  assert.deepEqual([...answers], ['well: yes', 'stalled: no']);
 });

@@ -24,11 +24,14 @@ import { CheckFields, checkFor } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { DependencyField } from './dependency-field.tsx';
 import { TargetKind } from './target-kind.tsx';
 
 const TYPING_MS = 400;
 /** How many targets of a Prometheus to list before it is added. */
 const SHOWN = 5;
+/** Other targets get their dependencies when they are edited. */
+const NEEDS_STORE = ['patroni', 'vault', 'kubernetes-controllers'];
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 /** Probes an address after the user stops typing. Entering the same address again repeats the probe. */
@@ -128,6 +131,7 @@ const WatchForm = ({
   const t = useTranslations();
   const { clusters } = useSnapshot();
   const [chosen, setChosen] = useState(0);
+  const [dependsOn, setDependsOn] = useState<string[]>([]);
   const [isAnother, setAnother] = useState(false);
   const finding = report.found[chosen];
   const { kind = '', path = '/', grpcService, dnsName, dnsType } = finding ?? {};
@@ -144,6 +148,7 @@ const WatchForm = ({
         scheme,
         name,
         ...(takesCredentials(kind) ? { credentials } : {}),
+        ...(NEEDS_STORE.includes(kind) && dependsOn.length > 0 ? { dependsOn } : {}),
         ...check,
       },
     });
@@ -178,6 +183,9 @@ const WatchForm = ({
         {!NAME.test(name) && <span className="text-12 text-suspect-ink">{t('ui.watch.name-rule')}</span>}
       </Field>
       <CheckFields kind={kind} value={check} onChange={onChange} />
+      {NEEDS_STORE.includes(kind) && (
+        <DependencyField name={name} value={dependsOn} onChange={setDependsOn} />
+      )}
       <Button type="submit" className="primary justify-self-start" disabled={isBusy || !NAME.test(name)}>
         {t('ui.watch.do', { name })}
       </Button>

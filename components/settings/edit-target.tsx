@@ -13,6 +13,7 @@ import { CheckFields } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { DependencyField } from './dependency-field.tsx';
 import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
 import { VantageField } from './vantage-field.tsx';
@@ -34,6 +35,7 @@ export const EditTarget = ({
   const [check, setCheck] = useState<Check>({});
   const [intervalMs, setIntervalMs] = useState(target.intervalMs);
   const [zone, setZone] = useState(target.zone);
+  const [dependsOn, setDependsOn] = useState(target.dependsOn);
   const [vantage, setVantage] = useState<Vantage>({});
   const [sensitivity, setSensitivity] = useState<Sensitivity>({});
   const [write, setWrite] = useState<WriteSettings>({});
@@ -65,6 +67,7 @@ export const EditTarget = ({
         ...changedPlace(),
         intervalMs,
         zone,
+        dependsOn,
         ...check,
         ...vantage,
         ...sensitivity,
@@ -106,6 +109,9 @@ export const EditTarget = ({
         </div>
       )}
       <VantageField kind={target.kind} value={{ ...target, ...vantage }} onChange={setVantage} />
+      {!isScraped(target.kind) && (
+        <DependencyField name={target.name} value={dependsOn} onChange={setDependsOn} />
+      )}
       <CheckFields
         kind={target.kind}
         value={{ ...target, ...check }}

@@ -9,7 +9,7 @@ import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { PlainMember } from './findings/facts.ts';
+import type { Dependencies, PlainMember } from './findings/facts.ts';
 import { createHistory } from './history/history.ts';
 import { createLeaderChanges } from './history/leader-changes.ts';
 import type { LeaderChanges } from './history/leader-changes.ts';
@@ -133,7 +133,7 @@ export interface Group {
   /** True once every member has responded or had time to, so that the first verdict isn't a guess. */
   isReady(at: Ms): boolean;
   /** @returns the events since the last evaluation; empty if nothing changed */
-  evaluate(at: Instant, liveness: (node: NodeId) => NodeLiveness): EventDraft[];
+  evaluate(at: Instant, liveness: (node: NodeId) => NodeLiveness, dependencies?: Dependencies): EventDraft[];
   status(): ClusterStatus | null;
   /** A page of its replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
@@ -217,8 +217,11 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     endpoints: { statement: null, later: [], peers: [], lists: [] },
     peersHear: () => false,
     isReady: () => true,
-    evaluate: ({ wall }, liveness) => {
-      const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall, liveness);
+    evaluate: ({ wall }, liveness, dependencies) => {
+      const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall, {
+        liveness,
+        dependencies,
+      });
       unreadable = unreadableIn(judged, liveness).length;
       const next = { ...judged, members: (members ??= judged.members) };
       const drafts = transitions(status, next);
@@ -258,7 +261,8 @@ export const createGroup = (
   remembered: ClusterStatus | null = restored,
 ): Group => {
   const { adapter } = plan;
-  if (adapter === null) return createPlain(plan, restored);
+  // While discovery has found no member, there are no votes to count.
+  if (adapter === null || plan.members.length === 0) return createPlain(plan, restored);
   const statement = statementEndpoint(adapter) ?? null;
   const view = createView(plan, adapter, remembered);
   const memory =
@@ -354,7 +358,7 @@ export const createGroup = (
       !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs, refuses),
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
-    evaluate: ({ mono, wall }, liveness) => {
+    evaluate: ({ mono, wall }, liveness, dependencies) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
       if (status !== null && status.isOutage !== true && findingIn(status, 'quorum-lost') !== undefined)
@@ -378,6 +382,7 @@ export const createGroup = (
         dataError: blindSpots.error(cluster, mono),
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
+        dependencies,
         known: view.known,
         before: status,
         now: wall,

@@ -15,7 +15,10 @@ export const plainGroup = (
   nodes: readonly PlainMember[],
   before: ClusterStatus | null,
   now: Ms,
-  liveness: Facts['liveness'] = () => ({ state: 'up', withheld: false }),
+  {
+    liveness = () => ({ state: 'up', withheld: false }),
+    dependencies,
+  }: Partial<Pick<Facts, 'liveness' | 'dependencies'>> = {},
 ): ClusterStatus => {
   const failedShare = nodes.reduce((least, node) => Math.min(least, failedShareOf(node)), 1);
   const cluster: ClusterState = {
@@ -44,6 +47,7 @@ export const plainGroup = (
     liveness,
     unreadable: unreadableIn(cluster, liveness),
     view: null,
+    dependencies,
     before,
     now,
   });

@@ -10,6 +10,7 @@ import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import type { SeriesReading } from './from-series/readings.ts';
+import type { Aliases } from './hosts/hosts.ts';
 import type { JudgedNode } from './live.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';
@@ -131,6 +132,8 @@ export interface Failure {
 }
 
 export interface MonitorOptions {
+  /** What names resolved to, as a map that is replaced when it changes, and the name and addresses of this machine. */
+  readonly network?: { readonly resolved: () => Aliases['resolved']; readonly ownHosts: readonly string[] };
   /** The monitor's name, used as the label `monitor` of its series. */
   readonly name: string;
   /** Unique per start; event keys start with it. */

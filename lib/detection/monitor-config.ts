@@ -1,4 +1,5 @@
 import type { Clients } from '#lib/consensus/readings/adapter.ts';
+import type { Dependent } from '#lib/model/clusters/dependencies.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { WriteCheck } from '#lib/model/targets/client-check.ts';
@@ -41,7 +42,7 @@ export interface Vantage {
 export const observersOf = ({ observers = [], via }: Vantage): readonly string[] =>
   via === undefined ? observers : [via];
 
-export interface ClusterConfig extends Vantage {
+export interface ClusterConfig extends Vantage, Dependent {
   readonly name: string;
   /** An adapter's id, or `auto` to detect the system. */
   readonly system: string;
@@ -89,7 +90,7 @@ type ProtocolConfig =
   | Omit<GrpcTarget, 'host' | 'port'>
   | Omit<DnsTarget, 'host' | 'port'>;
 
-export interface HeartbeatJob extends Vantage {
+export interface HeartbeatJob extends Vantage, Dependent {
   readonly name: string;
   readonly intervalMs: Ms;
   readonly timeoutMs: Ms;

@@ -6,6 +6,8 @@ import type { Instant } from '#lib/model/time.ts';
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';
 import { createMemberReports } from './clusters/member-reports.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
+import { NO_ALIASES } from './hosts/hosts.ts';
+import { createLocator } from './hosts/locator.ts';
 import type { JudgedNode } from './live.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import type { MonitorConfig } from './monitor-config.ts';
@@ -61,7 +63,7 @@ const pushJobsOf = (config: MonitorConfig | null, names: readonly string[]) =>
  * and groups to events and series. A part that needs something from an earlier one requests a probe, or marks the
  * plan as stale for the next tick.
  */
-export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions): Monitor => {
+export const createMonitor = ({ name, boot, isInterim = false, network }: MonitorOptions): Monitor => {
   const output = createOutput(name, boot);
   const versions = createVersions();
   const pools = createPools();
@@ -85,6 +87,10 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
   const machines = createMachineReadings(registry);
   const fromSeries = createSeriesClusters(groups, (id) => nodes.get(id)?.decision.state === 'down');
   const symptoms = createSymptoms();
+  const locator = createLocator(parts, () => ({
+    resolved: network?.resolved() ?? NO_ALIASES.resolved,
+    nodenames: machines.nodenames(),
+  }));
   let probes: ReadonlyMap<string, ProbeSpec> = new Map();
 
   const planned = (id: string) => nodes.get(id)?.runtime.plan;
@@ -98,6 +104,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
     isolation.follow(plan);
+    locator.outdate();
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
   };
 
@@ -113,6 +120,7 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
     if (isFull) {
       fullyEvaluatedAt = at.mono;
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
+      locator.record(at.mono);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
     const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
@@ -233,6 +241,8 @@ export const createMonitor = ({ name, boot, isInterim = false }: MonitorOptions)
       due: registry.due,
       groups,
       machine: machines.of,
+      locations: locator.locations,
+      ownHosts: network?.ownHosts ?? [],
       symptoms: symptoms.of,
       probes: () => probes,
       lastRead: memberReports.last,

@@ -102,9 +102,10 @@ export interface Plan {
   readonly relayed?: readonly ProbeSpec[];
 }
 
-const place = (zone: string | null | undefined, host: string | null | undefined): Labels => ({
-  ...(zone == null ? {} : { zone }),
-  ...(host == null ? {} : { host }),
+const place = ({ zone, rack, host }: Pick<MemberConfig, 'zone' | 'rack' | 'host'>): Labels => ({
+  ...(zone === null ? {} : { zone }),
+  ...(rack === undefined ? {} : { rack }),
+  ...(host === null ? {} : { host }),
 });
 
 export const probeKey = (cluster: string, node: NodeId, endpoint: string): string =>
@@ -262,7 +263,7 @@ const planCluster = (
     nodes.push({
       id,
       name: member.node,
-      labels: place(member.zone, member.host),
+      labels: place(member),
       host: member.host ?? (member.at === null ? member.address : hostOf(member.at)),
       address: member.at,
       pool: cluster.name,
@@ -280,12 +281,13 @@ const planCluster = (
       id: cluster.name,
       system,
       adapter,
+      ...(cluster.dependsOn === undefined ? {} : { dependsOn: cluster.dependsOn }),
       ...(cluster.seeds.length > 0 && found?.members == null ? { areSeeds: true } : {}),
       ...(cluster.writeCheck === undefined ? {} : { writeCheck: { intervalMs, timeoutMs, slowMs, address } }),
       electionTimeoutMs: cluster.electionTimeoutMs ?? adapter?.electionTimeoutMs ?? 0,
       members: members.map((member) => ({
         node: toNodeId(member.node),
-        labels: place(member.zone, member.host),
+        labels: place(member),
         zone: member.zone,
         address: member.at,
         names: member.names,
@@ -343,6 +345,7 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
     clusters.set(job.name, {
       id: job.name,
       system: 'heartbeats',
+      ...(job.dependsOn === undefined ? {} : { dependsOn: job.dependsOn }),
       adapter: null,
       electionTimeoutMs: 0,
       members: checks.map(({ node: { id, labels } }) => ({

@@ -6,6 +6,7 @@ import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Locations } from './hosts/hosts.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import type { DueNodes } from './nodes/due-nodes.ts';
 import type { ProbeRecord } from './live.ts';
@@ -24,6 +25,10 @@ export interface MonitorState {
   readonly groups: ReadonlyMap<ClusterId, Group>;
   /** The latest exporter reading of a host; undefined: no recent one. */
   readonly machine: (host: string, at: Ms) => MachineReading | undefined;
+  /** Where each node runs, including the members that are only known by their series. */
+  readonly locations: () => Locations;
+  /** The name and the IP addresses of this machine. */
+  readonly ownHosts: readonly string[];
   /** What logs and traces say about a node that has been silent for some time. */
   readonly symptoms: (node: NodeId, silentMs: Ms, at: Ms) => readonly Symptom[];
   readonly probes: () => ReadonlyMap<string, ProbeSpec>;

@@ -16,9 +16,9 @@ export const withDiscoveredMembers = (
   const members = new Map(
     known.filter(({ address }) => !found.has(address)).map((each) => [each.node, each]),
   );
-  for (const [address, { node: name = '', zone = null, host = null }] of found) {
+  for (const [address, { node: name = '', zone = null, host = null, rack }] of found) {
     const node = toNodeId(name !== '' && sharers.get(toNodeId(name))?.length === 1 ? name : address);
-    members.set(node, { node, address, zone, host });
+    members.set(node, { node, address, zone, host, ...(rack === undefined ? {} : { rack }) });
   }
   return [...members.values()].sort((a, b) => (a.node < b.node ? -1 : 1));
 };

@@ -4,6 +4,7 @@ import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import { sourceOf } from '#lib/detection/nodes/source.ts';
+import { ownHosts } from '#lib/detection/service/canaries.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
 import { createForget } from '#lib/detection/service/forget.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
@@ -29,6 +30,7 @@ import { sleepSync } from '#lib/runtime/clock.ts';
 import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
+import { resolvedNames } from '#lib/runtime/network/names/resolved-names.ts';
 import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 
@@ -120,7 +122,12 @@ export const createWatch = (
   let discovered = new Map(options.found);
   let keepAt = clock.mono() + KEEP_MS;
 
-  const monitor = createMonitor({ name: options.monitor, boot: options.boot, isInterim });
+  const monitor = createMonitor({
+    network: { resolved: resolvedNames, ownHosts: ownHosts() },
+    name: options.monitor,
+    boot: options.boot,
+    isInterim,
+  });
   const diagnoser = createDiagnoser(monitor.state);
   const connector = createConnector(config.unblockedAddresses);
   const metrics = createWatchMetrics();

@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
+import type { Place } from '#lib/model/clusters/place.ts';
 import type { Frozen } from '#lib/model/frozen.ts';
 import { LEVELS, MEMBERSHIPS, PROTOCOLS, QUORUM_RULES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeFlag, NodeId, NodeState } from '#lib/model/clusters/node.ts';
@@ -17,6 +18,8 @@ export interface NodeStatus {
   readonly address?: string;
   /** The cluster or job that it was added for. Absent in older logs. */
   readonly job?: string;
+  /** Absent: its own labels and address say it all. Read it with `placeOf`. */
+  readonly place?: Place;
   readonly state: NodeState;
   readonly failure?: CheckFailure;
   /** Why it is degraded or unstable, worst first. Absent: it is neither. */
@@ -79,6 +82,7 @@ export const FindingSchema = z.object({
   since: z.number(),
   reason: z.string().optional(),
   place: z.string().optional(),
+  dependency: z.string().optional(),
 });
 
 export const ClusterStatusSchema = z.object({
@@ -136,6 +140,8 @@ export const ClusterStatusSchema = z.object({
   failedShare: z.number().optional(),
   /** The leaders of its parts, while several accept writes. */
   splitLeaders: z.array(z.string()).optional(),
+  /** The clusters and jobs that it needs. */
+  dependsOn: z.array(z.string()).optional(),
   /** What level and sentences follow from, the deciding one first. Absent in older logs. */
   findings: z.array(FindingSchema).optional(),
   /** Writes have failed for long enough for an alert. */
@@ -215,6 +221,27 @@ export type AlertStatus = Frozen<z.infer<typeof AlertStatusSchema>>;
 export const acknowledgedUntil = ({ acknowledgement }: Pick<AlertStatus, 'acknowledgement'>): Ms =>
   acknowledgement === undefined ? 0 : (acknowledgement.until ?? Infinity);
 
+export const SubjectSchema = z.object({
+  kind: z.enum(['zone', 'rack', 'host', 'cluster', 'node']),
+  id: z.string(),
+  name: z.string(),
+});
+
+/** What pages, messages and commands say about a node, a cluster or an incident. No sentence lists more than three names. */
+const SummarySchema = z.object({
+  /** The largest thing that is wrong, in one short sentence. */
+  title: StoredTextSchema,
+  /** What it means for clients, besides the title. */
+  impact: z.array(StoredTextSchema),
+  /** Empty: it isn't known. */
+  cause: z.array(StoredTextSchema),
+  next: StoredTextSchema.nullable(),
+  /** What it is about, the largest first. Of nodes, only the first hundred. */
+  subjects: z.array(SubjectSchema),
+});
+export type Summary = Frozen<z.infer<typeof SummarySchema>>;
+export type Subject = Summary['subjects'][number];
+
 /** A group of related problems, from the first symptom until all of them have been over for a while. */
 export const IncidentStatusSchema = z.object({
   /** Numbered from 1. */
@@ -229,10 +256,25 @@ export const IncidentStatusSchema = z.object({
   clusters: z.array(z.string()),
   /** Every node that was down or suspect during the incident. */
   nodes: z.array(z.string()),
-  /** What broke, as far as known. */
+  /** What is broken, as far as known; once it has ended, what was at its worst moment. */
   news: z.array(StoredTextSchema),
   /** What to do about it; null if nothing is known to help. */
   next: StoredTextSchema.nullable(),
+  /** As of its last problem. Older logs lack it, and the next two. */
+  summary: SummarySchema.optional(),
+  /** Its worst moment so far: how bad that was and since when, what had failed, and the place that was down, such as `zone b`. */
+  worst: z
+    .object({
+      weight: z.number(),
+      since: z.number(),
+      news: z.array(StoredTextSchema),
+      place: z.string().optional(),
+    })
+    .optional(),
+  /** How long each cluster didn't work: `ms` in ended outages, and since when in the present one. */
+  outages: z
+    .array(z.object({ cluster: z.string(), ms: z.number(), since: z.number().nullable() }))
+    .optional(),
 });
 
 export interface IncidentStatus extends Frozen<z.infer<typeof IncidentStatusSchema>> {

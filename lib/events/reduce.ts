@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
+import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
 import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
@@ -43,6 +44,7 @@ const detail = z.object({
   /** Both belong to `node.added`. */
   address: z.string().optional().catch(undefined),
   job: z.string().optional().catch(undefined),
+  place: z.partialRecord(z.enum(PLACE_LABELS), z.string()).optional().catch(undefined),
   flags: z.array(z.enum(NODE_FLAGS)).optional(),
   certainty: z.object({ kind: z.enum(['certain', 'inferred']), confidence: z.number() }).optional(),
   incarnation: incarnation.optional(),
@@ -118,8 +120,10 @@ const changedNode = (before: NodeStatus | undefined, event: NewEvent, change: De
   const { failure, conditions } = change.state === undefined ? (before ?? {}) : change;
   const { accepts } = event.kind === 'node.down' ? change : (before ?? {});
   const { address, job } = event.kind === 'node.added' ? change : (before ?? {});
+  const place = change.place ?? before?.place;
   return {
     id,
+    ...(place === undefined ? {} : { place }),
     ...(address === undefined ? {} : { address }),
     ...(job === undefined ? {} : { job }),
     ...(failure === undefined ? {} : { failure }),

@@ -3,6 +3,7 @@ import type { Outlook } from '#lib/consensus/view/outlook.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -16,13 +17,13 @@ import { byReplicas } from './replicas.ts';
 
 /** Null: the cluster works now. */
 const byState = (
-  { name, system, level, leader, sentence }: ClusterStatus,
+  { name, system, level, leader, sentence, findings }: ClusterStatus,
   outlook: Outlook | null,
 ): Finding | null => {
   if (level === 'unknown') return unknown(sentence);
   if (system === 'auto') return unknown(message('verdict.undetected', { name }));
   if (outlook === null) return null;
-  if (level === 'lost') return no(sentence);
+  if (level === 'lost' || findingIn({ findings }, 'store-lost') !== undefined) return no(sentence);
   if (leader?.state === 'unknown') return unknown(message('stop.leader-unknown', { name }));
   if (leader !== null && leader.state !== 'one') return no(message('stop.electing', { name }));
   return outlook.isStalled ? no(message('why.stalled')) : null;

@@ -1,112 +1,125 @@
-import type { MonitorState } from '#lib/detection/state.ts';
+import { isIp } from '#lib/detection/hosts/hosts.ts';
+import type { Host, Location, Locations } from '#lib/detection/hosts/hosts.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isLoopback } from '#lib/model/clusters/place.ts';
 import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import type { NodeSelection, SelectorKind } from '#lib/model/clusters/selection.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
-import { hostIn } from '#lib/model/targets/host-port.ts';
-
-/** What a node and its places are called, the usual name first. */
-export type Places = ReadonlyMap<NodeId, NodeSelection>;
-
-interface Located {
-  readonly id: NodeId;
-  readonly name: string;
-  readonly address: string | null;
-  readonly labels: Labels;
-}
 
 const EXAMPLES = 5;
 
-/** Finds a node's label. One without it takes that of the other nodes on its machine, if they agree. */
-const labelFinder = (nodes: readonly Located[], label: string, machineOf: (node: Located) => string) => {
-  const agreed = new Map<string, string | null>();
-  for (const node of nodes) {
-    const [machine, value] = [machineOf(node), node.labels[label]];
-    if (value !== undefined)
-      agreed.set(machine, !agreed.has(machine) || agreed.get(machine) === value ? value : null);
-  }
-  return (node: Located): string | null => node.labels[label] ?? agreed.get(machineOf(node)) ?? null;
-};
-
-const known = (...names: (string | null)[]): string[] => [...new Set(names.filter((name) => name !== null))];
-
-/** Parsing thousands of addresses as URLs would pause the thread. */
-const hostNamed = (text: string): string => /^([a-z\d.-]+):\d+$/.exec(text)?.[1] ?? hostIn(text);
-
-export const locate = (nodes: readonly Located[]): Places => {
-  const addressed = new Map(nodes.map(({ id, address }) => [id, hostNamed(address ?? id)]));
-  const addressOf = ({ id }: Located): string => addressed.get(id) ?? id;
-  const labelledHostOf = labelFinder(nodes, 'host', addressOf);
-  const hostOf = (node: Located): string => labelledHostOf(node) ?? addressOf(node);
-  const [rackOf, zoneOf] = [labelFinder(nodes, 'rack', hostOf), labelFinder(nodes, 'zone', hostOf)];
-  return new Map(
-    nodes.map((node) => [
-      node.id,
-      {
-        node: known(node.id, node.name, node.address),
-        host: known(hostOf(node), node.address === null ? null : addressOf(node)),
-        rack: known(rackOf(node)),
-        zone: known(zoneOf(node)),
-      },
-    ]),
+/** What a node or one of its places is called, the usual name first. A check may be named after its host. */
+const namesOf = ({ node, host, rack, zone }: Location, kind: SelectorKind): string[] => {
+  if (kind === 'host') return [...host.names, ...(node.isCheck ? [node.name.toLowerCase()] : [])];
+  return { node: [node.id, node.name, node.address], rack: [rack], zone: [zone] }[kind].filter(
+    (name) => name != null,
   );
 };
 
-/** A new plan has new probes. */
-const byPlan = new WeakMap<object, Places>();
-
-/** Of all nodes of a monitor, and of the members that it knows only by their series. */
-export const placesOf = ({ nodes, groups, probes }: MonitorState): Places => {
-  const places =
-    byPlan.get(probes()) ??
-    locate([
-      ...nodes.values().map(({ runtime }) => runtime.plan),
-      ...groups
-        .values()
-        .flatMap(({ plan }) => plan.members)
-        .filter(({ node }) => !nodes.has(node))
-        .map(({ node, address, labels }) => ({ id: node, name: node, address, labels })),
-    ]);
-  byPlan.set(probes(), places);
-  return places;
-};
-
-const unmatched = (places: Places, kind: SelectorKind, name: string): Error => {
-  const all = [...new Set(places.values().flatMap((names) => names[kind].slice(0, 1)))];
+const unmatched = (locations: Locations, kind: SelectorKind, name: string): Error => {
+  const all = [...new Set(locations.values().flatMap((each) => namesOf(each, kind).slice(0, 1)))];
   const hint =
     all.length === 0
       ? `no node has a label ${kind}`
       : `known: ${all.slice(0, EXAMPLES).join(', ')}${all.length > EXAMPLES ? ', …' : ''}`;
   return refusal(
     'not-found',
-    `no ${kind} is named ${JSON.stringify(name)}; ${places.size === 0 ? 'no node is monitored' : hint}`,
+    `no ${kind} is named ${JSON.stringify(name)}; ${locations.size === 0 ? 'no node is monitored' : hint}`,
   );
 };
 
-const nodesNamed = (places: Places, kind: SelectorKind, names: readonly string[]): NodeId[] => {
+const named = (locations: Locations, kind: SelectorKind, names: readonly string[]): Location[] => {
   if (names.length === 0) return [];
   const keyOf = (name: string): string => (kind === 'host' ? name.toLowerCase() : name);
   const wanted = new Set(names.map(keyOf));
-  const found = [...places].filter(([, own]) => own[kind].some((name) => wanted.has(keyOf(name))));
-  const matched = new Set(found.flatMap(([, own]) => own[kind].map(keyOf)));
+  const found = [...locations.values()].filter((each) =>
+    namesOf(each, kind).some((name) => wanted.has(name)),
+  );
+  const matched = new Set(found.flatMap((each) => namesOf(each, kind)));
   const missing = names.find((name) => !matched.has(keyOf(name)));
-  if (missing !== undefined) throw unmatched(places, kind, missing);
-  if (kind !== 'host') return found.map(([id]) => id);
-  // A host may have several addresses.
-  const hosts = new Set(found.map(([, { host }]) => host[0]));
-  return [...places].flatMap(([id, { host }]) => (hosts.has(host[0]) ? id : []));
+  if (missing !== undefined) throw unmatched(locations, kind, missing);
+  return found;
+};
+
+/** Whether a check stands for the machine that others name as their host, as a Kubernetes node does for its pods. */
+const isMachine = ({ node, host }: Location): boolean =>
+  node.isCheck &&
+  host.isLabelled &&
+  host.nodes.length > 1 &&
+  node.name.toLowerCase() === host.name.toLowerCase();
+
+export interface Selected {
+  readonly nodes: Set<NodeId>;
+  /** The hosts that stop as a whole. */
+  readonly machines: readonly Host[];
+  /** Their names, without those that other hosts share, as behind a proxy. */
+  readonly hosts: string[];
+}
+
+/** @throws `not-found` if a name matches nothing */
+export const select = (locations: Locations, selection: NodeSelection): Selected => {
+  const [single = [], hosted = [], ...placed] = SELECTOR_KINDS.map((kind) =>
+    named(locations, kind, selection[kind]),
+  );
+  const whole = new Set([...single.filter(isMachine), ...hosted].map(({ host }) => host));
+  const nodes = new Set(
+    [
+      ...[...single, ...placed.flat()].map(({ node }) => node),
+      ...[...whole].flatMap((host) => host.nodes),
+    ].map(({ id }) => id),
+  );
+  const machines = [...new Set([...whole, ...placed.flat().map(({ host }) => host)])].filter((host) =>
+    host.nodes.every(({ id }) => nodes.has(id)),
+  );
+  const hosts = new Set(machines.flatMap(({ name, names }) => [name, ...names]));
+  for (const [id, { host }] of locations)
+    if (hosts.size > 0 && !nodes.has(id)) for (const name of host.names) hosts.delete(name);
+  return { nodes, machines, hosts: [...hosts] };
+};
+
+const isNamed = ({ name }: Host): boolean => !isIp(name) && !isLoopback(name);
+const shortName = ({ name }: Host): string => name.toLowerCase().split('.', 1).join('');
+
+/** Whether nothing shows that two hosts are different machines. @param ownHosts what loopback stands for */
+const mayBeSame = (a: Host, b: Host, ownHosts: readonly string[]): boolean => {
+  if ((a.isLabelled && b.isLabelled) || a.nodes[0]?.via !== b.nodes[0]?.via) return false;
+  const addressesOf = ({ name, addresses, isLabelled }: Host): ReadonlySet<string> =>
+    !isLabelled && [name, ...addresses].some(isLoopback)
+      ? new Set(['127.0.0.1', '::1', ...ownHosts])
+      : addresses;
+  const ofA = addressesOf(a);
+  const ofB = addressesOf(b);
+  if (!ofA.isDisjointFrom(ofB) || !a.names.isDisjointFrom(b.names)) return true;
+  // As db1 and db1.storage.example.com, in two networks.
+  if (
+    isNamed(a) &&
+    isNamed(b) &&
+    (shortName(a) === b.name.toLowerCase() || shortName(b) === a.name.toLowerCase())
+  )
+    return true;
+  // Names compare with names, as behind an observer, but not with addresses.
+  return (ofA.size === 0) !== (ofB.size === 0);
 };
 
 /**
- * The selected nodes, and the names of the hosts that stop as a whole.
- * @throws `not-found` if a name matches nothing
+ * The members of a cluster of which it is unknown whether they run on the selected hosts.
+ * @param ownHosts the name and the addresses of this machine
  */
-export const select = (places: Places, selection: NodeSelection): { nodes: Set<NodeId>; hosts: string[] } => {
-  const [named = [], ...placed] = SELECTOR_KINDS.map((kind) => nodesNamed(places, kind, selection[kind]));
-  const nodes = new Set([...named, ...placed.flat()]);
-  const hosts = new Set(placed.flat().flatMap((node) => places.get(node)?.host ?? []));
-  // Hosts behind a proxy share its address.
-  for (const [node, { host }] of places) if (!nodes.has(node)) for (const name of host) hosts.delete(name);
-  return { nodes, hosts: [...hosts] };
+export const unplacedAmong = (
+  members: readonly NodeId[],
+  locations: Locations,
+  { nodes, machines }: Selected,
+  ownHosts: readonly string[],
+): NodeId[] => {
+  const hosts = members.flatMap((id) => locations.get(id) ?? []);
+  const used = new Set(hosts.map(({ host }) => host));
+  // A cluster calls a host by one name. If it has a member there, its other members' different names mean other hosts.
+  const isToldApart = (machine: Host, host: Host): boolean =>
+    used.has(machine) && machine.isLabelled === host.isLabelled && isNamed(machine) === isNamed(host);
+  return hosts.flatMap(({ node: { id }, host }) =>
+    !nodes.has(id) &&
+    machines.some((machine) => !isToldApart(machine, host) && mayBeSame(machine, host, ownHosts))
+      ? id
+      : [],
+  );
 };

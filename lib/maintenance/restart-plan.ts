@@ -1,14 +1,15 @@
 import type { MonitorState } from '#lib/detection/state.ts';
 import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Place } from '#lib/model/clusters/place.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ClusterAnswer } from './answer.ts';
 import { answersOf } from './cluster-answer.ts';
+import { withDependencies } from './dependencies.ts';
 import { obstaclesIn } from './obstacles.ts';
-import { placesOf } from './places.ts';
 
 export interface RestartPlan {
   /** Each member with what stopping it now would do. Empty if the order doesn't matter. */
@@ -32,11 +33,20 @@ export const restartPlan = (
 ): RestartPlan => {
   const group = state.groups.get(cluster);
   if (group === undefined) throw refusal('not-found', `no cluster is named ${JSON.stringify(cluster)}`);
-  const [without, obstacleOf, places] = [
-    answersOf(state, group, maintained, at),
-    obstaclesIn(state, group, at),
-    placesOf(state),
-  ];
+  const answerFor = answersOf(state, group, maintained, at);
+  const without = (stopped: ReadonlySet<NodeId>): ClusterAnswer => {
+    const own = answerFor(stopped);
+    if (group.plan.dependsOn === undefined) return own;
+    return (
+      withDependencies([own], state.groups, (other) => answersOf(state, other, maintained, at)(stopped))[0] ??
+      own
+    );
+  };
+  const obstacleOf = obstaclesIn(state, group, at);
+  const placeOf = (node: NodeId): Place => {
+    const { host, rack, zone } = state.locations().get(node) ?? {};
+    return { host: host?.name, rack, zone };
+  };
   const nodes = group.plan.members.map(({ node }) => node);
   const [status, isPlain] = [group.status(), group.plan.adapter === null];
   const rankOf = (node: NodeId): number => {
@@ -49,7 +59,7 @@ export const restartPlan = (
     .sort((a, b) => a.rank - b.rank || compareNaturally(a.node, b.node));
   const working = nodes.find((node) => obstacleOf(node) === null && !maintained.has(node)) ?? '';
   const singlePoints = PLACE_LABELS.flatMap((kind) =>
-    [...Map.groupBy(nodes, (node) => places.get(node)?.[kind][0])].flatMap(([name, own]) =>
+    [...Map.groupBy(nodes, (node) => placeOf(node)[kind])].flatMap(([name, own]) =>
       // A plain group may have thousands of hosts, and only one with all working nodes matters.
       name === undefined || (isPlain && !own.includes(working))
         ? []

@@ -15,3 +15,9 @@ export const message = <K extends MessageCode>(code: K, ...[params]: ParamsOf<K>
   code,
   params: params ?? {},
 });
+
+/** A message of `next.*` without its "Next:", for places that label it themselves. */
+export const withoutLabel = ({ code, params }: Text): Text => ({
+  code,
+  params: { ...params, labelled: false },
+});

@@ -34,6 +34,9 @@ const shown = (value: TextParam): string | number =>
 /** A Chinese unit needs no space before Chinese text; a Latin one does. */
 const CHINESE_UNIT = /(\d\u00a0(?:\u5929|\u5c0f\u65f6|\u5206\u949f|\u79d2)) (?=[\u3400-\u9fff])/g; // 天, 小时, 分钟, 秒
 
+/** As in "Next: restart", with the letter after it. */
+const LABEL = /^[^:：]*[:：] ?(.)/u;
+
 /** Not every system numbers its leaders' terms. */
 const NO_TERM = '\uE000';
 const IN_BRACKETS = new RegExp(` \\(${NO_TERM}\\)|（${NO_TERM}）`, 'g');
@@ -75,6 +78,13 @@ export const createTranslator = (lang: Lang, catalog: Catalog, today?: Date): Tr
   return ({ code, params }) => {
     if (!Object.hasOwn(catalog, code)) return code;
     const values = Object.fromEntries(Object.entries(params).map(([name, value]) => [name, shown(value)]));
-    return i18n._(code, values).replace(CHINESE_UNIT, '$1').replace(IN_BRACKETS, '').replaceAll(NO_TERM, '?');
+    const text = i18n
+      ._(code, values)
+      .replace(CHINESE_UNIT, '$1')
+      .replace(IN_BRACKETS, '')
+      .replaceAll(NO_TERM, '?');
+    return params.labelled === false
+      ? text.replace(LABEL, (_label, first: string) => first.toUpperCase())
+      : text;
   };
 };

@@ -21,6 +21,7 @@ const UPTIME = parsePromql(
 const CPU = parsePromql(
   '(1 - avg by (host, instance) (rate(node_cpu_seconds_total{mode="idle"}[2m]))) and on (host, instance) node_time_seconds',
 );
+const UNAME = parsePromql('node_uname_info');
 const MEMORY_KILLS = parsePromql('increase(node_vmstat_oom_kill[5m])');
 const FULLEST = parsePromql(`min by (host, instance) (${FREE_SHARE})`);
 const EMPTIEST = parsePromql(`max by (host, instance) (${FREE_SHARE})`);
@@ -56,11 +57,19 @@ export function* machineReadings(samples: Queryable, at: Ms): Task<MachineReadin
   const fullest = yield* byHost(FULLEST);
   const emptiest = yield* byHost(EMPTIEST);
   const memoryKills = yield* byHost(MEMORY_KILLS);
-  return [...new Set([uptime, cpu, fullest].flatMap((known) => [...known.keys()]))].map((host) => {
+  const { value: unames } = yield* instantQuery(UNAME, samples, at, { lookbackMs: LOOKBACK_MS });
+  const nodenames = new Map(
+    (unames.type === 'vector' ? unames.samples : []).map(({ labels }) => [
+      placeOf(labels) ?? '',
+      labels.nodename,
+    ]),
+  );
+  return [...new Set([uptime, cpu, fullest, nodenames].flatMap((known) => [...known.keys()]))].map((host) => {
     const uptimeSeconds = uptime.get(host);
     const kills = memoryKills.get(host);
     return {
       host,
+      ...(nodenames.has(host) && { nodename: nodenames.get(host) }),
       uptimeMs: uptimeSeconds === undefined ? null : uptimeSeconds * 1000,
       cpuShare: cpu.get(host) ?? null,
       diskFreeShare: freeShareOf(fullest.get(host), emptiest.get(host)),

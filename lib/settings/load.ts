@@ -20,6 +20,7 @@ import { readMetricBlocks } from '#lib/metrics/config/config.ts';
 import { globalKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorage } from '#lib/metrics/config/storage.ts';
 import { basePathMismatch } from '#lib/model/base-path.ts';
+import { dependencyProblem } from '#lib/model/clusters/dependencies.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubConfig } from '#lib/sites/config/keys.ts';
 import { readPostgres } from '#lib/storage/postgres/config.ts';
@@ -95,6 +96,13 @@ const assemble = (
     ...duplicates(config.heartbeats, 'heartbeats', 'heartbeat job', places),
     ...duplicates(config.watchdogs, 'watchdogs', 'watchdog', places),
   );
+  for (const block of ['clusters', 'heartbeats'] as const)
+    for (const [index, dependent] of config[block].entries()) {
+      const problem =
+        dependent.dependsOn &&
+        dependencyProblem(dependent, [...config.scrapes, ...config.clusters, ...config.heartbeats]);
+      if (problem != null) problems.push(places([block, index, 'depends_on'], problem));
+    }
   const groups = new Set(config.clusters.map((cluster) => cluster.name));
   config.heartbeats.forEach((job, index) => {
     if (groups.has(job.name))

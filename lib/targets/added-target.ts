@@ -29,6 +29,7 @@ export const addedTarget = z.object({
   zone: z.string().optional(),
   observers: z.array(z.string()).optional(),
   via: z.string().optional(),
+  dependsOn: z.array(z.string()).optional(),
   isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
@@ -51,6 +52,7 @@ export type TargetEdit = {
       | 'zone'
       | 'observers'
       | 'via'
+      | 'dependsOn'
       | 'isPaused'
       | keyof typeof checkSettings.shape
       | keyof typeof sensitivitySettings.shape

@@ -13,6 +13,7 @@ import { addedTarget, hasCredentials } from './added-target.ts';
 import type { AddedTarget, NewTarget, TargetEdit } from './added-target.ts';
 import { asFile, checkOf, vantageOf } from './as-file.ts';
 import { mergedCheck } from './check-settings.ts';
+import { targetDependencyProblem, withDependenciesOf } from './dependencies.ts';
 import type { PrometheusTarget } from './prometheus.ts';
 import { detectionOf, mergedSensitivity } from './sensitivity-settings.ts';
 import { settingsProblem } from './settings-problem.ts';
@@ -112,6 +113,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     zone: edit.zone ?? known.zone,
     observers: edit.observers ?? known.observers,
     via: edit.via ?? known.via,
+    dependsOn: edit.dependsOn ?? known.dependsOn,
     isPaused,
   };
 };
@@ -138,7 +140,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     stored.replace(next);
   };
   const refuse = (target: NewTarget, to: Config, among = stored.all()): void => {
-    const problem = settingsProblem(target, to.detection);
+    const problem = settingsProblem(target, to.detection) ?? targetDependencyProblem(target, among, to);
     if (problem !== null) throw new TargetRejected(problem);
     const names = [...to.clusters, ...to.heartbeats, ...to.scrapes].map((each) => each.name);
     const others = among.filter((each) => each.name === target.name);
@@ -166,6 +168,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       const { intervalMs = sibling?.intervalMs } = target;
       const added = {
         ...vantageOf(sibling ?? {}),
+        ...(sibling?.dependsOn && { dependsOn: sibling.dependsOn }),
         ...target,
         ...mergedWriteCheck(sibling ?? {}, target),
         ...(detectionOf(sibling ?? {}) === undefined ? {} : mergedSensitivity(sibling ?? {}, target)),
@@ -179,7 +182,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       return added;
     }),
     /**
-     * Changes a target. Its credentials, interval, observers, conditions, write check and sensitivity also apply to the others of its name.
+     * Changes a target. Its credentials, interval, observers, dependencies, conditions, write check and sensitivity also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -188,7 +191,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         const before = stored.all().find((target) => target.id === id);
         if (before === undefined) return null;
         const after = edited(before, edit);
-        const { name, credentials, intervalMs, observers, via } = after;
+        const { name, credentials, intervalMs, observers, via, dependsOn } = after;
         const next = stored.all().map((each) =>
           each === before
             ? after
@@ -199,6 +202,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
                   intervalMs,
                   observers,
                   via,
+                  dependsOn,
                   ...mergedCheck(each, edit),
                   ...mergedSensitivity(each, edit),
                   ...mergedWriteCheck(each, edit),
@@ -256,8 +260,8 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       if (stored.all().length === 0 || added === null) return config;
       return {
         ...config,
-        clusters: [...config.clusters, ...added.clusters],
-        heartbeats: [...config.heartbeats, ...added.heartbeats],
+        clusters: [...config.clusters, ...withDependenciesOf(added.clusters, stored.all())],
+        heartbeats: [...config.heartbeats, ...withDependenciesOf(added.heartbeats, stored.all())],
         scrapes: [...config.scrapes, ...added.scrapes],
       };
     },

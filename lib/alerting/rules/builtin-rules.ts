@@ -52,7 +52,8 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     name: 'QuorumAtRisk',
     // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
     // One that can't be read has its own alert. One that is only unknown, as after a slow start, keeps this one.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0))',
+    // A dependency without a spare member has its own alert.
+    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0)) unless on (cluster) (quorate_cluster_finding{kind=~"dependency-at-risk|dependency-alone"} unless on (cluster) quorate_cluster_finding{kind=~"no-spare.*"})',
     forMs: 15_000,
     severity: 'warning',
     summary: '{{ $labels.cluster }} can’t tolerate another failure.',

@@ -1,5 +1,6 @@
 import { checkLatency, checkRequests, checkStall, checkWrites } from './clients.ts';
 import { checkData, checkRefusal, checkReplication } from './data.ts';
+import { checkDependencies } from './dependencies.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 import { checkLock } from './lock.ts';
 import { checkMembers, checkReadability } from './members.ts';
@@ -25,12 +26,13 @@ const FOR_ALL: readonly Check[] = [
   checkMembership,
   checkData,
   checkReadability,
+  checkDependencies,
 ];
 
 /** Runs all checks of a cluster. Causes come in the order in which they best explain it. */
 export const findingsOf = (facts: Facts): Finding[] => {
   const { view } = facts;
-  if (view === null) return [...checkNodes(facts), ...checkReadability(facts)];
+  if (view === null) return [...checkNodes(facts), ...checkReadability(facts), ...checkDependencies(facts)];
   const reported = { ...facts, view };
   return [...(view.hasQuorum ? WITH_QUORUM : WITHOUT_QUORUM), ...FOR_ALL].flatMap((check) => check(reported));
 };

@@ -23,6 +23,9 @@ export interface PlainMember extends Pick<NodeLiveness, 'state' | 'silentSince' 
   readonly isMaintained?: boolean | undefined;
 }
 
+/** The last verdicts on the clusters that one needs, by id; null: there is none. */
+export type Dependencies = ReadonlyMap<string, ClusterStatus | null>;
+
 /** Everything that the checks of a cluster may read. */
 export interface Facts {
   readonly cluster: ClusterState;
@@ -39,6 +42,7 @@ export interface Facts {
   readonly clients?: ClientEvidence & Pick<Clients, 'writers'>;
   /** The members that respond, but that the margin leaves out. */
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
+  readonly dependencies?: Dependencies | undefined;
   /** The last verdict, for how long findings have lasted. */
   readonly before: ClusterStatus | null;
   /** Wall clock. */
@@ -58,6 +62,7 @@ export interface Finding<Kind extends FindingKind = FindingKind> {
   readonly error?: string;
   readonly reason?: RefusalReason;
   readonly domain?: SilentDomain;
+  readonly dependency?: string;
   /** Wall clock. Absent: when it was first found. */
   readonly since?: Ms;
 }

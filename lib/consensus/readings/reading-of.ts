@@ -56,7 +56,7 @@ export const readingOf = (
             adapter.endpoints[endpoint]?.ofLeader !== true)),
     };
   const { body } = answer;
-  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url };
+  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url, observedAt };
   const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
   // A refusal also depends on earlier responses.
   const isRepeatable = 'groups' in rules && !('refusal' in rules);

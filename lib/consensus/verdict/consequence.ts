@@ -7,6 +7,7 @@ const SHORT: Readonly<Record<string, MessageCode>> = {
   'verdict.by-design': 'ui.heading.one-well',
   'verdict.degraded': 'headline.degraded',
   'verdict.at-risk': 'headline.at-risk',
+  'verdict.dependency-at-risk': 'headline.at-risk',
   'verdict.no-spare': 'headline.at-risk',
   'verdict.maybe-at-risk': 'headline.maybe-at-risk',
   'verdict.known-voters': 'headline.maybe-at-risk',

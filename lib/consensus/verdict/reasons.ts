@@ -3,19 +3,18 @@ import type { CauseKind } from '#lib/model/clusters/finding.ts';
 import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { groupsWithoutSpare } from '../findings/data.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
+import { stoppedSentence } from './dependency-sentences.ts';
 import { groupNames } from './group-names.ts';
 import { elsewhere } from './node-sentences.ts';
 import type { Ranking } from './ranking.ts';
 
 const MAX_NODES = 5;
 const MAX_LINKS = 4;
-
-const listed = (names: readonly string[], most: number): string =>
-  (names.length > most ? [...names.slice(0, most), `+${names.length - most}`] : names).join(', ');
 
 /** A finding, with its subjects as text and the first of them. */
 type Named = Finding & { readonly nodes: string; readonly first: NodeId };
@@ -113,12 +112,17 @@ const OF_CAUSE: Readonly<Record<CauseKind, Wording>> = {
     message('why.unmonitored', { members: view?.writes.rules.unlisted.length ?? 0 }),
   removed: ({ nodes }) => message('why.missing', { nodes }),
   maintenance: ({ nodes }) => message('why.maintenance', { nodes }),
+  'dependency-alone': ({ dependency = '' }) => message('why.dependency-alone', { dependency }),
+  'dependency-unknown': ({ dependency = '' }) => message('why.dependency-unknown', { dependency }),
   assumption: (_finding, { view }) =>
     message('why.assumes', { assumes: view?.writes.rules.assumes ?? 'other' }),
 };
 
 /** Why a cluster has its verdict; null: nothing more is known. */
-export const reasonOf = ({ impacts: [impact], causes: [cause] }: Ranking, facts: Facts): Text | null => {
+export const reasonOf = (ranking: Ranking, facts: Facts): Text | null => {
+  if (stoppedSentence(ranking, facts) !== null) return null;
+  const [impact] = ranking.impacts;
+  const [cause] = ranking.causes;
   const named = (finding: Finding): Named => {
     const { subjects = [] } = finding;
     // Each voter matters, but a job may have thousands of nodes.

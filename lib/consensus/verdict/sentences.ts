@@ -4,6 +4,7 @@ import type { ImpactKind } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Facts, Finding, ReportedFacts } from '../findings/facts.ts';
+import { lossOf, stoppedSentence } from './dependency-sentences.ts';
 import { affected } from './group-names.ts';
 import {
   conditionsSentence,
@@ -46,6 +47,9 @@ const groupsLeaderless = reported(({ name, view: { groups } }) =>
 const replicasDown: Wording = ({ name, nodes }, { subjects = [] }) =>
   message('verdict.replicas-down', { name, down: subjects.length, nodes: nodes.length });
 
+const dependencyLost: Wording = (facts, finding) =>
+  message('verdict.dependency-lost', { name: facts.name, ...lossOf(facts, finding) });
+
 const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   unreadable,
   split: ({ name }, { subjects = [] }) => message('verdict.split', { name, parts: subjects.length }),
@@ -63,6 +67,10 @@ const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   'some-requests-fail': withError('verdict.some-requests-fail'),
   'write-unreachable': withError('verdict.write-unreachable'),
   'writes-stalled': ({ name }) => message('verdict.stalled', { name }),
+  'dependency-lost': dependencyLost,
+  'store-lost': dependencyLost,
+  'dependency-at-risk': ({ name }, { dependency = '' }) =>
+    message('verdict.dependency-at-risk', { name, dependency }),
   'writes-slow': ({ name }) => message('verdict.slow', { name }),
   contradicted: ({ name }) => message('verdict.contradicted', { name }),
   'leader-unreadable': unreadable,
@@ -141,5 +149,5 @@ export const sentenceOf = (ranking: Ranking, facts: Facts): Text => {
   const [impact] = ranking.impacts;
   if (impact === undefined) return doubtSentence(ranking, name) ?? workingSentence(ranking, facts);
   const doubt = impact.kind === 'no-spare' ? doubtSentence(ranking, name) : null;
-  return doubt ?? OF_IMPACT[impact.kind]({ ...facts, name }, impact);
+  return doubt ?? stoppedSentence(ranking, facts) ?? OF_IMPACT[impact.kind]({ ...facts, name }, impact);
 };

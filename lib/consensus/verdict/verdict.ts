@@ -4,6 +4,7 @@ import { LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
 import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 
 import { findingsOf } from '../findings/checks.ts';
+import { withDependencies } from '../findings/dependencies.ts';
 import { lastedMs } from '../findings/facts.ts';
 import type { Facts, Finding } from '../findings/facts.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
@@ -16,7 +17,14 @@ import { sentenceOf } from './sentences.ts';
 const MAX_SUBJECTS = 10;
 
 const stored = (finding: Finding, facts: Facts): StoredFinding => {
-  const { kind, subjects = [], since = facts.now - lastedMs(facts, kind), reason, domain } = finding;
+  const {
+    kind,
+    subjects = [],
+    since = facts.now - lastedMs(facts, kind),
+    reason,
+    domain,
+    dependency,
+  } = finding;
   return {
     kind,
     effect: effectOf(finding),
@@ -24,13 +32,16 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     since: Math.round(since),
     ...(reason === undefined ? {} : { reason }),
     ...(domain === undefined ? {} : { place: placeName(domain) }),
+    ...(dependency === undefined ? {} : { dependency }),
   };
 };
 
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
-export const judge = (facts: Facts): ClusterStatus => {
+export const judge = (own: Facts): ClusterStatus => {
+  const findings = withoutRefuted(findingsOf(own), own);
+  const facts = { ...own, cluster: withDependencies(own, findings) };
   const { cluster, before, now } = facts;
-  const ranking = rank(withoutRefuted(findingsOf(facts), facts));
+  const ranking = rank(findings);
   const level = LEVEL_OF_EFFECT[ranking.effect];
   const failedShare = failedShareOf(ranking.impacts, facts);
   // In the order of the stored fields, since statuses are compared as text.

@@ -16,6 +16,8 @@ export interface ClusterPlan {
   readonly areSeeds?: boolean;
   /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
   readonly seriesMs?: Ms;
+  /** The ids of the clusters that it needs. They form no circle. */
+  readonly dependsOn?: readonly string[];
   /** Absent: it has none. */
   readonly writeCheck?: WriteLimits;
   readonly members: readonly (ViewMember & {

@@ -1,5 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
+import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -49,7 +51,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
   /** @returns whether the group has a new leader */
   const evaluate = (group: Group, at: Instant): boolean => {
     const members = group.status()?.members;
-    const drafts = group.evaluate(at, (node) => {
+    const liveness = (node: NodeId): NodeLiveness => {
       const entry = registry.nodes.get(node);
       if (group.plan.seriesMs !== undefined) {
         const downMs = at.wall - (output.projection().nodes.get(node)?.since ?? at.wall);
@@ -72,7 +74,11 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
         condition,
         silentSince: silentSince(entry, at.mono, at.wall),
       };
-    });
+    };
+    const { dependsOn } = group.plan;
+    const dependencies =
+      dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
+    const drafts = group.evaluate(at, liveness, dependencies);
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);
@@ -81,6 +87,8 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       if (areMeasuresNew) derivedMetrics.writeGroup(group);
       return false;
     }
+    for (const other of registry.groups.values())
+      if (other.plan.dependsOn?.includes(group.plan.id) === true) registry.changed.add(other);
     // The roles and series of a plain group only depend on its members.
     if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
     registry.refreshMemberships(group);

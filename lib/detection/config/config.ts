@@ -135,7 +135,8 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
           ),
         );
       seen.add(node);
-      return { node, address: member.address, zone: member.zone ?? null, host: member.host ?? null };
+      const { address, zone = null, host = null, rack } = member;
+      return { node, address, zone, host, ...(rack === undefined ? {} : { rack }) };
     });
     const own = access.read(cluster, ['clusters', index]);
     const { write_check: write, postgresql, system } = cluster;
@@ -144,6 +145,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
     const ofClients = clientAccessOf({ access: own, database }, systemOf(system)?.clients);
     return {
       name: cluster.name,
+      ...(cluster.depends_on === undefined ? {} : { dependsOn: cluster.depends_on }),
       ...vantageOf(cluster, ['clusters', index], reading),
       ...sensitivityOf(cluster, root, ['clusters', index], reading),
       ...exemptionsOf(cluster, index, reading),
@@ -210,6 +212,7 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
     const probed = relabel.length === 0 ? addresses.flatMap(({ targets }) => targets) : [];
     return {
       name: job.name,
+      ...(job.depends_on === undefined ? {} : { dependsOn: job.depends_on }),
       ...vantageOf(job, ['heartbeats', index], reading),
       ...sensitivityOf(job, root, ['heartbeats', index], reading),
       intervalMs: job.interval,

@@ -21,6 +21,13 @@ const clusterId = z
 const observer = z.string().min(1);
 const vantageKeys = { observers: z.array(observer).optional(), via: observer.optional() };
 
+const dependsOn = z
+  .array(z.string().min(1))
+  .optional()
+  .describe(
+    'The names of the clusters and jobs without which it doesn’t work, such as the etcd of a Patroni.',
+  );
+
 const sensitivityKeys = z
   .strictObject({
     budget: numeric(z.number().positive()).optional().describe('Replaces `detection.budget`.'),
@@ -46,6 +53,7 @@ const clusterKeys = z.strictObject({
   relabel_configs: relabelList,
   ...accessKeys,
   ...vantageKeys,
+  depends_on: dependsOn,
   detection: sensitivityKeys,
   members: z
     .array(
@@ -53,6 +61,7 @@ const clusterKeys = z.strictObject({
         node: z.string().min(1).optional(),
         address: hostPort,
         zone: z.string().optional(),
+        rack: z.string().optional().describe('Its rack, for incidents and ok-to-stop.'),
         host: z.string().optional(),
       }),
     )
@@ -79,6 +88,7 @@ const heartbeatKeys = z.strictObject({
     .optional(),
   ...sources,
   ...vantageKeys,
+  depends_on: dependsOn,
   detection: sensitivityKeys,
 });
 

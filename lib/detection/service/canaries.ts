@@ -34,7 +34,7 @@ const readRoutes = (): string => {
 const serverAddress = (server: string): string =>
   server.startsWith('[') || !server.includes(':') ? server : `[${server}]`;
 
-const ownHosts = (): string[] => {
+export const ownHosts = (): string[] => {
   const name = hostname().toLowerCase();
   try {
     return [

@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 
+import { SubjectSchema } from '../projection.ts';
+
 export const EventSchema = z.object({
   id: z.string(),
   key: z.string(),
@@ -27,3 +29,17 @@ export const EventDensitySchema = z.object({
   buckets: z.array(z.object({ info: z.number(), warning: z.number(), critical: z.number() })),
 });
 export type EventDensityDto = z.infer<typeof EventDensitySchema>;
+
+export const SummarySchema = z.object({
+  /** The largest thing that is wrong, in one short sentence. */
+  title: TextSchema,
+  /** What it means for clients, besides the title. */
+  impact: z.array(TextSchema),
+  /** Empty: it isn't known. */
+  cause: z.array(TextSchema),
+  /** What to do. */
+  next: TextSchema.nullable(),
+  /** What it is about, the largest first. Of nodes, only the first hundred. */
+  subjects: z.array(SubjectSchema),
+});
+export type SummaryDto = z.infer<typeof SummarySchema>;

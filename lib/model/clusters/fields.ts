@@ -77,6 +77,8 @@ export interface DeclaredFields {
   requiredIndex: number;
   /** What is wrong with the database that this agent manages. */
   databaseState: 'stopped' | 'silent';
+  /** It says that it can't reach the store that holds the leader lock. */
+  isStoreLost: boolean;
   /** How many voters are configured, monitored or not. */
   voterCount: number;
   /** How many voters follow this leader, monitored or not. */

@@ -36,6 +36,10 @@ export const IMPACTS = {
   'write-fails': 'stops-writes',
   'writes-stalled': 'stops-writes',
   'requests-fail': 'stops-writes',
+  /** A cluster that it needs has stopped working. */
+  'dependency-lost': 'endangers',
+  /** Its members say that they can't reach the store that holds their leader lock. */
+  'store-lost': 'endangers',
   'write-unreachable': 'hides',
   'leader-unreadable': 'hides',
   'leader-unlisted': 'hides',
@@ -58,6 +62,7 @@ export const IMPACTS = {
   'replicas-down': 'endangers',
   'no-spare': 'endangers',
   'no-spare-since-removal': 'endangers',
+  'dependency-at-risk': 'endangers',
   'voters-missing': 'weakens',
   electing: 'weakens',
   'leader-unread': 'weakens',
@@ -101,6 +106,9 @@ export const CAUSES = {
   /** Nodes without a quorum count again with their first heartbeat. */
   returning: 'none',
   maintenance: 'none',
+  /** A cluster that it needs tolerates no failure by design. */
+  'dependency-alone': 'none',
+  'dependency-unknown': 'none',
   assumption: 'none',
   'write-check-broken': 'none',
 } as const satisfies Record<string, Effect>;
@@ -129,9 +137,11 @@ export interface StoredFinding {
   readonly reason?: string | undefined;
   /** A host, rack or zone, after its kind. */
   readonly place?: string | undefined;
+  /** The cluster that it needs. */
+  readonly dependency?: string | undefined;
 }
 
-type Summary = Pick<StoredFinding, 'kind' | 'reason' | 'place'>;
+type Summary = Pick<StoredFinding, 'kind' | 'reason' | 'place' | 'dependency'>;
 
 /** A verdict. Those that release 0.2.0 stored have only their sentences. */
 export interface Judged {

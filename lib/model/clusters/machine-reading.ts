@@ -4,6 +4,8 @@ import type { Ms } from '../time.ts';
 export interface MachineReading {
   /** Matches the `host` of nodes. */
   readonly host: string;
+  /** What the machine calls itself. */
+  readonly nodename?: string | undefined;
   /** Time since boot. */
   readonly uptimeMs: Ms | null;
   /** CPU utilization across all processors over the last two minutes, 0–1. */

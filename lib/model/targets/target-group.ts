@@ -11,6 +11,7 @@ export interface MemberConfig {
   readonly address: HostPort;
   readonly zone: string | null;
   readonly host: string | null;
+  readonly rack?: string | undefined;
 }
 
 /** Of a Kubernetes node: `true`, `false` or `unknown`. */

@@ -13,6 +13,7 @@ export const patroniSeries: SeriesSource<'running' | 'unlocked' | 'failsafe' | '
     running: { metric: 'patroni_postgres_running' },
     unlocked: { metric: 'patroni_cluster_unlocked' },
     failsafe: { metric: 'patroni_failsafe_mode_is_active' },
+    isStoreLost: { field: 'failsafe', map: { 1: true, 0: false } },
     paused: { metric: 'patroni_is_paused' },
     nativeRole: ['primary', 'master', 'standby_leader', 'replica'].map((role) => ({
       metric: `patroni_${role}`,

@@ -13,12 +13,15 @@ import {
 } from './members.ts';
 import { rules } from './rules.ts';
 
+/** Of `loop_wait` and `retry_timeout`. A member reads its store once in each loop. */
+const DEFAULT_SECONDS = 10;
+
 /**
  * `GET /leader` has the status 200 only at the holder of the leader lock. The role in the body is that of PostgreSQL,
  * which an isolated member keeps long after another one has taken over. While the new holder is being promoted, there is
  * no primary.
  */
-const leader: Rules<'positions'> = {
+const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
   memberId: { json: 'patroni.name' },
   groupId: { json: 'database_system_identifier' },
   nativeRole: { json: 'role' },
@@ -58,6 +61,22 @@ const leader: Rules<'positions'> = {
   ],
   databaseState: { json: 'state', map: { running: null, unknown: 'silent' }, mapDefault: 'stopped' },
   confirmsWrites: { json: 'tags.nosync', map: { true: false }, mapDefault: null },
+  // The member's clock may be wrong, so only changes of this time count.
+  storeContact: { json: 'dcs_last_seen' },
+  storeContactAt: {
+    derive: ({ storeContact, observedAt }, before) =>
+      Number(
+        storeContact !== null && storeContact === before.storeContact ? before.storeContactAt : observedAt,
+      ),
+  },
+  isStoreLost: [
+    { json: 'failsafe_mode_is_active', map: { true: true }, mapDefault: null },
+    {
+      derive: ({ observedAt, storeContactAt, loopWait, retryTimeout }) =>
+        Number(observedAt) - Number(storeContactAt) >
+        1000 * (Number(loopWait ?? DEFAULT_SECONDS) + Number(retryTimeout ?? DEFAULT_SECONDS)),
+    },
+  ],
   unseen: { const: 'store' },
   term: { json: 'timeline' },
   termText: { field: 'term' },
@@ -101,7 +120,9 @@ const cluster: Rules<'asynchronous' | 'isTooFarBehind'> = {
 };
 
 /** The dynamic configuration. */
-const config: Rules<'isSynchronous' | 'maxLag'> = {
+const config: Rules<'isSynchronous' | 'maxLag' | 'loopWait' | 'retryTimeout'> = {
+  loopWait: { json: 'loop_wait' },
+  retryTimeout: { json: 'retry_timeout' },
   maxLag: { json: 'maximum_lag_on_failover', default: 1_048_576 },
   quorate_patroni_synchronous_mode: {
     json: 'synchronous_mode',

@@ -82,6 +82,8 @@ export const WatchRequestSchema = z.object({
   observers: z.array(z.string().min(1).max(100)).max(100).optional(),
   /** The observer that probes it instead of this instance; empty: none. */
   via: z.string().max(100).optional(),
+  /** The names of the clusters and jobs without which it doesn't work. */
+  dependsOn: z.array(z.string().min(1).max(200)).max(100).optional(),
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 

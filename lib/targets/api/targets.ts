@@ -65,11 +65,13 @@ const addedTargetDto = ({
   credentials = {},
   isPaused = false,
   observers,
+  dependsOn,
   ...target
 }: ShownAddedTarget): AddedTargetDto => ({
   ...target,
   isPaused,
   ...(observers === undefined ? {} : { observers: [...observers] }),
+  ...(dependsOn === undefined ? {} : { dependsOn: [...dependsOn] }),
   hasCredentials: Object.keys(credentials).length > 0,
   system: systemName(target.kind),
   path: maskQuery(target.path),

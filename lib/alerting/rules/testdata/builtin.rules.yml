@@ -32,7 +32,7 @@ groups:
           summary: "{{ $labels.node }} is unstable."
           description: This alert lasts until it has kept running for a while.
       - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0))
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0)) unless on (cluster) (quorate_cluster_finding{kind=~"dependency-at-risk|dependency-alone"} unless on (cluster) quorate_cluster_finding{kind=~"no-spare.*"})
         for: 15s
         labels:
           severity: warning

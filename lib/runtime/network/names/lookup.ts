@@ -9,6 +9,7 @@ import { lookUpInDns } from './dns-lookup.ts';
 import { followMachine } from './machine.ts';
 import type { Machine } from './machine.ts';
 import { withDeadline, within } from './outcomes.ts';
+import { noteResolved } from './resolved-names.ts';
 import { parseHosts } from './settings.ts';
 import { createSystemLookup } from './system-lookup.ts';
 import type { LookUp } from './system-lookup.ts';
@@ -70,7 +71,7 @@ export const createLookup = (machineNow: () => Machine, askSystem: LookUp): Look
       shared.set(key, lookup); // also an answer after the deadline
       setTimeout(() => shared.delete(key), REUSE_MS).unref();
     };
-    lookup.then(keep, keep);
+    lookup.then((addresses) => noteResolved(name, family, addresses)).then(keep, keep);
     return result;
   };
 };

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
-import { sharedPlace } from '#lib/diagnosis/places.ts';
+import { sharedPlace } from '#lib/diagnosis/incidents/places.ts';
 
 import { whereOf } from './alert-cells.tsx';
 

@@ -9,7 +9,7 @@ import type { Input, Past } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import type { Sighting } from '#lib/detection/witnesses.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
-import { incidentChanges } from '#lib/diagnosis/incidents.ts';
+import { incidentChanges } from '#lib/diagnosis/incidents/changes.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { done, runSync } from '#lib/model/task.ts';

@@ -4,7 +4,10 @@ import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
-import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
+import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
+import type { NodeLookup } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { summaryDto } from '#lib/events/api/dto.ts';
+import type { ClusterStatus, DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
@@ -96,15 +99,8 @@ const stateOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): NodeState =>
 const maintenanceOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): { isMaintained?: true } =>
   isMaintained(nodes.get(id)?.status) ? { isMaintained: true } : {};
 
-/**
- * What is known to be wrong. A cluster that is healthy again has recovered from everything but quiet problems,
- * although confirming that takes a few more seconds.
- */
-const diagnosisDto = (
-  { level, diagnosis }: ClusterStatus,
-  lang: Lang,
-): ClusterRowDto['verdict']['diagnosis'] =>
-  diagnosis === undefined || (level === 'healthy' && diagnosis.isQuiet !== true)
+const diagnosisDto = (diagnosis: DiagnosisStatus | null, lang: Lang): ClusterRowDto['verdict']['diagnosis'] =>
+  diagnosis === null
     ? null
     : {
         since: iso(diagnosis.since),
@@ -138,6 +134,7 @@ const firingOf = (
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
   const { status } = cluster;
   const { at, places, strips } = shown;
+  const nodeOf: NodeLookup = (id) => shown.nodes.get(id)?.status;
   const { cutOff } = reachOf(status, (node) => stateOf(node, shown));
   return {
     id: status.id,
@@ -146,14 +143,16 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     protocol: status.protocol,
     at: iso(at),
     readingAgeMs: cluster.observedAt === null ? null : Math.max(0, at - cluster.observedAt),
+    ...(status.dependsOn && { dependsOn: [...status.dependsOn] }),
     verdict: {
       level: status.level,
+      summary: summaryDto(clusterSummary(status, nodeOf), lang),
       sentence: textDto(status.sentence, lang),
       headline: textDto(consequenceOf(status.sentence), lang),
       detail: textOrNull(detailOf(status.sentence), lang),
       why: textOrNull(status.why, lang),
       since: iso(status.since),
-      diagnosis: diagnosisDto(status, lang),
+      diagnosis: diagnosisDto(currentDiagnosis(status, nodeOf), lang),
       ...(status.findings === undefined
         ? {}
         : {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { SummarySchema } from '#lib/events/api/schema.ts';
 import { FindingSchema, QuorumSchema, TermSchema } from '#lib/events/projection.ts';
 import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
@@ -103,9 +104,13 @@ export const ClusterRowSchema = z.object({
   protocol: z.enum(PROTOCOLS),
   at: instant,
   readingAgeMs: z.number().nullable(),
+  /** The ids of the clusters and jobs that it needs. Absent: none. */
+  dependsOn: z.array(z.string()).optional(),
   verdict: z.object({
     level,
     sentence: TextSchema,
+    /** Impact, cause and next step, as pages and messages show them. */
+    summary: SummarySchema,
     /** Only the consequence, in a few words. */
     headline: TextSchema,
     /** What `headline` leaves out of `sentence`; null: at most the numbers in `quorum`. */

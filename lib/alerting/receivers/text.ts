@@ -1,6 +1,7 @@
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
+import { summaryLines } from '../summary-annotations.ts';
 import { PLAIN } from './markup.ts';
 import type { Markup } from './markup.ts';
 
@@ -130,28 +131,43 @@ export const buttonFor = <Button>(
 /** The most characters between two lines. */
 const LINE_BREAK = 2;
 
+/** The summary of the incident that several alerts belong to, as far as it fits. */
+const incidentLines = (
+  { alerts, commonAnnotations }: WebhookPayload,
+  maxCharacters: number,
+  { text }: Markup,
+): string[] => {
+  const { incident_title: title } = commonAnnotations;
+  const lines =
+    title === undefined || alerts.length === 1
+      ? []
+      : [title, ...summaryLines(commonAnnotations)].map((line) => text(oneLine(line)));
+  return lines.filter((_line, i) => lines.slice(0, i + 1).join('').length <= maxCharacters);
+};
+
 /**
  * One line for each alert, as many as fit and the most urgent first, and one for the page where they can be
  * acknowledged. The first alert has its description and runbook, the others as far as room is left.
  */
-export const alertLines = (
-  { alerts, truncatedAlerts, externalURL, acknowledgeURL }: WebhookPayload,
-  maxCharacters: number,
-  markup: Markup,
-): string[] => {
+export const alertLines = (message: WebhookPayload, maxCharacters: number, markup: Markup): string[] => {
+  const { alerts, truncatedAlerts, externalURL, acknowledgeURL } = message;
+  const summary = incidentLines(message, maxCharacters / 2, markup);
   // Alerts of other programs may have no page of their own.
   const write = (alert: Alert, detail: Detail): string =>
     lineOf(alert, alert.generatorURL || `${externalURL}/alerts`, markup, detail);
   const lastLine = (left: number): string => `… and ${left} more`;
   const response = acknowledgeURL === undefined ? [] : [markup.link(ACKNOWLEDGE, acknowledgeURL)];
   let room =
-    maxCharacters - lastLine(alerts.length + truncatedAlerts).length - response.join('').length - LINE_BREAK;
+    maxCharacters -
+    lastLine(alerts.length + truncatedAlerts).length -
+    [...summary, ...response].join('').length -
+    (summary.length + 1) * LINE_BREAK;
   const listed: { readonly alert: Alert; readonly detail: Detail; readonly line: string }[] = [];
   const fits = (line: string): boolean => line.length + LINE_BREAK <= room;
   for (const alert of alerts.toSorted((a, b) => urgencyOf(b) - urgencyOf(a))) {
     // A link with a long query must not take the room of other alerts.
     const details =
-      listed.length === 0
+      listed.length + summary.length === 0
         ? SHRINKING
         : [{ ...BRIEF, hasLink: alert.generatorURL.length < maxCharacters / 4 }];
     const detail = details.find((each) => fits(write(alert, each)));
@@ -161,13 +177,17 @@ export const alertLines = (
     listed.push({ alert, detail, line });
   }
   const lines = listed.map(({ alert, detail, line }) => {
-    const full = write(alert, { ...FULL, hasLink: detail.hasLink });
+    const full = write(alert, {
+      ...FULL,
+      hasLink: detail.hasLink,
+      ...(summary.length > 0 && 'cause' in alert.annotations && { description: 0 }),
+    });
     if (full.length - line.length > room) return line;
     room -= full.length - line.length;
     return full;
   });
   const left = alerts.length - lines.length + truncatedAlerts;
-  return [...lines, ...(left === 0 ? [] : [lastLine(left)]), ...response];
+  return [...summary, ...lines, ...(left === 0 ? [] : [lastLine(left)]), ...response];
 };
 
 /** The same without links but that of the runbook, for receivers that show little text. */

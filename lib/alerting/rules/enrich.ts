@@ -1,8 +1,12 @@
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
-import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
+import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
+import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
+import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
+import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { conditionText } from '#lib/model/clusters/node-condition.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -11,8 +15,10 @@ import type { Enrich } from './alerting.ts';
 import { BUILTIN_IDS } from './builtin-rules.ts';
 import type { Alert } from './rule.ts';
 
+type Known = Topology & Partial<Pick<Projection, 'incidents'>>;
+
 export interface EnrichOptions {
-  readonly projection: () => Topology;
+  readonly projection: () => Known;
   readonly externalUrl: () => string;
   readonly render: (text: Text) => string;
 }
@@ -20,37 +26,18 @@ export interface EnrichOptions {
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
-/** Why a node is degraded or unstable, and what to do. */
-const conditionsOf = ({ name, conditions = [], failure }: NodeStatus): (Text | null)[] => [
-  ...conditions.map((condition) => conditionText(name, condition)),
-  failure === undefined ? null : message('check.reason', { ...failure }),
-  message(conditions[0]?.kind === 'slow' ? 'next.load' : 'next.logs', { nodes: name }),
-];
-
-/** What is wrong with a node, and what to do. The diagnosis comes some seconds later, and large groups get none. */
-const causeOf = (node: NodeStatus, clusters: readonly ClusterStatus[]): (Text | null)[] => {
-  const { id, name, state, failure, certainty, lastHeardAt } = node;
-  const diagnosis = clusters.find((cluster) => cluster.diagnosis?.nodes.includes(id))?.diagnosis;
-  if (failure !== undefined)
-    return [message('check.reason', { ...failure }), diagnosis?.nodes.length === 1 ? diagnosis.next : null];
-  // The diagnosis of a job may be about several unrelated nodes.
-  const isOwn = diagnosis?.nodes.length === 1 || clusters.some(({ quorum }) => quorum !== null);
-  if (diagnosis !== undefined && isOwn) return [...diagnosis.news, diagnosis.next];
-  if (state !== 'down') return [];
-  const params = { nodes: name, count: 1, sinceAt: new Date(lastHeardAt ?? node.since).toISOString() };
-  if (certainty.kind === 'certain') return [message('suspicion.crashed'), message('next.restart', params)];
-  if (node.accepts === undefined) return [message('incident.nodes.silent', params)];
-  return node.accepts
-    ? [message('cause.frozen', params), message('next.restart', params)]
-    : [message('cause.unreachable', params), message('next.host', params)];
+/** The cause of the incident whose host, rack or zone a node has failed with. */
+const placeCauseOf = (node: NodeStatus, { incidents }: Known): Cause | undefined => {
+  const place = placeOf(node);
+  const isThere = ({ kind, id }: Subject): boolean =>
+    kind !== 'node' && kind !== 'cluster' && place[kind] === id;
+  for (const { summary, endedAt } of incidents?.values() ?? []) {
+    const index = endedAt === null ? (summary?.subjects.findIndex(isThere) ?? -1) : -1;
+    if (summary !== undefined && index !== -1)
+      return { cause: summary.cause.slice(index, index + 1), next: summary.next };
+  }
+  return undefined;
 };
-
-const headlineOf = ({ sentence, why, diagnosis }: ClusterStatus): (Text | null)[] => [
-  sentence,
-  why,
-  ...(diagnosis?.news ?? []),
-  diagnosis?.next ?? null,
-];
 
 /** The first member that can't be read. The headline may be about something more urgent. */
 const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
@@ -85,14 +72,15 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
     const isOfCondition = OF_CONDITIONS.includes(labels.alertname ?? '');
     if (node !== undefined && (isOfCondition || OF_NODE_STATE.includes(labels.alertname ?? ''))) {
       const clusters = nodeClusters(now, labels).flatMap((id) => now.clusters.get(id) ?? []);
+      const { cause, next } =
+        isOfCondition || node.flags.includes('flapping')
+          ? conditionCause(node)
+          : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
+      const impact = clusters.map(({ sentence }) => sentence);
       return {
-        summary: joined(summary, ...clusters.map(({ sentence }) => sentence)),
-        description: joined(
-          ...(isOfCondition || node.flags.includes('flapping')
-            ? conditionsOf(node)
-            : causeOf(node, clusters)),
-          description,
-        ),
+        summary: joined(summary, ...impact),
+        description: joined(...cause, next, description),
+        ...summaryAnnotations({ impact, cause, next }, textOf),
       };
     }
     // A scrape target may have a label `cluster` that means something else.
@@ -100,15 +88,18 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
     if (cluster === undefined) return {};
     if (labels.alertname === 'MemberUnreadable')
       return { description: joined(...unreadOf(cluster, now), cluster.sentence, description) };
+    if (cluster.level === 'healthy')
+      return {
+        description: joined(
+          labels.alertname === 'WriteCheckFailing' ? cluster.why : null,
+          description,
+          cluster.sentence,
+        ),
+      };
+    const { cause, next } = clusterSummary(cluster, (id) => now.nodes.get(id));
     return {
-      description:
-        cluster.level === 'healthy'
-          ? joined(
-              labels.alertname === 'WriteCheckFailing' ? cluster.why : null,
-              description,
-              cluster.sentence,
-            )
-          : joined(...headlineOf(cluster), description),
+      description: joined(cluster.sentence, ...cause, next, description),
+      ...summaryAnnotations({ impact: [cluster.sentence], cause, next }, textOf),
     };
   };
 

@@ -8,7 +8,8 @@ import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
-import { eventDto } from '#lib/events/api/dto.ts';
+import { plainTitle } from '#lib/diagnosis/summary/past-summary.ts';
+import { eventDto, summaryDto } from '#lib/events/api/dto.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { closedIncidentOf } from '#lib/events/reduce.ts';
@@ -29,7 +30,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
 import { live } from './services.ts';
 import type { IncidentServices } from './services.ts';
-import { titleOf } from './title.ts';
+import { summaryOf } from './summary.ts';
 
 const INCIDENT_STATES = ['open', 'ending', 'closed'] as const;
 const MAX_HISTORY = 500;
@@ -75,6 +76,8 @@ const stateOf = ({ closedAt, endedAt }: Shown): IncidentDto['state'] =>
 const incidentDto = (incident: Shown, known: State, lang: Lang): IncidentDto => {
   const { clusters } = known;
   const state = stateOf(incident);
+  const summary = summaryDto(summaryOf(incident, known), lang);
+  const named = incident.clusters.map((id) => ({ id, name: clusters.get(id)?.status.name ?? id }));
   return {
     id: incident.id,
     state,
@@ -82,9 +85,19 @@ const incidentDto = (incident: Shown, known: State, lang: Lang): IncidentDto => 
     since: iso(incident.since),
     endedAt: isoOrNull(incident.endedAt),
     isUnmonitored: incident.isUnmonitored,
-    clusters: incident.clusters.map((id) => ({ id, name: clusters.get(id)?.status.name ?? id })),
+    clusters: named,
     nodes: [...incident.nodes],
-    title: textDto(titleOf(incident, state === 'open', known), lang),
+    title:
+      state === 'open'
+        ? summary.title
+        : textDto(
+            plainTitle(
+              named.map(({ name }) => name),
+              incident.severity,
+            ),
+            lang,
+          ),
+    summary,
     news: incident.news.map((text) => textDto(text, lang)),
     next: incident.next === null || state !== 'open' ? null : textDto(incident.next, lang),
     correction: incident.correction === null ? null : textDto(incident.correction, lang),

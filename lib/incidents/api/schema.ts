@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { AlertSchema } from '#lib/alerting/api/schema.ts';
-import { EventSchema } from '#lib/events/api/schema.ts';
+import { EventSchema, SummarySchema } from '#lib/events/api/schema.ts';
 import { instant, LineSchema, TextSchema } from '#lib/http/schema.ts';
 
 /** Schemas of `/api/incidents…`. An incident groups related problems. */
@@ -22,6 +22,8 @@ export const IncidentSchema = z.object({
   nodes: z.array(z.string()),
   /** The consequence, in one short sentence. */
   title: TextSchema,
+  /** The present while it is open; afterwards the whole, in the past tense. */
+  summary: SummarySchema,
   /** What failed, as far as it is known. Each sentence can be read on its own. */
   news: z.array(TextSchema),
   /** The recommended next step. */

@@ -1,4 +1,4 @@
-import { incidentChanges } from '#lib/diagnosis/incidents.ts';
+import { incidentChanges } from '#lib/diagnosis/incidents/changes.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';

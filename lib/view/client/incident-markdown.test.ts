@@ -34,6 +34,7 @@ const INCIDENT: IncidentPageDto = {
   clusters: [{ id: 'kv', name: 'kv' }],
   nodes: ['kv-1'],
   title: text('headline.was-degraded', { name: 'kv' }),
+  summary: { title: { code: '', params: {}, text: '' }, impact: [], cause: [], next: null, subjects: [] },
   news: [text('incident.nodes', { nodes: 'kv-1', count: 1, sinceAt: at(0) })],
   next: null,
   correction: null,

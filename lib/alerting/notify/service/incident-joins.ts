@@ -1,7 +1,8 @@
 import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
-import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
+import type { IncidentStatus, Projection, Summary } from '#lib/events/projection.ts';
 
+import type { Notification } from '../alert-group.ts';
 import { reportedIn } from '../notification-log.ts';
 import type { NotificationLogEntry } from '../notification-log.ts';
 
@@ -12,7 +13,7 @@ export interface IncidentJoinOptions {
 }
 
 /**
- * Finds the alerts that fired before their incident opened or reached their node, and can still join its message. One
+ * Finds the alerts that fired before their incident opened, reached their node or was merged, and can still join its message. One
  * that was already reported can't: its first message would never be resolved, and a pager's entry never closed.
  */
 export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions) => {
@@ -23,6 +24,11 @@ export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions
       projection()
         .incidents.values()
         .some((incident) => !seen.has(incident)),
+    /** The summary of the open incident that a message is about. */
+    summaryOf: ({ group: { labels }, alerts: [first] }: Notification): Summary | undefined => {
+      const { endedAt, summary } = projection().incidents.get(labels.incident ?? '') ?? {};
+      return endedAt === null && first?.incident === labels.incident ? summary : undefined;
+    },
     /**
      * @param entries of the groups whose routes group by incident
      * @returns the alerts that join, with their incident
@@ -32,10 +38,13 @@ export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions
       if (entries.length === 0) return [];
       const reported = reportedIn(entries);
       return [...alerts].flatMap(({ id, state, clusters, incident: known }) => {
-        const alert = state === 'firing' && known === undefined && !reported.has(id) ? current(id) : null;
+        const alert =
+          state === 'firing' && !projection().incidents.has(known ?? '') && !reported.has(id)
+            ? current(id)
+            : null;
         if (alert?.state !== 'firing') return [];
         const incident = incidentOfAlert(projection(), alert);
-        return incident === undefined ? [] : [{ ...alert, clusters, incident }];
+        return incident === undefined || incident === known ? [] : [{ ...alert, clusters, incident }];
       });
     },
   };

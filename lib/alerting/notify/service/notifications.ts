@@ -428,6 +428,7 @@ export class Notifications {
       outboxRow(
         { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
         this.#routing,
+        this.#joins.summaryOf(notification),
       ),
     );
     return { change: { groups: { put: flush.remembered, remove: flush.forgotten }, outbox: rows }, rows };

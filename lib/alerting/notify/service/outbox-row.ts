@@ -1,6 +1,10 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
+import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
+import type { Summary } from '#lib/events/projection.ts';
+import { renderText } from '#lib/messages/render.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Text } from '#lib/model/text.ts';
 import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Notification } from '../alert-group.ts';
@@ -26,16 +30,29 @@ export type StoredMessage = WebhookPayload & Pick<NotificationLogEntry, 'integra
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
 
+const inEnglish = (text: Text): string => renderText(text, 'en');
+
+/** The alerts of an incident share its summary. */
+const withSummary = (message: WebhookPayload, summary: Summary | undefined): WebhookPayload => {
+  if (summary === undefined || message.status !== 'firing') return message;
+  const title = inEnglish(summary.title);
+  const affected = summary.subjects.flatMap(({ kind, name }) => (kind === 'cluster' ? name : [])).join(', ');
+  const own = { incident_title: title, affected, ...summaryAnnotations(summary, inEnglish) };
+  return { ...message, commonAnnotations: { summary: title, ...message.commonAnnotations, ...own } };
+};
+
 /** Copies the result, because zlib returns a view of a larger buffer. */
 const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSync(JSON.stringify(payload)));
 
 /**
  * The message for a notification, in Alertmanager's webhook format. It is written in the format of its receiver when
  * it is sent. None if the receiver no longer exists.
+ * @param summary that of the group's incident
  */
 export const outboxRow = (
   notification: Notification,
   { receivers, externalUrl }: Pick<Routing, 'receivers' | 'externalUrl'>,
+  summary?: Summary,
 ): OutboxRow[] => {
   const { group, alerts, at, key } = notification;
   const receiver = receivers.get(group.receiver);
@@ -48,7 +65,10 @@ export const outboxRow = (
       webhook: group.webhook,
       groupId: group.id,
       payload: compress({
-        ...webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts),
+        ...withSummary(
+          webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts),
+          summary,
+        ),
         integration: group.integration,
         dedupKey: group.dedupKey,
       }),

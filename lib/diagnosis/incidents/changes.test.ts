@@ -4,13 +4,20 @@ import { test } from 'node:test';
 import type { NewEvent } from '#lib/model/event.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import type { LiveProjection } from '#lib/events/reduce.ts';
-import type { AlertStatus, ClusterStatus, NodeStatus, QuorumStatus } from '#lib/events/projection.ts';
+import type {
+  AlertStatus,
+  ClusterStatus,
+  NodeStatus,
+  QuorumStatus,
+  Summary,
+} from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Level, NodeState } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 
-import { incidentChanges } from './incidents.ts';
-import { isPartOf } from './incident-events.ts';
+import { pastSummary } from '../summary/past-summary.ts';
+import { incidentChanges } from './changes.ts';
+import { isPartOf } from '../incident-events.ts';
 
 const QUORUM: QuorumStatus = {
   voters: 3,
@@ -175,7 +182,7 @@ test('an incident reports the lost quorum first while its diagnosis doesn’t ex
   setLevel('kv', 'lost');
   diagnose([]);
   pass(1);
-  assert.deepEqual(codes(), [['verdict.quorum-lost', 'cause.restart']]);
+  assert.deepEqual(codes(), [['verdict.quorum-lost', 'why.down', 'cause.restart']]);
   diagnose(['kv-2', 'kv-3']);
   pass(1);
   assert.deepEqual(codes(), [['cause.restart']]);
@@ -355,6 +362,7 @@ test('an incident about refused writes has the system’s own reason, and advice
     ...(projection.clusters.get('kv') ?? assert.fail()),
     level: 'lost',
     sentence,
+    why: null,
   });
   pass(1);
   const [incident] = projection.incidents.values();
@@ -395,4 +403,86 @@ test('a rack that fails together with another node is named and dated as in the 
   pass(1);
   const [rack, other] = projection.incidents.get('1')?.news ?? [];
   assert.deepEqual([rack, other?.params.nodes], [sentence, 'd']);
+});
+
+const lines = ({ title, impact, cause, next }: Summary = assert.fail()): string[] =>
+  [[title], impact, cause, next === null ? [] : [next]].map((texts) =>
+    texts
+      .map((text) =>
+        renderText(text, 'en')
+          .replace(/\d\d:\d\d:\d\d/, 'T')
+          .replaceAll('\u00a0', ' '),
+      )
+      .join(' '),
+  );
+const summaries = ({ incidents }: LiveProjection) =>
+  [...incidents.values()].map(({ summary }) => lines(summary));
+const inZones = (name: string) => ({
+  mustAgree: true,
+  nodes: Object.fromEntries(
+    ['a', 'b', 'c'].map((zone) => [`${name}-${zone}`, { zone, host: `${name}${zone}` }]),
+  ),
+});
+
+test('a zone is one incident that names it, and an unrelated fault stays apart', () => {
+  const names = ['p', 'q', 'r', 's', 't'];
+  const web = {
+    mustAgree: false,
+    nodes: { 'web-a': { zone: 'a' }, 'web-b': { zone: 'b' }, 'web-c': { zone: 'c' } },
+  };
+  const { projection, setNode, setLevel, pass } = createProjection({
+    ...Object.fromEntries(names.map((name) => [name, inZones(name)])),
+    web,
+  });
+  for (const name of [...names, 'web']) {
+    setNode(`${name}-b`, 'down');
+    setLevel(name, name === 'web' ? 'degraded' : 'at-risk');
+  }
+  setNode('web-c', 'down');
+  pass(1);
+  assert.deepEqual(summaries(projection), [
+    [
+      'Zone b is down.',
+      '5 clusters are at risk: p, q, r, +2. 1 node in web is down. All of them still work.',
+      'Zone b: all 6 nodes have refused connections since T.',
+      'Next: check the power and network of b. Stop nothing else meanwhile.',
+    ],
+    ['1 node in web is down.', '1 of 3 nodes is up.', 'web-c has been down since T.', 'Next: restart web-c.'],
+  ]);
+});
+
+test('an open incident describes the present, and an ended one its whole', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
+  const params = { nodes: 'kv-2, kv-3', count: 2, sinceAt: '2026-01-01T00:00:00.000Z' };
+  const diagnosis = {
+    since: START,
+    nodes: ['kv-2', 'kv-3'],
+    news: [message('cause.process-gone', params)],
+    next: message('next.restart', params),
+  };
+  const stage = (level: Level, down: string[], seconds: number): void => {
+    for (const node of ['kv-1', 'kv-2', 'kv-3']) setNode(node, down.includes(node) ? 'down' : 'up');
+    setLevel('kv', level);
+    projection.clusters.set('kv', {
+      ...(projection.clusters.get('kv') ?? assert.fail()),
+      why: message('why.down', { nodes: down.join() }),
+      diagnosis,
+    });
+    pass(seconds);
+  };
+  stage('lost', ['kv-2', 'kv-3'], 127);
+  stage('at-risk', ['kv-1'], 10);
+  assert.deepEqual(summaries(projection)[0]?.slice(2), ['Down: kv-1.', 'Next: restart kv-1.']);
+  stage('healthy', [], 1);
+  const whole = pastSummary(
+    projection.incidents.get('1') ?? assert.fail(),
+    (id) => projection.clusters.get(id),
+    () => undefined,
+  );
+  assert.deepEqual(lines(whole), [
+    'kv couldn’t accept writes for 2 min 7 s.',
+    '',
+    'kv-2, kv-3 went down at T.',
+    '',
+  ]);
 });

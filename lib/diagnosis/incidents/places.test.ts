@@ -39,8 +39,12 @@ test('a place has failed if it has several nodes, and none of them is left', () 
     nodeOf('e', 'h4 r1 b'),
   ];
   const failedOf = failedDomains(nodes, ({ state }) => state === 'down');
-  const namesOf = (id: string): string[] => failedOf(id).map((key) => key.split('\u0000').join(' ').trim());
+  const namesOf = (id: string): string[] =>
+    nodes
+      .filter((node) => node.id === id)
+      .flatMap(failedOf)
+      .map(({ key }) => key.split('\u0000').join(' ').trim());
   assert.deepEqual(namesOf('a'), ['a host h1']);
-  assert.deepEqual(namesOf('d'), ['b rack r1', 'zone b'], 'a host with one node isn’t a place');
+  assert.deepEqual(namesOf('d'), ['b rack r1', 'b zone b'], 'a host with one node isn’t a place');
   assert.deepEqual([namesOf('c'), namesOf('unknown')], [[], []]);
 });

@@ -1,0 +1,208 @@
+import { IncidentStatusSchema } from '#lib/events/projection.ts';
+import type { EventDraft, JsonObject } from '#lib/model/event.ts';
+import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { clusterSummary } from '../summary/cluster-summary.ts';
+import { momentOf } from '../summary/incident-summary.ts';
+import { assign } from './assign.ts';
+import { failedDomains } from './places.ts';
+import type { FailedDomains } from './places.ts';
+import { allTroubles, isBad, isOnlyExposed } from './troubles.ts';
+import type { Trouble } from './troubles.ts';
+
+/** The part of an incident that is computed here. Its owner and correction come from other events. */
+type Status = Omit<IncidentStatus, 'correction' | 'owner'>;
+
+/** An incident is closed after this time without a problem. Problems that return earlier belong to it. */
+const QUIET_MS = 60_000;
+
+/** Whether an incident without current problems may go on unseen, as after a restart or behind a silent observer. */
+const isInDoubt = (incident: Status, { clusters, nodes, monitor: { isolatedSince } }: Projection): boolean =>
+  incident.clusters.some((id) => {
+    const cluster = clusters.get(id);
+    if (cluster !== undefined && isOnlyExposed(cluster)) return false;
+    const { level, quorum = null, since = 0 } = cluster ?? {};
+    // An offline monitor learns of a recovery only from observers.
+    if (isolatedSince !== null) return level !== 'healthy' || since <= isolatedSince;
+    // A new level takes some seconds to count as a problem.
+    if (incident.endedAt === null && quorum !== null && level !== 'healthy') return true;
+    return (
+      level === 'unknown' ||
+      (level !== 'healthy' && incident.nodes.some((node) => nodes.get(node)?.state === 'unknown'))
+    );
+  });
+
+const union = <T>(a: readonly T[], b: readonly T[]): readonly T[] => {
+  const all = new Set([...a, ...b]);
+  return all.size === a.length ? a : [...all];
+};
+
+/** Whether part of an incident isn't monitored any more. A cluster with a quorum recovers by replacing a node. */
+const isUnmonitored = (incident: Status, { clusters, nodes }: Projection): boolean =>
+  incident.clusters.some((id) => !clusters.has(id)) ||
+  (incident.clusters.every((id) => clusters.get(id)?.quorum === null) &&
+    incident.nodes.some((id) => !nodes.has(id)));
+
+/** Adds the time since the last evaluation to the outages of an incident. */
+const outagesOf = (
+  { outages = [] }: Status,
+  troubles: readonly Trouble[],
+  { clusters }: Projection,
+  at: Ms,
+): NonNullable<Status['outages']> => {
+  const lost = troubles.flatMap(({ cluster }) => (cluster?.level === 'lost' ? cluster.id : []));
+  return [...new Set([...outages.map(({ cluster }) => cluster), ...lost])].map((cluster) => {
+    const { ms = 0, since = null } = outages.find((each) => each.cluster === cluster) ?? {};
+    const { level, since: changedAt = at } = clusters.get(cluster) ?? {};
+    return level === 'lost'
+      ? { cluster, ms, since: since ?? changedAt }
+      : { cluster, ms: ms + Math.max(0, changedAt - (since ?? changedAt)), since: null };
+  });
+};
+
+/** Updates an incident with the current problems. It describes the present, and its worst moment once it has ended. */
+const continued = (
+  incident: Status,
+  troubles: readonly Trouble[],
+  projection: Projection,
+  failed: FailedDomains,
+  at: Ms,
+): Status => {
+  const outages = outagesOf(incident, troubles, projection, at);
+  if (troubles.length === 0)
+    return incident.endedAt === null
+      ? {
+          ...incident,
+          endedAt: at,
+          news: incident.worst?.news ?? incident.news,
+          outages,
+          isUnmonitored: isUnmonitored(incident, projection) || undefined,
+        }
+      : incident;
+  const { summary, ...moment } = momentOf(troubles, projection, failed);
+  const { worst } = incident;
+  const isGrave = troubles.some(({ cluster }) => cluster === null || cluster.level === 'lost');
+  return {
+    ...incident,
+    severity: isGrave ? 'critical' : incident.severity,
+    since: Math.min(incident.since, ...troubles.map(({ since }) => since)),
+    endedAt: null,
+    isUnmonitored: undefined,
+    clusters: union(
+      incident.clusters,
+      troubles.flatMap(({ cluster }) => cluster?.id ?? []),
+    ),
+    nodes: union(
+      incident.nodes,
+      troubles.flatMap(({ nodes }) => nodes.map(({ id }) => id)),
+    ),
+    news: moment.news,
+    next: summary.next,
+    summary,
+    worst:
+      moment.weight < (worst?.weight ?? 0)
+        ? worst
+        : { ...moment, since: moment.weight === worst?.weight ? worst.since : at },
+    outages,
+  };
+};
+
+/** Such an incident says what its first unwell cluster says, since its last summary may no longer be true. */
+const inDoubt = (incident: Status, { clusters, nodes, monitor }: Projection): Status => {
+  const cluster = incident.clusters
+    .map((id) => clusters.get(id))
+    .find((each) => each !== undefined && each.level !== 'healthy');
+  if (cluster === undefined || incident.endedAt !== null || monitor.isolatedSince !== null) return incident;
+  const summary = clusterSummary(cluster, (id) => nodes.get(id));
+  return {
+    ...incident,
+    summary,
+    news: summary.cause.length > 0 ? summary.cause : [cluster.sentence],
+    next: summary.next,
+  };
+};
+
+const json = (status: Status): JsonObject => JSON.parse(JSON.stringify(status)) as JsonObject; // JSON values only
+
+const draftOf = (
+  change: 'opened' | 'changed' | 'closed',
+  incident: Status,
+  detail: JsonObject = {},
+): EventDraft => ({
+  kind: `incident.${change}`,
+  severity: change === 'closed' ? 'info' : incident.severity,
+  cluster: incident.clusters[0] ?? null,
+  node: null,
+  title: message(`incident.${change}`, { id: incident.id }),
+  detail: { incident: json(incident), ...detail },
+});
+
+/** An incident's owner and correction. The closing event repeats them, since it removes the incident. */
+const detailOf = (incident: IncidentStatus | undefined): JsonObject => ({
+  owner: incident?.owner ?? null,
+  correction: incident?.correction == null ? null : { ...incident.correction },
+});
+
+/** The schema puts the fields in one order. */
+const textOf = (status: Status): string => JSON.stringify(IncidentStatusSchema.parse(status));
+const isSame = (a: Status, b: Status): boolean => a === b || textOf(a) === textOf(b);
+
+/**
+ * Returns the events that open, change, merge and close incidents. Call it after every change of the projection and
+ * every second. It evaluates states rather than events, so that a restart misses nothing.
+ * @param closing an incident that is closed without the usual wait, if its problems are over
+ */
+export const incidentChanges = (projection: Projection, at: Ms, closing?: string): EventDraft[] => {
+  const troubles = allTroubles(projection, at);
+  if (troubles.length + projection.incidents.size === 0) return [];
+  const before = new Map<string, Status>(
+    [...projection.incidents].map(([id, { correction: _correction, owner: _owner, ...status }]) => [
+      id,
+      status,
+    ]),
+  );
+  const failed = failedDomains(projection.nodes.values(), isBad);
+  let count = projection.incidentCount;
+  const { parts, joined } = assign(before.values(), troubles, failed, () => String((count += 1)));
+  /** An incident with the clusters and nodes of those merged into it. */
+  const whole = (status: Status): Status =>
+    [...before.values()]
+      .filter(({ id }) => joined.get(id) === status.id)
+      .reduce(
+        (sum, { clusters, nodes, outages = [] }) => ({
+          ...sum,
+          clusters: union(sum.clusters, clusters),
+          nodes: union(sum.nodes, nodes),
+          outages: [...(sum.outages ?? []), ...outages],
+        }),
+        status,
+      );
+  const known = [...before].flatMap(([id, status]): EventDraft[] => {
+    const into = joined.get(id);
+    if (into !== undefined) return [draftOf('closed', status, { into })];
+    const isDoubted = !parts.has(id) && isInDoubt(status, projection);
+    const now = isDoubted
+      ? inDoubt(status, projection)
+      : continued(whole(status), parts.get(id) ?? [], projection, failed, at);
+    if (!isDoubted && now.endedAt !== null && (id === closing || at - now.endedAt >= QUIET_MS))
+      return [draftOf('closed', now, detailOf(projection.incidents.get(id)))];
+    return isSame(status, now) ? [] : [draftOf('changed', now)];
+  });
+  const opened = [...parts]
+    .filter(([id]) => !before.has(id))
+    .map(([id, own]): EventDraft => {
+      const since = Math.min(...own.map((trouble) => trouble.since));
+      const nothing = {
+        severity: 'warning',
+        endedAt: null,
+        clusters: [],
+        nodes: [],
+        news: [],
+        next: null,
+      } as const;
+      return draftOf('opened', continued({ id, since, ...nothing }, own, projection, failed, at));
+    });
+  return [...known, ...opened];
+};

@@ -1,0 +1,136 @@
+import type { ClusterStatus, IncidentStatus, Summary } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
+import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
+import { listed, MAX_LISTED } from '#lib/model/strings/listed.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { NodeLookup } from './cluster-summary.ts';
+import { concise, subjectsOf } from './sentences.ts';
+
+/** Each sentence in the past tense, and those that it replaces. */
+const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
+  'past.down': ['cause.process-gone', 'incident.nodes', 'why.down', 'why.down-zone'],
+  'past.refused': ['cause.process-gone.refused'],
+  'past.memory': ['cause.process-gone.memory'],
+  'past.unreachable': [
+    'cause.host-gone',
+    'cause.unreachable',
+    'cause.unreachable.host',
+    'cause.cut-off',
+    'cause.partition.unheard',
+  ],
+  'past.silent': ['cause.silent', 'incident.nodes.silent', 'why.suspect', 'why.holder-silent'],
+  'past.frozen': ['cause.frozen'],
+  'past.unstable': ['cause.crash-loop', 'cause.unstable'],
+  'past.slow': ['cause.slow', 'cause.overload'],
+  'past.failing': [
+    'cause.errors',
+    'cause.failing',
+    'cause.rejected',
+    'why.not-serving',
+    'why.no-connections',
+  ],
+  'past.full': ['cause.disk-full'],
+  'past.stuck': ['why.stuck'],
+  'past.clock': ['cause.clock-skew'],
+  'past.tls': ['cause.certificate', 'cause.certificate.expired'],
+  'past.dns': ['cause.dns'],
+  'past.split': ['cause.partition', 'cause.partition.members', 'cause.one-way'],
+  'past.path': ['cause.partition.monitor', 'why.withheld'],
+  'past.place-failed': [
+    'summary.place-cause',
+    'cause.zone-outage',
+    'incident.place',
+    'incident.place.silent',
+    'verdict.place-gone',
+  ],
+  'past.churn': ['cause.leader-churn'],
+  'past.rivals': ['cause.split-brain'],
+  'past.offline': ['monitor.isolated'],
+};
+const CASES = new Map(
+  Object.entries(PAST).flatMap(([fault, codes]) => codes.map((code): [string, string] => [code, fault])),
+);
+
+/** @param foundAt for sentences without a time of their own */
+const inThePast = (news: readonly Text[], foundAt: Ms): Text[] => {
+  const told = news.flatMap(({ code: present, params }) => {
+    const code = CASES.get(present);
+    return code === undefined
+      ? []
+      : { code, params: { sinceAt: new Date(foundAt).toISOString(), count: params.down ?? 1, ...params } };
+  });
+  return told.length > 0 || news.length === 0 ? told : [message('past.quoted'), ...news];
+};
+
+/** For an incident of which only the clusters and the severity are known. */
+export const plainTitle = (names: readonly string[], severity: IncidentStatus['severity']): Text => {
+  const [name, other] = names;
+  if (name === undefined) return message('headline.isolated');
+  if (other !== undefined) return message('headline.were-affected', { count: names.length });
+  return message(severity === 'critical' ? 'headline.had-outage' : 'headline.was-degraded', { name });
+};
+
+/** The whole of an incident that has ended. */
+export const pastSummary = (
+  incident: IncidentStatus,
+  clusterOf: (id: string) => ClusterStatus | undefined,
+  nodeOf: NodeLookup,
+): Summary => {
+  const { clusters, nodes, since, endedAt, worst, outages, correction, news, severity } = incident;
+  const nameOf = (id: string): string => clusterOf(id)?.name ?? id;
+  const ms = (endedAt ?? since) - since;
+  const longest = (outages ?? []).toSorted((a, b) => b.ms - a.ms);
+  const stops = longest.map((each) =>
+    message('past.outage', {
+      name: nameOf(each.cluster),
+      ms: each.ms,
+      lost: clusterOf(each.cluster)?.quorum == null ? 'all' : 'writes',
+    }),
+  );
+  const spared =
+    outages === undefined
+      ? []
+      : clusters.filter((id) => outages.every(({ cluster }) => cluster !== id)).map(nameOf);
+  const impact = [
+    ...(stops.length > MAX_LISTED
+      ? [
+          message('past.outages', {
+            count: stops.length,
+            ms: longest[0]?.ms ?? 0,
+            names: listed(longest.map(({ cluster }) => nameOf(cluster))),
+          }),
+        ]
+      : stops),
+    ...(spared.length === 0
+      ? []
+      : [message('past.degraded', { names: listed(spared), count: spared.length, ms })]),
+  ];
+  const cause = inThePast(news, worst?.since ?? since);
+  const [kind, ...words] = worst?.place?.split(' ') ?? [];
+  const places = PLACE_LABELS.flatMap((each) =>
+    each === kind ? { kind: each, id: words.join(' '), name: words.join(' ') } : [],
+  );
+  return concise({
+    title:
+      worst?.place === undefined
+        ? (impact[0] ?? plainTitle(clusters.map(nameOf), severity))
+        : message('past.place', { place: worst.place }),
+    impact: outages?.length === 0 && clusters.length > 0 ? [...impact, message('past.no-outage')] : impact,
+    cause: correction === null ? cause : [...cause.slice(0, 2), correction],
+    next: null,
+    subjects: [
+      ...places,
+      ...subjectsOf(
+        'cluster',
+        clusters.map((id) => ({ id, name: nameOf(id) })),
+      ),
+      ...subjectsOf(
+        'node',
+        nodes.map((id) => nodeOf(id) ?? { id, name: id }),
+      ),
+    ],
+  });
+};

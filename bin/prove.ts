@@ -31,6 +31,7 @@ const PROOFS: Readonly<
   'open-files': { args: ['bench/open-files.ts'] },
   busy: { args: ['bench/busy.ts'] },
   names: { args: ['bench/names.ts'] },
+  dependencies: { args: ['bench/dependencies.ts'] },
   delivery: { args: ['bench/delivery.ts'], isMarkdown: true },
   race: { args: ['bench/race.ts'], isMarkdown: true },
   pauses: { args: ['bench/pauses.ts'], isUnbuilt: true, isMarkdown: true },

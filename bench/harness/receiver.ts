@@ -14,6 +14,7 @@ export interface ReceivedMessage {
     readonly acknowledgeURL?: string;
     readonly groupLabels: Readonly<Record<string, string>>;
     readonly commonLabels: Readonly<Record<string, string>>;
+    readonly commonAnnotations: Readonly<Record<string, string>>;
     readonly alerts: readonly {
       readonly status: 'firing' | 'resolved';
       readonly labels: Readonly<Record<string, string>>;

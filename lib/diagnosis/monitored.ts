@@ -28,8 +28,10 @@ const hostAnswers = (node: NodePlan, neighbours: readonly MonitoredNode[], at: M
   let isKnown = false;
   for (const { runtime } of neighbours)
     if (provesHostOf(node, runtime.plan)) {
-      if ((runtime.silenceMs(at) ?? Infinity) <= HOST_ANSWERS_MS) return true;
-      isKnown = true;
+      const silentMs = runtime.silenceMs(at) ?? Infinity;
+      if (silentMs <= HOST_ANSWERS_MS) return true;
+      // One that is checked rarely says nothing until its next heartbeat is due.
+      isKnown ||= silentMs > 1.5 * runtime.plan.etaMs;
     }
   return isKnown ? false : null;
 };

@@ -86,6 +86,9 @@ export const splitsOf = ({ nodes, monitors }: Scope, atoms: readonly Atom[]): Ca
   );
   if (lost.size === 0) return [];
   const members = new Set(nodes.map(({ id }) => id));
+  // Nobody hears a dead process, so it would fit either side.
+  for (const { kind, value, subject } of atoms)
+    if (kind === 'tcp' && value === 'refused') lost.delete(subject);
   const parties = [...nodes, ...monitors].map(({ id }) => id).filter((id) => lost.has(id));
   const among = receptions.filter(
     ({ receiver, sender, isHeard }) => isHeard && members.has(receiver) && members.has(sender),

@@ -36,7 +36,7 @@ export const withDependencies = (
   { cluster, dependencies = new Map() }: Facts,
   findings: readonly Finding[],
 ): ClusterState => {
-  const isAnyLost = (['dependency-lost', 'store-lost'] as const).some((kind) =>
+  const isAnyLost = (['dependency-lost', 'store-lost', 'no-lock'] as const).some((kind) =>
     findingIn({ findings }, kind),
   );
   if (dependencies.size === 0 && !isAnyLost) return cluster;

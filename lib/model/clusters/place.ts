@@ -23,7 +23,7 @@ interface Placed {
 }
 
 /** The place that a node's own labels and address give. */
-export const ownPlace = ({ id, labels: { host, rack, zone }, address = id }: Placed): Place => {
+const ownPlace = ({ id, labels: { host, rack, zone }, address = id }: Placed): Place => {
   const addressed = hostNamed(address);
   return { host: host ?? (addressed === id || isLoopback(addressed) ? undefined : addressed), rack, zone };
 };

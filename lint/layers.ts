@@ -39,7 +39,7 @@ const BROWSER = ['{model,messages,view}/**', '**/api/schema.ts', '{http,status}/
 const DRAWN = [
   'consensus/history/{role-history,successions}.ts',
   'dashboards/*.ts',
-  'diagnosis/{places,incident-events}.ts',
+  'diagnosis/{incidents/places,incident-events}.ts',
 ];
 
 const TESTS = ['**/*.test.ts', '**/contract.ts'];

@@ -16,6 +16,9 @@ import { AlertMark } from './marks.tsx';
 
 const COLUMNS = 8;
 
+/** Whether an alert's value only says yes, as in "1 == 1". */
+const isFlag = ({ limit }: AlertDto): boolean => limit === '== 1' || limit === '== 0';
+
 export interface AlertGroup {
   readonly id: string;
   /** Null if the list is not grouped. Equal alerts are then not folded. */
@@ -84,8 +87,8 @@ const Cells = ({
       </td>
       <td className={isFolded ? 'wrap pl-4' : 'wrap'}>{children}</td>
       <td className="wrap">{where}</td>
-      <td className="num">{value}</td>
-      <td className="text-ink-2">{alert.limit ?? ''}</td>
+      <td className="num">{!isFlag(alert) && value}</td>
+      <td className="text-ink-2">{!isFlag(alert) && alert.limit}</td>
       <td>
         <span className="flex flex-wrap gap-x-2">
           {clock(alert.since)}
@@ -250,7 +253,11 @@ const Phone = ({ alert, opened }: RowProps) => {
         <span className="truncate">{alert.rule}</span>
       </button>
       <span className="text-right">
-        {valueText(alert.value)} <span className="text-ink-3">{alert.limit ?? ''}</span>
+        {!isFlag(alert) && (
+          <>
+            {valueText(alert.value)} <span className="text-ink-3">{alert.limit}</span>
+          </>
+        )}
       </span>
       <span className="col-span-2 col-start-2 text-12 text-ink-3">
         {whereOf(alert)} · {clock(alert.since)} · <Elapsed alert={alert} />
@@ -312,7 +319,9 @@ export const AlertTable = ({ groups, opened }: { groups: readonly AlertGroup[]; 
                   <th scope="rowgroup" colSpan={COLUMNS}>
                     <div className="flex items-center gap-3">
                       {group.title}
-                      <span className="text-12 font-normal text-ink-2">{group.note}</span>
+                      <span className="max-w-[60%] flex-none text-12 font-normal text-ink-2">
+                        {group.note}
+                      </span>
                       <span className="ml-auto font-normal">
                         <AcknowledgeButton alerts={group.alerts} />
                       </span>

@@ -4,7 +4,7 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { News, OwnerName } from '#components/incidents/news.tsx';
+import { OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
@@ -18,7 +18,8 @@ import { SearchBox } from '#components/shell/search-box.tsx';
 import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
-import { useText, useTranslations } from '#components/translations.tsx';
+import { Sentences } from '#components/summary/sentences.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
 import type { AlertFilter } from '#lib/model/alerts/alert-filter.ts';
@@ -87,7 +88,7 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
             ) : (
               <>
                 <span className="mr-2 font-normal text-ink-3">{id}</span>
-                <News incident={incident} />
+                <Sentences texts={[incident.summary.title]} />
               </>
             )}
           </Link>
@@ -103,17 +104,15 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
 
 const useByCluster = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
   const t = useTranslations();
-  const write = useText();
   const { clusters } = useSnapshot();
   return (alerts) =>
     grouped(alerts, ({ cluster }) => cluster).map(([id, members]) => {
       const cluster = clusters.find((each) => each.id === id);
-      const { diagnosis = null, sentence = null, why = null } = cluster?.verdict ?? {};
-      const texts = diagnosis?.news ?? [sentence, why];
+      const summary = cluster?.verdict.summary;
       return {
         id: id ?? 'none',
         title: id === null ? t('alerts.no-cluster') : (cluster?.name ?? id),
-        note: texts.flatMap((text) => (text === null ? [] : [write(text)])).join(' '),
+        note: summary && <Sentences texts={[summary.title, ...summary.cause.slice(0, 1)]} />,
         alerts: members,
       };
     });

@@ -1,3 +1,5 @@
+import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
+import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { Lead } from '#components/shell/headline.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
@@ -72,6 +74,7 @@ export const Summary = ({ data }: { data: AlertsDto }) => {
   const t = useTranslations();
   const sentence = useSentence();
   const lede = useLede();
+  const open = (useIncidents() ?? []).filter(({ state }) => state === 'open');
   const { counts } = data;
   const worst =
     (['critical', 'warning', 'suppressed', 'pending'] as const).find((word) => counts[word] > 0) ?? 'up';
@@ -81,6 +84,9 @@ export const Summary = ({ data }: { data: AlertsDto }) => {
         <p className="lede col-start-2 mt-1" data-testid="lede">
           {lede(data)}
         </p>
+        <div className="lede col-start-2 max-sm:col-span-2 max-sm:col-start-1">
+          <BriefIncidents incidents={open} hasSummary />
+        </div>
         {data.alerts.length === 0 && (
           <p className="col-start-2 mt-3">
             <Link href="/rules" className="btn">

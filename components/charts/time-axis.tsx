@@ -2,6 +2,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { axisTime } from '#lib/view/format/time.ts';
 
+import { Downtimes } from './downtimes.tsx';
 import type { TimeScale } from './time-scale.ts';
 
 /** Grid lines at round times with their labels below, and a solid line at the end of the range. */
@@ -23,6 +24,7 @@ export const TimeAxis = ({
   const isBeside = hasRoom && !isPast; // a timestamp doesn't fit there
   return (
     <g>
+      <Downtimes {...{ scale, top, bottom }} />
       {scale.ticks.map((at) => (
         <g key={at}>
           <path d={`M${scale.x(at)} ${top}V${bottom}`} stroke="var(--grid)" />

@@ -2,73 +2,41 @@ import { ClusterActions } from '#components/maintenance/actions.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
+import { Sentences } from '#components/summary/sentences.tsx';
+import { SummaryLines } from '#components/summary/summary.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { CAUSES, IMPACTS, refusalIn } from '#lib/model/clusters/finding.ts';
-import type { FindingKind } from '#lib/model/clusters/finding.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Basis } from './basis.tsx';
 import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
 
-/** The findings that the page shows by other means: in its lanes, its tables, or a sentence of their own. */
-const SHOWN: readonly string[] = [
-  'no-spare',
-  'electing',
-  'leader-unread',
-  'down',
-  'suspect',
-  'recovering',
-  'returning',
-  'unheard',
-  'withheld',
-  'disagrees',
-  'links',
-  'unread',
-  'contested',
-  'removed',
-  'maintenance',
-] satisfies FindingKind[];
-
-/** The kinds of the findings that a verdict's sentence and its reason are about. */
-const kindsOf = ({
-  findings = [],
-}: ClusterDto['verdict']): { impact?: string | undefined; cause?: string | undefined } => ({
-  impact: findings.find(({ kind }) => kind in IMPACTS)?.kind,
-  cause: findings.find(({ kind }) => kind in CAUSES)?.kind,
-});
-
-const needsWords = (kind: string | undefined): boolean => kind !== undefined && !SHOWN.includes(kind);
-
 /** Whether the verdict matters more than who leads. */
 const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
   verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0;
 
-/** Who leads, how many members agree and who disagrees. Without a leader, the cluster's own verdict. */
+/** Who leads, how many members agree and who disagrees. Empty without a leader. */
 const useSentence = () => {
   const t = useTranslations();
   const between = useBetween();
   return ({ leader, members, quorum, summary, verdict, missingMembers }: ClusterDto): string => {
-    if (isUrgent({ verdict, missingMembers })) return verdict.sentence.text;
-    if (leader === null || leader.state !== 'one' || leader.node === null) return verdict.sentence.text;
     const voters = new Set(summary.voters.map((voter) => voter.node));
-    const { impact } = kindsOf(verdict);
-    // A margin that the votes don't explain is limited by a setting, or by a member that doesn't count.
-    const isLimited =
-      impact === 'no-spare' && quorum !== null && quorum.alive.pessimistic > quorum.quorumSize;
-    if (voters.size === 0 || isLimited || needsWords(impact) || refusalIn(verdict) !== null)
-      return verdict.sentence.text;
+    if (
+      isUrgent({ verdict, missingMembers }) ||
+      leader?.state !== 'one' ||
+      leader.node === null ||
+      voters.size === 0
+    )
+      return '';
     // A voter that is cut off may go on naming the leader.
     const cutOff = new Set(summary.voters.filter(({ isCutOff }) => isCutOff).map(({ node }) => node));
     const backers = members.filter(
       ({ node, agrees }) => agrees === true && voters.has(node) && !cutOff.has(node),
     ).length;
     const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
-    const silent = members
-      .filter((member) => member.role === 'unknown' && member.isMaintained !== true)
-      .map((member) => member.node);
     const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;
     const rivals = leader.claims.map((claim) => claim.node);
     return [
@@ -86,9 +54,6 @@ const useSentence = () => {
       ...(disagree.length > 0
         ? [t('consensus.disagree', { nodes: disagree.join(', '), count: disagree.length })]
         : []),
-      ...(silent.length > 0
-        ? [t('consensus.silent', { nodes: silent.join(', '), count: silent.length })]
-        : []),
     ].join(between);
   };
 };
@@ -100,7 +65,7 @@ const useLede = () => {
   const { now, clock } = useTimes();
   return (cluster: ClusterDto, history: RoleHistory | undefined): string => {
     const { leader } = cluster;
-    if (cluster.splitLeaders.length > 0) return cluster.verdict.why?.text ?? '';
+    if (cluster.splitLeaders.length > 0) return '';
     const sentences: string[] = [];
     if (leader?.since != null && !isUrgent(cluster)) {
       const isFound = history?.successions.at(-1)?.elected?.isFound === true;
@@ -128,19 +93,11 @@ const useLede = () => {
         );
       else if (last !== undefined) sentences.push(t('consensus.none-shared'));
     }
-    const { why } = cluster.verdict;
-    const { cause } = kindsOf(cluster.verdict);
-    if (
-      why !== null &&
-      cause !== 'removed' &&
-      cause !== 'maintenance' &&
-      (leader?.state !== 'one' || isUrgent(cluster) || needsWords(cause))
-    )
-      sentences.push(why.text);
     const maintained = cluster.members.flatMap(({ node, isMaintained }) =>
       isMaintained === true ? node : [],
     );
-    if (maintained.length > 0) sentences.push(t('why.maintenance', { nodes: maintained.join(', ') }));
+    if (maintained.length > 0 && findingIn(cluster.verdict, 'maintenance') === undefined)
+      sentences.push(t('why.maintenance', { nodes: maintained.join(', ') }));
     return sentences.join(between);
   };
 };
@@ -148,24 +105,21 @@ const useLede = () => {
 export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: RoleHistory | undefined }) => {
   const sentence = useSentence();
   const lede = useLede();
-  const t = useTranslations();
-  const { verdict } = cluster;
+  const { level, summary, diagnosis } = cluster.verdict;
   const said = sentence(cluster);
-  const isOfLeader = verdict.level === 'healthy' && said !== verdict.sentence.text;
-  const headline = isOfLeader ? said : verdict.headline.text;
-  const refusal = refusalIn(verdict);
+  const isOfLeader = level === 'healthy' && diagnosis === null && said !== '';
   return (
     <Lead
-      glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      headline={headline}
+      glyph={LEVEL_GLYPH[level]}
+      headline={isOfLeader ? said : <Sentences texts={[summary.title]} />}
       className="min-w-[min(100%,640px)] flex-1"
     >
-      <p className="lede col-start-2 mt-1" data-testid="lede">
-        {said.startsWith(headline) ? said.slice(headline.length) : said} {lede(cluster, history)}
-      </p>
-      {refusal !== null && (
-        <p className="lede col-start-2">{t('next.refusal', { reason: refusal.reason })}</p>
-      )}
+      <div className="lede col-start-2 mt-1" data-testid="lede">
+        {isOfLeader ? <Sentences texts={summary.cause} /> : <SummaryLines summary={summary} />}
+        <p>
+          {!isOfLeader && said} {lede(cluster, history)}
+        </p>
+      </div>
       <Basis cluster={cluster} />
       {cluster.missingMembers.length + cluster.droppedMembers.length > 0 && (
         <MissingMembers cluster={cluster} />

@@ -6,8 +6,7 @@ import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { useVerdictTexts } from '#components/overview/verdict-text.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -87,14 +86,15 @@ export const ClusterFrame = ({
 }) => {
   const t = useTranslations();
   const { cluster } = data;
-  const { sentence, cause } = useVerdictTexts().verdictText(cluster.verdict);
+  const write = useText();
+  const { title, cause } = cluster.verdict.summary;
   return (
     <PanelFrame
       title={cluster.name}
       note={cluster.system}
       href={topologyPage(cluster.id, pastOf(data))}
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      sentence={`${sentence} ${cause}`.trim()}
+      sentence={[title, ...cause].map(write).join(' ')}
     >
       <Values>
         {cluster.quorum !== null && (

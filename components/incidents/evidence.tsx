@@ -1,37 +1,23 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
+import { Sentences } from '#components/summary/sentences.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { ExplanationDto } from '#lib/incidents/api/schema.ts';
 
-const BAR_PX = 44;
-
-/** How strongly an observation supports or contradicts a cause. */
-const Effect = ({ db, most }: { db: number | null; most: number }) => {
+/** Whether an observation supports or contradicts a cause. */
+const Effect = ({ weight }: { weight: number | null }) => {
   const t = useTranslations();
-  if (db === null) return <span className="text-ink-3">{t('incidents.no-effect')}</span>;
-  return (
-    <span className="inline-flex items-center gap-2">
-      <span
-        aria-hidden="true"
-        className={`h-2 ${db < 0 ? 'against' : 'bg-(--role-leader)'}`}
-        style={{ width: Math.max(2, (Math.abs(db) / most) * BAR_PX) }}
-      />
-      <span className={db < 0 ? 'text-suspect-ink' : ''}>
-        {db < 0 ? '−' : '+'}
-        {Math.abs(db).toFixed(0)}
-      </span>
-    </span>
-  );
+  if (weight === null) return <span className="text-ink-3">{t('incidents.no-effect')}</span>;
+  return weight < 0 ? <span className="text-suspect-ink">{t('incidents.against')}</span> : t('incidents.for');
 };
 
-/** The observations, who made them, and how much each one counts for the most likely causes. */
+/** The observations, who made them, and what each one says about the most likely causes. */
 export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
   const t = useTranslations();
   const write = useText();
   const { nodes } = useSnapshot();
   const { evidence, observations } = explanation;
   const compared = explanation.hypotheses.slice(0, evidence[0]?.db.length ?? 0);
-  const most = Math.max(...evidence.flatMap(({ db }) => db.map((each) => Math.abs(each ?? 0))));
   return (
     <section className="mt-5">
       <SectionHead
@@ -51,9 +37,9 @@ export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
                   key={JSON.stringify(cause)}
                   scope="col"
                   title={write(cause)}
-                  className={`w-36 min-w-28 whitespace-normal wrap-anywhere ${place === 0 ? '' : 'wide'}`}
+                  className={`w-24 ${place === 0 ? '' : 'wide'}`}
                 >
-                  {place + 1} {write(cause)}
+                  {t('incidents.cause')} {place + 1}
                 </th>
               ))}
             </tr>
@@ -61,7 +47,9 @@ export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
           <tbody>
             {evidence.map(({ text, observer, db }) => (
               <tr key={`${observer} ${JSON.stringify(text.params)} ${text.code}`}>
-                <td className="wrap pl-2.5">{write(text)}</td>
+                <td className="wrap pl-2.5">
+                  <Sentences texts={[text]} />
+                </td>
                 <td className="wide text-ink-3">
                   {nodes.has(observer) || text.code.startsWith('evidence.requests.')
                     ? observer
@@ -69,7 +57,7 @@ export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
                 </td>
                 {db.map((each, place) => (
                   <td key={JSON.stringify(compared[place]?.cause)} className={place === 0 ? '' : 'wide'}>
-                    <Effect db={each} most={most} />
+                    <Effect weight={each} />
                   </td>
                 ))}
               </tr>

@@ -8,16 +8,19 @@ import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { incidentMarkdown } from '#lib/view/client/incident-markdown.ts';
 
-const Markdown = ({ incident }: { incident: IncidentPageDto }) => {
-  const t = useTranslations();
+const useReport = (incident: IncidentPageDto): string => {
   const lang = useLang();
   const translatorFor = useTranslatorFor();
-  const text = incidentMarkdown(incident, {
+  return incidentMarkdown(incident, {
     lang,
     translatorFor,
     zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
     url: location.origin + withBasePath(incidentHref(incident.id)),
   });
+};
+
+const Markdown = ({ incident, text }: { incident: IncidentPageDto; text: string }) => {
+  const t = useTranslations();
   return (
     <>
       <textarea
@@ -43,17 +46,21 @@ const Markdown = ({ incident }: { incident: IncidentPageDto }) => {
   );
 };
 
-/** Exports the incident as text for a chat or a postmortem. */
-export const ExportButton = ({ incident }: { incident: IncidentPageDto }) => {
+/** The incident as Markdown for a post-mortem. Without HTTPS, browsers offer no clipboard, so it can also be shown. */
+export const ReportButtons = ({ incident }: { incident: IncidentPageDto }) => {
   const t = useTranslations();
+  const text = useReport(incident);
   return (
-    <DialogButton
-      label={t('incidents.export')}
-      title={t('incidents.one', { id: incident.id })}
-      note={t('incidents.export-note')}
-      shape="pop"
-    >
-      {() => <Markdown incident={incident} />}
-    </DialogButton>
+    <>
+      <CopyButton text={text} label={t('incidents.copy-report')} />
+      <DialogButton
+        label={t('incidents.export')}
+        title={t('incidents.one', { id: incident.id })}
+        note={t('incidents.export-note')}
+        shape="pop"
+      >
+        {() => <Markdown incident={incident} text={text} />}
+      </DialogButton>
+    </>
   );
 };

@@ -1,9 +1,7 @@
-import { AcknowledgeButton } from '#components/alerts/acknowledge.tsx';
 import { Elapsed } from '#components/alerts/alert-cells.tsx';
 import { folded, useWhereOfAll } from '#components/alerts/fold.ts';
 import { AlertMark } from '#components/alerts/marks.tsx';
 import { RuleLink } from '#components/alerts/rule-link.tsx';
-import { SilenceButton } from '#components/alerts/silence-button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -13,8 +11,6 @@ import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 export const IncidentAlerts = ({ incident: { id, state, alerts } }: { incident: IncidentPageDto }) => {
   const t = useTranslations();
   const whereOfAll = useWhereOfAll();
-  const active = alerts.filter((alert) => alert.state !== 'resolved');
-  const isActive = state !== 'closed' && active.some((alert) => alert.state !== 'suppressed');
   return (
     <section data-testid="incident-alerts">
       <SectionHead title={t('alerts.title')}>
@@ -26,8 +22,6 @@ export const IncidentAlerts = ({ incident: { id, state, alerts } }: { incident: 
             {t('incidents.in-alerts')} →
           </Link>
         )}
-        {isActive && <AcknowledgeButton alerts={active} />}
-        {isActive && <SilenceButton alerts={active} label="silences.silence" />}
       </SectionHead>
       {alerts.length === 0 && <p className="text-ink-3">{t('incidents.no-alerts')}</p>}
       <ul>
@@ -39,7 +33,7 @@ export const IncidentAlerts = ({ incident: { id, state, alerts } }: { incident: 
               className="grid min-h-7 grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line py-1"
             >
               <AlertMark alert={first} />
-              <span>
+              <span className="wrap-anywhere">
                 <RuleLink alert={first} className="font-strong">
                   {equal.length > 1
                     ? t('alerts.times', { rule: first.rule, count: equal.length })

@@ -1,33 +1,33 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { AcknowledgeButton } from '#components/alerts/acknowledge.tsx';
+import { SilenceButton } from '#components/alerts/silence-button.tsx';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { QuorumPips } from '#components/marks/pips.tsx';
-import { Tolerance } from '#components/marks/tolerance.tsx';
+import { Folded } from '#components/marks/folded.tsx';
 import { Loading, showFailure } from '#components/shell/failure.tsx';
-import { Lead } from '#components/shell/headline.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
-import { useSnapshot } from '#components/shell/live.ts';
+import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
+import { UnknownIncident } from '#components/shell/unknown.tsx';
 import { useNow } from '#components/shell/use-now.ts';
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { SummaryLead } from '#components/summary/summary.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
-import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
+import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Evidence } from './evidence.tsx';
 import { Explanations, NextCheck } from './explanation.tsx';
+import { ReportButtons } from './export.tsx';
 import { Impact } from './impact.tsx';
 import { IncidentAlerts } from './incident-alerts.tsx';
-import { Cause, IncidentLink } from './news.tsx';
+import { IncidentLink } from './news.tsx';
 import { Owner } from './owner.tsx';
-import { IncidentHistory } from './incident-history.tsx';
-
-import { UnknownIncident } from '#components/shell/unknown.tsx';
-import { wholeSeconds } from '#lib/view/format/time.ts';
-
+import { AllEvents, IncidentHistory } from './incident-history.tsx';
+import { Replay } from './replay.tsx';
 import { useIncidentNews } from './use-incidents.ts';
 
 const REFRESH_MS = 2000;
@@ -36,106 +36,66 @@ const BEFORE_MS = 10_000;
 /** Of how many nodes requests and log lines are shown. */
 const MAX_NODES = 3;
 
-const useConcerned = ({ clusters }: IncidentPageDto): ClusterRowDto[] => {
-  const snapshot = useSnapshot();
-  return snapshot.clusters.filter(({ id }) => clusters.some((cluster) => cluster.id === id));
-};
-
-/** How certain the cause is, its effect on each cluster and what to do, or how a closed incident ended. */
-const Meaning = ({ incident }: { incident: IncidentPageDto }) => {
+/** Its number, how long it has lasted, and how it ended. */
+const Status = ({
+  incident: { id, state, since, endedAt, isUnmonitored, partOf },
+}: {
+  incident: IncidentPageDto;
+}) => {
   const t = useTranslations();
-  const write = useText();
-  const between = useBetween();
-  const concerned = useConcerned(incident);
-  const { state, explanation, news, next, correction, endedAt, partOf } = incident;
-  const mentioned = new Set(news.map(({ code }) => code));
-  const sentences = [
-    ...(state === 'open'
-      ? concerned
-          .map(({ verdict }) => verdict)
-          .filter(({ level, sentence }) => level !== 'healthy' && !mentioned.has(sentence.code))
-          .flatMap(({ sentence, headline, detail }) =>
-            headline.text === incident.title.text ? (detail ?? []) : sentence,
-          )
-          .map(write)
-      : []),
-    ...(next === null ? [] : [write(next)]),
-    ...(endedAt === null
-      ? []
-      : [
-          t(
-            incident.isUnmonitored
-              ? 'incidents.unmonitored-since'
-              : state === 'ending'
-                ? 'incidents.recovered'
-                : 'incidents.ended',
-            { endedAt },
-          ),
-        ]),
-    ...(correction === null ? [] : [write(correction)]),
-  ];
+  const now = useNow();
+  const spanMs = wholeSeconds((endedAt === null ? now : Date.parse(endedAt)) - Date.parse(since));
+  const end = state === 'ending' ? 'incidents.recovered' : 'incidents.ended';
   return (
-    <p className="lede col-start-2 mt-1" data-testid="lede">
-      <Cause incident={incident} />{' '}
-      {explanation !== null && (
-        <span data-testid="certainty">
-          {t(`incidents.${explanation.certainty}`, {
-            cause: write(explanation.cause),
-            share: Math.min(explanation.hypotheses[0]?.share ?? 0, 0.99),
-          })}
+    <p className="mt-1 text-ink-3">
+      {t('incidents.number', { id })} ·{' '}
+      {partOf === null ? (
+        <span data-testid="lasting">
+          {t(state === 'open' ? 'incidents.open-for' : 'incidents.lasted-for', { spanMs })}
         </span>
-      )}{' '}
-      {sentences.join(between)}
-      {partOf !== null && (
+      ) : (
         <>
-          {' '}
           {t('incidents.part-of', { id: partOf })} <IncidentLink id={partOf} />
         </>
       )}
+      {endedAt !== null && ` · ${t(isUnmonitored ? 'incidents.unmonitored-since' : end, { endedAt })}`}
     </p>
   );
 };
 
-const Fact = ({ term, children }: { term: string; children: React.ReactNode }) => (
-  <div>
-    <dt className="note">{term}</dt>
-    <dd className="mt-0.5 flex h-9 items-center gap-2.5 whitespace-nowrap sm:h-7">{children}</dd>
-  </div>
-);
-
-const Facts = ({ incident, refresh }: { incident: IncidentPageDto; refresh: () => void }) => {
+const Actions = ({ incident, refresh }: { incident: IncidentPageDto; refresh: () => void }) => {
   const t = useTranslations();
-  const now = useNow();
-  const concerned = useConcerned(incident);
-  const { id, state, since, endedAt } = incident;
+  const { id, state, alerts, clusters } = incident;
   const { isPast } = useInstant();
-  const mayClose = useRights().mayChange(incident.clusters.map((cluster) => cluster.id));
+  const mayClose = useRights().mayChange(clusters.map((cluster) => cluster.id));
   const close = (): void =>
     void request('post /api/incidents/{incident}/close', { incident: id }).then(refresh, showFailure);
-  const spanMs = wholeSeconds((endedAt === null ? now : Date.parse(endedAt)) - Date.parse(since));
+  const active = alerts.filter((alert) => alert.state !== 'resolved');
+  const isActive = state !== 'closed' && active.some((alert) => alert.state !== 'suppressed');
   return (
-    <dl className="flex flex-wrap gap-x-9 gap-y-2">
-      <Fact term={t('incidents.incident')}>
-        <b>{id}</b>
-        <span className="-ml-1" data-testid="lasting">
-          {t(state === 'open' ? 'incidents.open-for' : 'incidents.lasted-for', { spanMs })}
-        </span>
-        {state === 'ending' && !isPast && mayClose && <Button onClick={close}>{t('incidents.close')}</Button>}
-      </Fact>
-      {state === 'open' &&
-        concerned.map(
-          ({ id: cluster, name, quorum, summary }) =>
-            quorum !== null && (
-              <Fact key={cluster} term={`${t('ui.survives')}${concerned.length > 1 ? `, ${name}` : ''}`}>
-                <Tolerance quorum={quorum} />
-                <QuorumPips voters={summary.voters} quorum={quorum} />
-              </Fact>
-            ),
-        )}
-      <Fact term={t('incidents.owner')}>
-        <Owner incident={incident} refresh={refresh} />
-      </Fact>
-    </dl>
+    <div className="mt-3 mb-4 flex flex-wrap items-center gap-2 sm:pl-8" data-testid="incident-actions">
+      {isActive && <AcknowledgeButton alerts={active} />}
+      <Owner incident={incident} refresh={refresh} />
+      {isActive && <SilenceButton alerts={active} label="silences.silence" />}
+      {state === 'ending' && !isPast && mayClose && <Button onClick={close}>{t('incidents.close')}</Button>}
+      <ReportButtons incident={incident} />
+    </div>
+  );
+};
+
+/** The other pages, at the time of the incident. */
+const Links = ({ incident: { since, endedAt, at } }: { incident: IncidentPageDto }) => {
+  const t = useTranslations();
+  const minutes = Math.ceil((Date.parse(endedAt ?? at) - Date.parse(since)) / 60_000) + 1;
+  const query = new URLSearchParams({ range: `${minutes}m`, ...(endedAt !== null && { at: endedAt }) });
+  return (
+    <p className="flex flex-wrap gap-x-4 border-t border-line py-2">
+      {(['logs', 'traces', 'explore'] as const).map((page) => (
+        <Link key={page} href={`/${page}?${query.toString()}`} className="quiet">
+          {t(`incidents.open-${page}`)}
+        </Link>
+      ))}
+    </p>
   );
 };
 
@@ -155,6 +115,7 @@ const Signals = ({ incident: { nodes, since, endedAt } }: { incident: IncidentPa
 
 /** One incident: what broke and why, its impact and its history. */
 export const IncidentPage = ({ id }: { id: string }) => {
+  const t = useTranslations();
   const news = useIncidentNews();
   const read = useRead(address('/api/incidents/{incident}', { incident: id }), REFRESH_MS, news);
   const { data: incident, error, refresh } = read;
@@ -170,38 +131,38 @@ export const IncidentPage = ({ id }: { id: string }) => {
         </div>
       </Loading>
     );
-  const { explanation, severity, state } = incident;
+  const { explanation, severity, state, summary, history, clusters, impacts } = incident;
   return (
     <>
-      <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
-        <Lead
-          glyph={state === 'open' ? severity : incident.isUnmonitored ? 'unknown' : 'up'}
-          headline={incident.title.text}
-          className="min-w-[min(100%,620px)] flex-1"
-        >
-          <Meaning incident={incident} />
-        </Lead>
-        <Facts incident={incident} refresh={refresh} />
+      <SummaryLead
+        glyph={state === 'open' ? severity : incident.isUnmonitored ? 'unknown' : 'up'}
+        summary={summary}
+      >
+        <Status incident={incident} />
+      </SummaryLead>
+      <Actions incident={incident} refresh={refresh} />
+      {clusters.length > 0 && <Replay key={id} incident={incident} />}
+      <div className="grid gap-x-10 gap-y-4 border-t border-line-2 pt-3 pb-4 *:min-w-0 lg:grid-cols-2">
+        <IncidentHistory incident={incident} refresh={refresh} />
+        <IncidentAlerts incident={incident} />
       </div>
-      <div className="grid gap-x-10 gap-y-6 border-t border-line-2 xl:grid-cols-[minmax(0,1.75fr)_minmax(0,1fr)]">
-        <div className="min-w-0 pt-3">
-          {explanation === null ? (
-            <IncidentAlerts incident={incident} />
-          ) : (
-            <>
-              <Explanations explanation={explanation} />
-              {state === 'open' && <NextCheck explanation={explanation} />}
-              <Evidence explanation={explanation} />
-            </>
-          )}
-          <Signals incident={incident} />
-        </div>
-        <div className="grid min-w-0 content-start gap-6 border-line-2 pt-3 max-xl:border-t xl:border-l xl:pl-8">
-          <IncidentHistory incident={incident} refresh={refresh} />
+      <Folded title={t('incidents.all-events', { count: history.length })}>
+        <AllEvents incident={incident} />
+      </Folded>
+      {impacts.length > 0 && (
+        <Folded title={t('incidents.by-cluster')}>
           <Impact incident={incident} />
-          {explanation !== null && <IncidentAlerts incident={incident} />}
-        </div>
-      </div>
+        </Folded>
+      )}
+      {explanation !== null && (
+        <Folded title={t('incidents.evidence-and-causes')}>
+          <Explanations explanation={explanation} />
+          {state === 'open' && <NextCheck explanation={explanation} />}
+          <Evidence explanation={explanation} />
+        </Folded>
+      )}
+      <Links incident={incident} />
+      <Signals incident={incident} />
     </>
   );
 };

@@ -1,47 +1,19 @@
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
-import { WholeNames } from '#components/shell/whole-names.tsx';
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { Sentences } from '#components/summary/sentences.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 
-/**
- * What broke, as far as it is known. If the incident is over, the text says so first. One that was merged into another
- * isn't over.
- */
-export const Cause = ({
-  incident: { state, partOf, title, news, isUnmonitored },
-}: {
-  incident: IncidentDto;
-}) => {
+/** An incident in a list: its title, then its first cause in plain weight. */
+export const News = ({ incident: { summary, isUnmonitored } }: { incident: IncidentDto }) => {
   const t = useTranslations();
-  const write = useText();
-  const between = useBetween();
-  const text = news
-    .filter(({ code }) => code !== title.code)
-    .map(write)
-    .join(between);
-  return (
-    <WholeNames
-      text={
-        state === 'open' || partOf !== null
-          ? text
-          : t(isUnmonitored ? 'incidents.unmonitored' : 'incidents.resolved', { text })
-      }
-    />
-  );
-};
-
-/** An incident in a list: its consequence, then its cause in plain weight. */
-export const News = ({ incident }: { incident: IncidentDto }) => {
-  const { title, news } = incident;
-  // The news of a rack or zone begins with its title.
-  if ('place' in title.params && news[0]?.code.startsWith('verdict.place'))
-    return <Cause incident={incident} />;
+  const { title, cause, subjects } = summary;
   return (
     <>
-      <WholeNames text={title.text} />{' '}
+      <Sentences texts={[title]} subjects={subjects} />{' '}
       <span className="font-normal text-ink-2">
-        <Cause incident={incident} />
+        <Sentences texts={cause.slice(0, cause[0]?.code === 'past.quoted' ? 2 : 1)} subjects={subjects} />{' '}
+        {isUnmonitored === true && t('incidents.unmonitored')}
       </span>
     </>
   );

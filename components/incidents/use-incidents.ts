@@ -25,6 +25,10 @@ export const useIncidents = (): readonly IncidentDto[] | undefined => {
   return useMemo(() => data?.incidents ?? (error === undefined ? undefined : []), [data, error]);
 };
 
+/** Critical incidents first, then the larger ones. */
+export const byUrgency = (a: IncidentDto, b: IncidentDto): number =>
+  a.severity.localeCompare(b.severity) || b.nodes.length - a.nodes.length;
+
 /** The open incident of a cluster; the most severe one if there are several. */
 export const openIncidentOf = (
   incidents: readonly IncidentDto[] | undefined,
@@ -32,7 +36,7 @@ export const openIncidentOf = (
 ): IncidentDto | undefined =>
   incidents
     ?.filter(({ state, clusters }) => state === 'open' && clusters.some(({ id }) => id === cluster))
-    .toSorted((a, b) => a.severity.localeCompare(b.severity))[0];
+    .toSorted(byUrgency)[0];
 
 /** Finds the incident that an event belongs to. */
 export const useIncidentOf = (

@@ -10,6 +10,8 @@ const MARKS = {
   unknown: { glyph: 'unknown', ink: 'text-unknown-ink' },
 } as const;
 const NAMED = 5;
+/** The worst come first. */
+const MAX_CLUSTERS = 6;
 
 export const AnswerMark = ({ answer }: Pick<StopAnswerDto, 'answer'>) => (
   <Marked {...MARKS[answer]} word={useTranslations()(`stop.answer.${answer}`)} />
@@ -32,7 +34,7 @@ const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
   const listed = (names: readonly string[], count: number): string =>
     `${names.slice(0, NAMED).join(', ')}${count > NAMED ? `, +${count - NAMED}` : ''}`;
   const notes = [
-    t('stop.stops', { names: listed(nodes, nodes.length) }),
+    nodes.length === 0 ? [] : t('stop.stops', { names: listed(nodes, nodes.length) }),
     stopsLeader ? t('stop.leader') : [],
     groups !== null && groups.count > 0
       ? t('stop.unwritable', { names: listed(groups.names, groups.count) })
@@ -61,6 +63,7 @@ const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
 export const StopAnswer = ({ current }: { current: Current<StopAnswerDto> | null }) => {
   const t = useTranslations();
   const { data, error } = current ?? {};
+  const others = data?.clusters.slice(MAX_CLUSTERS) ?? [];
   return (
     <div className="min-h-20" data-testid="stop-answer">
       <div aria-live="polite">
@@ -75,10 +78,18 @@ export const StopAnswer = ({ current }: { current: Current<StopAnswerDto> | null
         )}
       </div>
       <ul>
-        {data?.clusters.map((cluster) => (
+        {data?.clusters.slice(0, MAX_CLUSTERS).map((cluster) => (
           <Consequence key={cluster.id} cluster={cluster} />
         ))}
       </ul>
+      {others.length > 0 && (
+        <p className="note mt-2">
+          {t('stop.others', {
+            count: others.length,
+            unsafe: others.filter(({ answer }) => answer !== 'yes').length,
+          })}
+        </p>
+      )}
     </div>
   );
 };

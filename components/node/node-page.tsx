@@ -111,6 +111,10 @@ const Facts = ({ node }: { node: NodeDto }) => {
 const Page = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
   const sentence = useNodeSentence(node, node);
+  const cutOffFrom = useSnapshot().clusters.find(({ summary }) =>
+    summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
+  );
+  const isCutOff = cutOffFrom !== undefined && shownState(node) === 'up';
   const range = useRange();
   const of = { node: node.id };
   // The error of a check can be of any length.
@@ -124,8 +128,14 @@ const Page = ({ node }: { node: NodeDto }) => {
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead
-          glyph={shownState(node)}
-          headline={isLong ? t('headline.failing', { name: node.name, state: node.state }) : sentence}
+          glyph={isCutOff ? 'cut-off' : shownState(node)}
+          headline={
+            isCutOff
+              ? t('ui.node.cut-off', { node: node.name, cluster: cutOffFrom.name })
+              : isLong
+                ? t('headline.failing', { name: node.name, state: node.state })
+                : sentence
+          }
           className="flex-1 basis-72"
         >
           <p className="lede col-start-2 mt-1">

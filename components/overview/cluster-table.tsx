@@ -1,5 +1,6 @@
 import { useState } from 'react';
 
+import { Sentences } from '#components/summary/sentences.tsx';
 import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { Button } from '#components/marks/button.tsx';
@@ -18,11 +19,12 @@ import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { clusterHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useText, useTranslations } from '#components/translations.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 import { SHOWN_STATES } from './counts.tsx';
+import { hasNews } from './headline.ts';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 /** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */
@@ -36,9 +38,6 @@ interface RowProps {
   /** Whether the headline is about this cluster. */
   readonly isFirst: boolean;
 }
-
-const hasNews = ({ verdict }: ClusterRowDto): boolean =>
-  verdict.level !== 'healthy' || verdict.diagnosis !== null;
 
 /** The page with the cluster's leader, or with its nodes if it needs no leader. */
 const pageOf = ({ id, leader }: ClusterRowDto): string =>
@@ -85,16 +84,13 @@ const Suspicion = ({
   );
 };
 
-/** Why the cluster isn't healthy. The first one's cause is below the headline, so it gets its whole verdict instead. */
-const Why = ({ cluster, isFirst }: Pick<RowProps, 'cluster' | 'isFirst'>) => {
-  const text = useText();
-  const incident = openIncidentOf(useIncidents(), cluster.id);
-  const { why, sentence, detail, diagnosis } = cluster.verdict;
-  if (isFirst) return text(sentence);
-  const causes = diagnosis?.news ?? (why === null ? [] : [why]);
+/** Why a cluster isn't healthy, unless the headline says it. */
+const Why = ({ cluster: { id, verdict } }: Pick<RowProps, 'cluster'>) => {
+  const incident = openIncidentOf(useIncidents(), id);
+  const { title, cause, subjects } = verdict.summary;
   return (
     <>
-      {(detail !== null || causes.length === 0 ? [sentence, ...causes] : causes).map(text).join(' ')}{' '}
+      <Sentences texts={cause.length === 0 ? [title] : cause.slice(0, 1)} subjects={subjects} />{' '}
       {incident !== undefined && <IncidentLink id={incident.id} />}
     </>
   );
@@ -103,7 +99,7 @@ const Why = ({ cluster, isFirst }: Pick<RowProps, 'cluster' | 'isFirst'>) => {
 const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
-  const isSaid = isFirst && summary.nodes.suspect === 0 && (verdict.detail !== null || quorum === null);
+  const isSaid = isFirst && summary.nodes.suspect === 0;
   const hasWhy = hasNews(cluster) && !isSaid;
   const firing = (['critical', 'warning'] as const).filter((word) => summary.firing[word] > 0);
   return (
@@ -165,7 +161,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
         <tr className="why">
           <td colSpan={hasConsensus ? 6 : 4}>
             <Suspicion cluster={cluster} />
-            <Why cluster={cluster} isFirst={isFirst} />
+            {!isFirst && <Why cluster={cluster} />}
           </td>
           {/* A span over the hidden column would keep it, and halve the room for names. */}
           <td aria-hidden="true" className="max-xl:hidden" />
@@ -191,7 +187,7 @@ const Phone = ({ cluster, names, log, isFirst }: RowProps) => {
       <LevelHistory log={log} cluster={cluster.id} width={72} />
       {hasNews(cluster) && !isFirst && (
         <span className="col-span-3 text-12 text-ink-2">
-          <Why cluster={cluster} isFirst={isFirst} />
+          <Why cluster={cluster} />
         </span>
       )}
       {(quorum !== null || leader !== null) && (

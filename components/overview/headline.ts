@@ -1,11 +1,9 @@
-import { useTranslations } from '#components/translations.tsx';
+import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
-
-import { useVerdictTexts } from './verdict-text.ts';
 
 /** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with a quorum. */
 export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
@@ -17,10 +15,15 @@ export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] 
       compareNaturally(a.name, b.name),
   );
 
+/** Whether something is wrong with a cluster. */
+export const hasNews = ({ verdict }: ClusterRowDto): boolean =>
+  verdict.level !== 'healthy' || verdict.diagnosis !== null;
+
 interface Headline {
   readonly level: Level;
   readonly sentence: string;
   readonly cause: string;
+  /** What to say besides the summary. */
   readonly lede: string;
 }
 
@@ -40,15 +43,14 @@ export const largestFleet = (clusters: readonly ClusterRowDto[]): ClusterRowDto 
 /** One sentence about all clusters: that of the worst one, or that all are healthy. */
 export const useHeadline = (clusters: readonly ClusterRowDto[]): Headline | null => {
   const t = useTranslations();
-  const { verdictText: textOf } = useVerdictTexts();
+  const write = useText();
+  const between = useBetween();
   const [worst] = worstFirst(clusters);
   if (worst === undefined) return null;
-  const { level } = worst.verdict;
-  const { sentence, cause, lede: reason } = textOf(worst.verdict);
-  if (clusters.length === 1 && isLargeGroup(worst))
-    return { level, sentence, cause, lede: `${reason} ${t('fleet.no-quorum')}`.trim() };
-  if (level !== 'healthy' || worst.verdict.diagnosis !== null)
-    return { level, sentence, cause, lede: reason };
+  const { level, summary } = worst.verdict;
+  const said = { level, sentence: write(summary.title), cause: summary.cause.map(write).join(between) };
+  if (clusters.length === 1 && isLargeGroup(worst)) return { ...said, lede: t('fleet.no-quorum') };
+  if (hasNews(worst)) return { ...said, lede: '' };
   const all =
     clusters.length === 1
       ? t('ui.heading.one-well', { name: worst.name })

@@ -13,12 +13,9 @@ import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
-import { Headings } from '#components/topology/headings.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/view/topology/fleet.ts';
-import { address } from '#lib/view/api.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';
@@ -35,6 +32,11 @@ const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-
 const ClusterPicture = dynamic(
   async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
 );
+const FleetGrid = dynamic(async () => (await import('#components/fleet-grid/fleet-grid.tsx')).FleetGrid);
+
+/** Of the fleet map. */
+const MIN_ROWS = 4;
+const MAX_ROWS = 12;
 
 const HubOverview = dynamic(async () => (await import('#components/sites/hub-overview.tsx')).HubOverview, {
   loading: () => <div className="skeleton mb-6 h-56" />,
@@ -71,23 +73,6 @@ const Events = ({ limit }: { limit: number }) => {
     <section>
       <SectionHead title={t('ui.events')} note={t('ui.newest-first')} />
       <EventList limit={limit} />
-    </section>
-  );
-};
-
-/** The four headings of the worst cluster. */
-const WorstHeadings = ({ clusters }: { clusters: readonly ClusterRowDto[] }) => {
-  const t = useTranslations();
-  const [worst] = worstFirst(clusters.filter((cluster) => cluster.quorum !== null));
-  const { data } = useRead(
-    worst === undefined ? null : address('/api/clusters/{cluster}', { cluster: worst.id }),
-    2000,
-  );
-  if (data === undefined || worst === undefined) return null;
-  return (
-    <section>
-      <h2 className="font-head">{t('ui.headings-of', { cluster: data.name })}</h2>
-      <Headings cluster={data} />
     </section>
   );
 };
@@ -142,7 +127,15 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
   const fleet = isDrawn ? largestFleet(clusters) : (worst ?? null);
   const isFleetAlone = fleet?.protocol === 'none' && clusters.length === 1;
-  const table = !isFleetAlone && clusters.length > 0 && <ClusterTable clusters={sorted} />;
+  const affected = clusters.filter(
+    ({ verdict }) => verdict.level !== 'healthy' && verdict.level !== 'unknown',
+  ).length;
+  const table =
+    affected > 1 ? (
+      <FleetGrid clusters={clusters} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
+    ) : (
+      !isFleetAlone && clusters.length > 0 && <ClusterTable clusters={sorted} />
+    );
   const isHub = status?.isHub === true;
   const configured = isHub || (status?.configured ?? true);
   // The sample cluster was stopped, or the configuration is now empty. The first start has its own page.
@@ -185,7 +178,6 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
       ) : (
         (!isHub || clusters.length > 0) && <Timeline />
       )}
-      {isDrawn && <WorstHeadings clusters={clusters} />}
       {fleet !== null && <FleetSection key={fleet.id} cluster={fleet} isAlone={isFleetAlone} />}
       <InfrastructureSection data={services} />
       {!isDrawn && <Events limit={14} />}

@@ -1,5 +1,5 @@
 import { useSearchParams } from 'next/navigation';
-import { useMemo } from 'react';
+import { createContext, use, useMemo } from 'react';
 
 import { parseInstant } from '#lib/model/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
@@ -31,8 +31,13 @@ export const readInstant = (written: string | null): Instant => {
   return { at: date, text: date.toISOString(), isPast: true, rejected: null, now: () => at };
 };
 
+const MomentContext = createContext<string | null>(null);
+/** Lets a part of a page show another time than the rest; null: the same. */
+export const MomentProvider = MomentContext.Provider;
+
 /** The page's time, from `?at=`. */
 export const useInstant = (): Instant => {
-  const written = useSearchParams().get('at');
+  const ofPage = useSearchParams().get('at');
+  const written = use(MomentContext) ?? ofPage;
   return useMemo(() => readInstant(written), [written]);
 };

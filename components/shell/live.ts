@@ -60,11 +60,13 @@ export interface FirstSnapshot {
 const FirstContext = createContext<FirstSnapshot | null>(null);
 export const FirstProvider = FirstContext.Provider;
 
-/** How much history there was when the page was opened; null if that isn't known. */
-export const useHistoryMs = (): Ms | null => {
-  const status = use(FirstContext)?.status;
-  if (status === undefined || status.recordedSince === null) return null;
-  return Date.parse(status.at) - Date.parse(status.recordedSince);
+/** When the history begins, which is long ago if that isn't known, and when the page was opened. */
+export const useRecorded = (): { readonly since: Ms; readonly openedAt: Ms } => {
+  const { at, recordedSince = null } = use(FirstContext)?.status ?? {};
+  return {
+    since: recordedSince === null ? -Infinity : Date.parse(recordedSince),
+    openedAt: at === undefined ? 0 : Date.parse(at),
+  };
 };
 
 /**

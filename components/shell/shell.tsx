@@ -7,6 +7,7 @@ import { toast, Toaster } from 'sonner';
 import { RightsNote } from '#components/accounts/rights-note.tsx';
 import { useRights } from '#components/accounts/rights.tsx';
 import { Maintenance } from '#components/alerts/maintenance.tsx';
+import { DowntimesProvider } from '#components/charts/downtimes.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
@@ -251,7 +252,9 @@ export const Shell = ({
     <LangProvider value={lang}>
       <FirstProvider value={first}>
         <Timed>
-          <Frame>{children}</Frame>
+          <Frame>
+            <DowntimesProvider>{children}</DowntimesProvider>
+          </Frame>
         </Timed>
       </FirstProvider>
     </LangProvider>

@@ -1,4 +1,4 @@
-import { useSearchParams } from 'next/navigation';
+import { usePathname, useSearchParams } from 'next/navigation';
 
 import { useTranslations } from '#components/translations.tsx';
 import { DAY_MS } from '#lib/model/time.ts';
@@ -6,10 +6,14 @@ import type { Ms } from '#lib/model/time.ts';
 import { formatRange, parseRange } from '#lib/view/time-range.ts';
 
 import { useInstant } from './instant.tsx';
-import { useHistoryMs } from './live.ts';
+import { useRecorded } from './live.ts';
+import { useClockValue } from './use-now.ts';
 
 const HOUR_MS = 3_600_000;
 const NAMES = ['15m', '1h', '6h', '24h', '7d'] as const;
+const FITTED_MS = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180].map((minutes) => minutes * 60_000);
+/** These pages show data that may be older than the installation. */
+const OF_PUSHED_DATA = /^\/(?:explore|dashboards|logs|traces|rules)/;
 
 interface Range {
   readonly spanMs: Ms;
@@ -46,8 +50,13 @@ export const useRangeText = (): ((spanMs: Ms) => string) => {
  */
 export const useRange = (): Range => {
   const chosenMs = parseRange(useSearchParams().get('range'));
-  const historyMs = useHistoryMs() ?? Infinity;
-  const usualMs = [HOUR_MS / 4, HOUR_MS].find((each) => historyMs <= each) ?? 6 * HOUR_MS;
+  const { since, openedAt } = useRecorded();
+  const { at } = useInstant();
+  const minMs = OF_PUSHED_DATA.test(usePathname()) ? HOUR_MS / 4 : 0;
+  const usualMs = useClockValue((now) => {
+    const recordedMs = Math.max(minMs, (at?.getTime() ?? (now || openedAt)) - since);
+    return FITTED_MS.find((each) => recordedMs <= each) ?? 6 * HOUR_MS;
+  });
   const spanMs = useFormerRange() ?? chosenMs ?? usualMs;
   const name = NAMES.find((each) => (parseRange(each) ?? 0) >= spanMs) ?? '7d';
   return { spanMs, text: useRangeText()(spanMs), name };

@@ -31,13 +31,16 @@ export const useBrowserClock = (): number =>
     () => 0,
   );
 
-/** The server's clock, updated every second; 0 during server rendering. */
-export const useClock = (): number =>
+/** A number that follows from `useClock`. The component renders again only when that number changes. */
+export const useClockValue = (valueAt: (now: number) => number): number =>
   useSyncExternalStore(
     subscribe,
-    () => (now === 0 ? 0 : toServerTime(now)),
-    () => 0,
+    () => valueAt(now === 0 ? 0 : toServerTime(now)),
+    () => valueAt(0),
   );
+
+/** The server's clock, updated every second; 0 during server rendering. */
+export const useClock = (): number => useClockValue((at) => at);
 
 const StoppedContext = createContext<number | null>(null);
 /** When the live connection was lost. Ages on the page stop counting at that time. */

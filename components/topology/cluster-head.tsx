@@ -2,10 +2,9 @@ import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { useVerdictTexts } from '#components/overview/verdict-text.ts';
-import { Lead } from '#components/shell/headline.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { SummaryLead } from '#components/summary/summary.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { grouped } from '#lib/view/format/number.ts';
@@ -14,10 +13,16 @@ import { grouped } from '#lib/view/format/number.ts';
 export const ClusterHead = ({ cluster }: { cluster: ClusterDto }) => {
   const t = useTranslations();
   const { commit, leader, quorum, summary, verdict } = cluster;
-  const said = useVerdictTexts().verdictText(verdict);
   return (
-    <Lead glyph={LEVEL_GLYPH[verdict.level]} headline={said.sentence}>
-      <div className="lede col-start-2 mt-1 flex flex-wrap items-center gap-x-4">
+    <SummaryLead
+      glyph={LEVEL_GLYPH[verdict.level]}
+      summary={
+        verdict.level === 'healthy' && verdict.detail === null
+          ? { ...verdict.summary, impact: [] }
+          : verdict.summary
+      }
+    >
+      <div className="mt-1 flex flex-wrap items-center gap-x-4">
         {quorum !== null && <QuorumPips voters={summary.voters} quorum={quorum} />}
         {quorum !== null && verdict.level !== 'unknown' && (
           <span>
@@ -45,8 +50,7 @@ export const ClusterHead = ({ cluster }: { cluster: ClusterDto }) => {
             {t(commit.advancing === null ? 'ui.still' : commit.advancing ? 'ui.advancing' : 'ui.stalled')}
           </span>
         )}
-        <span className="w-full">{said.lede}</span>
       </div>
-    </Lead>
+    </SummaryLead>
   );
 };

@@ -5,8 +5,10 @@ import { useRouter } from 'next/navigation';
 import { useWhatIf, WhatIfButton, WhatIfPanel } from '#components/maintenance/what-if.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
+import { worstFirst } from '#components/overview/headline.ts';
 import { NoCluster } from '#components/overview/no-cluster.tsx';
 import { colouringIn } from '#components/fleet/colour-choice.tsx';
 import { FleetTable } from '#components/fleet/fleet-table.tsx';
@@ -27,8 +29,8 @@ import { placeKindsOf } from '#lib/view/topology/groups.ts';
 import { sidesOf } from '#lib/view/topology/sides.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
+import { AllClusters } from './all-clusters.tsx';
 import { ClusterHead } from './cluster-head.tsx';
-import { Headings } from './headings.tsx';
 import { Matrix } from './matrix.tsx';
 import { MemberTable } from './member-table.tsx';
 import { SidePanel } from './side-panel.tsx';
@@ -39,11 +41,15 @@ const AbnormalLinks = ({ cluster }: { cluster: ClusterDto }) => {
   const lang = useLang();
   const t = useTranslations();
   const { nodes } = useSnapshot();
+  const names = useShortNames(
+    cluster.members.map(({ node }) => node),
+    16,
+  );
   const running = cluster.members.filter(({ node }) => nodes.get(node)?.state !== 'down').length;
   if (cluster.protocol === 'none' || running < 2) return null;
   const isReported = cluster.peers.some(({ up }) => up !== null);
   return (
-    <section className="mt-5">
+    <section className="my-5">
       <SectionHead title={t('ui.abnormal-links')}>
         {(isReported || cluster.brokenLinks.length > 0) && (
           <span className="note">
@@ -69,8 +75,12 @@ const AbnormalLinks = ({ cluster }: { cluster: ClusterDto }) => {
                 <td>
                   <Marked glyph="down" ink="text-down-ink" word={t('ui.cut')} />
                 </td>
-                <td>
-                  <b>{cut.from}</b> → <b>{cut.to === 'monitor' ? t('ui.monitor') : cut.to}</b>
+                <td className="wrap">
+                  <b>
+                    <ShortName name={cut.from} among={names} />
+                  </b>{' '}
+                  →{' '}
+                  <b>{cut.to === 'monitor' ? t('ui.monitor') : <ShortName name={cut.to} among={names} />}</b>
                 </td>
                 <td>
                   {back?.up === true ? (
@@ -100,7 +110,14 @@ export const Topology = () => {
   const toHref = useHref();
   const { options: params, setOptions } = useOptions();
   const snapshot = useSnapshot();
-  const id = params.get('cluster') ?? snapshot.clusters[0]?.id ?? null;
+  // A link to a node or to a view of members needs one cluster.
+  const isOfAll =
+    snapshot.clusters.length > 1 &&
+    !params.has('cluster') &&
+    !params.has('node') &&
+    !['matrix', 'table'].includes(params.get('view') ?? '');
+  const usual = snapshot.nodes.get(params.get('node') ?? '')?.clusters[0] ?? worstFirst(snapshot.clusters)[0];
+  const id = isOfAll ? null : (params.get('cluster') ?? usual?.id ?? null);
   const row = snapshot.clusters.find((cluster) => cluster.id === id);
   const { data: cluster, error } = useCluster(id, row);
   const { data: infrastructure } = useInfrastructure();
@@ -126,6 +143,7 @@ export const Topology = () => {
         </div>
       </ServicesView>
     );
+  if (isOfAll) return <AllClusters hasServices={services > 0} />;
   if (id === null && snapshot.at !== null)
     return (
       <>
@@ -189,7 +207,6 @@ export const Topology = () => {
           <WhatIfPanel {...{ whatIf, cluster }} />
         </div>
         <AbnormalLinks cluster={cluster} />
-        {cluster.leader !== null && <Headings cluster={cluster} />}
         <SectionHead title={t('ui.what-changed')} note={t('ui.newest-first')} />
         <EventList cluster={id} limit={12} />
       </div>

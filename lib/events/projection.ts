@@ -19,7 +19,7 @@ export interface NodeStatus {
   /** The cluster or job that it was added for. Absent in older logs. */
   readonly job?: string;
   /** Absent: its own labels and address say it all. Read it with `placeOf`. */
-  readonly place?: Place;
+  readonly place?: Place | undefined;
   readonly state: NodeState;
   readonly failure?: CheckFailure;
   /** Why it is degraded or unstable, worst first. Absent: it is neither. */

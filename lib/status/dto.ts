@@ -12,6 +12,7 @@ import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dt
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
@@ -42,6 +43,7 @@ export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
   id: node.status.id,
   name: visible(node.status.name),
   labels: visibleLabels(node.status.labels),
+  ...((node.status.place ?? node.status.address) !== undefined && { place: placeOf(node.status) }),
   clusters: node.clusters.map((membership) => ({ ...membership })),
   at: iso(at),
   state: node.status.state,
@@ -143,6 +145,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     protocol: status.protocol,
     at: iso(at),
     readingAgeMs: cluster.observedAt === null ? null : Math.max(0, at - cluster.observedAt),
+    ...(cluster.basis?.kind === 'written' && { writeMs: Math.round(cluster.basis.durationMs ?? 0) }),
     ...(status.dependsOn && { dependsOn: [...status.dependsOn] }),
     verdict: {
       level: status.level,
@@ -255,7 +258,11 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         : {
             index: cluster.commit.index,
             unit: logUnitOf(status.system),
-            advancing: cluster.commit.advancing,
+            // At a past time, the last samples may be from before the outage.
+            advancing:
+              status.level === 'lost' && cluster.commit.advancedAt === null
+                ? false
+                : cluster.commit.advancing,
             advancedAt: isoOrNull(cluster.commit.advancedAt),
           },
     headings: {

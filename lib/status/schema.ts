@@ -104,6 +104,8 @@ export const ClusterRowSchema = z.object({
   protocol: z.enum(PROTOCOLS),
   at: instant,
   readingAgeMs: z.number().nullable(),
+  /** How long its last write check took, if that succeeded. */
+  writeMs: z.number().optional(),
   /** The ids of the clusters and jobs that it needs. Absent: none. */
   dependsOn: z.array(z.string()).optional(),
   verdict: z.object({
@@ -363,6 +365,8 @@ export const NodeRowSchema = z.object({
   id: z.string(),
   name: z.string(),
   labels: z.record(z.string(), z.string()),
+  /** Where it runs, if its id and labels don't say it all. */
+  place: z.object({ host: z.string(), rack: z.string(), zone: z.string() }).partial().optional(),
   clusters: z.array(z.object({ id: z.string(), membership: z.enum(MEMBERSHIPS), role: z.enum(ROLES) })),
   at: instant,
   state: nodeState,

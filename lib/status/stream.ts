@@ -76,6 +76,7 @@ const sentNode = (node: LiveNode, at: Ms): SentNode => ({
   shape: JSON.stringify([
     node.status.name,
     node.status.labels,
+    node.status.place,
     node.status.failure,
     node.status.conditions,
     node.clusters.map(({ id, membership, role }) => [id, membership, role]),

@@ -69,6 +69,9 @@ export const serveWebhook = async (
 };
 
 export interface Raft {
+  addressOf(id: string): string;
+  /** Cuts a follower off from the other members; null heals. */
+  isolate(id: string | null): void;
   /** The cluster's entry in `clusters` of a `quorate.yml`. */
   readonly config: string;
   kill(id: string): Promise<void>;
@@ -93,6 +96,7 @@ export const startRaft = async (name: string, ids: readonly string[], commitInde
   const runs = new Map<string, number>();
   let term = 1;
   let leader: string | null = ids[0] ?? null;
+  let isolated: string | null = null;
   let broken: Parameters<Raft['cut']>[0] = null;
 
   const elect = (): void => {
@@ -104,7 +108,7 @@ export const startRaft = async (name: string, ids: readonly string[], commitInde
     const peers = ids
       .filter((peer) => peer !== id)
       .map((peer) => {
-        const up = alive.has(peer) && !(broken?.from === peer && broken.to === id);
+        const up = alive.has(peer) && !(broken?.from === peer && broken.to === id) && isolated !== id && isolated !== peer;
         return { id: peer, up, lastHeardMs: up ? HEARD_MS : SILENT_MS, rttMs: 1 };
       });
     const status = {
@@ -141,6 +145,8 @@ export const startRaft = async (name: string, ids: readonly string[], commitInde
       await start(id);
       elect();
     },
+    isolate: (id) => void (isolated = id),
+    addressOf: (id) => `127.0.0.1:${ports.get(id)}`,
     cut: (link) => {
       broken = link;
     },

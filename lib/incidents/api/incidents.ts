@@ -1,12 +1,9 @@
 import 'server-only';
 
-import { z } from 'zod';
-
 import { readAlerts } from '#lib/alerting/api/alerts.ts';
 import { readRecorded } from '#lib/detection/api/recorded-state.ts';
 import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
-import { checkCommand } from '#lib/diagnosis/check-command.ts';
 import { AROUND_MS, isMinor, isOfIncident } from '#lib/diagnosis/incident-events.ts';
 import { plainTitle } from '#lib/diagnosis/summary/past-summary.ts';
 import { eventDto, summaryDto } from '#lib/events/api/dto.ts';
@@ -24,10 +21,11 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
-import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { ExplanationDto, IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
+import { explanationOf } from './explanation.ts';
+import { responseTo } from './response.ts';
+import type { IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
 import { live } from './services.ts';
 import type { IncidentServices } from './services.ts';
 import { summaryOf } from './summary.ts';
@@ -180,112 +178,11 @@ const historyOf = async (
   const events = [...during.events, ...afterwards.events]
     .filter((event) => isOfIncident(incident, event, mustAgree))
     .toSorted((a, b) => a.at - b.at);
+  // The details of a large outage would otherwise take the place of its end.
+  const kept = events.length > MAX_HISTORY ? events.filter((event) => !isMinor(event)) : events;
   return {
-    events: events.slice(0, MAX_HISTORY),
+    events: kept.slice(0, MAX_HISTORY),
     isCut: during.isCut || events.length > MAX_HISTORY,
-  };
-};
-
-const cause = z.object({
-  kind: z.string(),
-  subjects: z.array(z.string()),
-  others: z.array(z.string()),
-  place: z.string().nullable(),
-});
-const observation = z.object({
-  kind: z.string(),
-  value: z.string(),
-  subject: z.string(),
-  observer: z.string(),
-  quote: z.string().optional(),
-});
-/** The output of `diagnosis/ranking`, parsed from JSON. */
-const ranking = z.object({
-  certainty: z.enum(['certain', 'inferred']),
-  alike: z.array(z.string()),
-  hypotheses: z.array(
-    z.object({
-      cause,
-      priorDb: z.number(),
-      for: z.array(z.number()),
-      against: z.array(z.number()),
-      scoreDb: z.number(),
-      share: z.number(),
-    }),
-  ),
-  evidence: z.array(z.object({ atom: observation, db: z.array(z.number().nullable()) })),
-  observations: z.number(),
-  nextProbe: z
-    .object({ kind: z.string(), subject: z.string(), observer: z.string(), separationDb: z.number() })
-    .nullable(),
-});
-
-const causeText = ({ kind, subjects, others, place }: z.infer<typeof cause>): Text => ({
-  code: `hypothesis.${kind}`,
-  params: {
-    nodes: subjects.join(', '),
-    others: others.join(', '),
-    count: subjects.length,
-    place: place ?? subjects.join(', '),
-  },
-});
-
-/**
- * The diagnosis that explains an incident's news and covers the most nodes. Among equals, the latest wins because
- * it has the most evidence. Diagnoses made during the recovery cover only the remaining nodes.
- */
-const explanationOf = (
-  { news, endedAt }: IncidentStatus,
-  history: readonly Event[],
-  urls: ReadonlyMap<NodeId, string>,
-  lang: Lang,
-): ExplanationDto | null => {
-  const all = history.flatMap(({ at, kind, detail }) => {
-    const found = kind === 'diagnosis.changed' ? ranking.safeParse(detail.ranking).data : undefined;
-    const [first] = found?.hypotheses ?? [];
-    if (found === undefined || first === undefined || at > (endedAt ?? Infinity)) return [];
-    const subjects = [...first.cause.subjects, ...found.alike];
-    const isReported = news.some(({ code }) => `${code}.`.startsWith(`cause.${first.cause.kind}.`));
-    return [
-      { at, found, cause: { ...first.cause, subjects }, weight: subjects.length + (isReported ? 1000 : 0) },
-    ];
-  });
-  const most = Math.max(...all.map(({ weight }) => weight));
-  const best = all.findLast(({ weight }) => weight === most);
-  if (best === undefined) return null;
-  const { at, found, cause: whole } = best;
-  return {
-    at: iso(at),
-    certainty: found.certainty,
-    cause: textDto(causeText(whole), lang),
-    alike: found.alike,
-    hypotheses: found.hypotheses.map(({ cause: of, ...numbers }) => ({
-      ...numbers,
-      cause: textDto(causeText(of), lang),
-    })),
-    evidence: found.evidence.map(({ atom: { kind, value, subject, observer, quote = '' }, db }) => ({
-      text: textDto({ code: `evidence.${kind}.${value}`, params: { node: subject, observer, quote } }, lang),
-      observer,
-      db,
-    })),
-    observations: found.observations,
-    nextProbe:
-      found.nextProbe === null
-        ? null
-        : {
-            text: textDto(
-              {
-                code: `probe.${found.nextProbe.kind}`,
-                params: { node: found.nextProbe.subject, observer: found.nextProbe.observer },
-              },
-              lang,
-            ),
-            command: checkCommand(found.nextProbe.kind, {
-              subject: urls.get(found.nextProbe.subject) ?? null,
-              observer: urls.get(found.nextProbe.observer) ?? null,
-            }),
-            separationDb: found.nextProbe.separationDb,
-          },
   };
 };
 
@@ -383,8 +280,11 @@ export const readIncident = async (
       ? state
       : { ...state, clusters: (await nodeSnapshot(engine, incident.closedAt).state()).clusters };
   const { events, isCut } = await historyOf(engine, incident, around);
+  const alerts = await alertsOf(incident, at, lang);
   return {
     ...incidentDto(incident, around, lang),
+    ...(await responseTo(engine, incident, alerts, incident.closedAt ?? state.at)),
+    worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? state.at)) / 2),
     at: iso(state.at),
     explanation: explanationOf(incident, events, await urlsOf(engine), lang),
     history: events.map((event) => ({
@@ -392,7 +292,7 @@ export const readIncident = async (
       isMinor: isMinor(event),
     })),
     isHistoryCut: isCut,
-    alerts: await alertsOf(incident, at, lang),
+    alerts,
     impacts: await impactsOf(engine, incident, events, around),
   };
 };

@@ -98,6 +98,12 @@ export type ExplanationDto = z.infer<typeof ExplanationSchema>;
 
 export const IncidentPageSchema = IncidentSchema.extend({
   at: instant,
+  /** When it was at its worst. */
+  worstAt: instant,
+  /** When a receiver first accepted a message about one of its alerts. */
+  notifiedAt: instant.nullable(),
+  /** When somebody first acknowledged one of its alerts, or took it. */
+  acknowledgedAt: instant.nullable(),
   /** Null: no diagnosis was made, as for large groups. */
   explanation: ExplanationSchema.nullable(),
   /** Oldest first. `isMinor`: a detail that a short history can omit. */

@@ -34,7 +34,16 @@ const INCIDENT: IncidentPageDto = {
   clusters: [{ id: 'kv', name: 'kv' }],
   nodes: ['kv-1'],
   title: text('headline.was-degraded', { name: 'kv' }),
-  summary: { title: { code: '', params: {}, text: '' }, impact: [], cause: [], next: null, subjects: [] },
+  summary: {
+    title: text('past.degraded', { names: 'kv', count: 1, ms: 42_000 }),
+    impact: [],
+    cause: [text('past.down', { nodes: 'kv-1', sinceAt: at(0) })],
+    next: null,
+    subjects: [],
+  },
+  worstAt: at(1),
+  notifiedAt: at(31),
+  acknowledgedAt: at(38),
   news: [text('incident.nodes', { nodes: 'kv-1', count: 1, sinceAt: at(0) })],
   next: null,
   correction: null,
@@ -74,9 +83,16 @@ const written = (lang: 'en' | 'zh', changes: Partial<IncidentPageDto> = {}) =>
 
 test('writes an incident as Markdown with its facts, impact and notes, but without minor events', () => {
   const markdown = written('en');
-  assert.match(markdown, /^# Incident 7\n\nResolved\. Last status: kv-1 has been down since 09:05:00\.\n/);
+  assert.match(
+    markdown,
+    /^# Incident 7\n\nkv was degraded for 42 s\.\n\n- \*\*Cause\*\*: kv-1 went down at 09:05:00\.\n/,
+  );
+  assert.match(
+    markdown,
+    /Started.*09:05:00\n.*Notified.*09:05:31\n.*Acknowledged.*09:05:38\n.*Recovered.*09:05:42\n/,
+  );
   assert.match(markdown, /\*\*Duration\*\*: 42 s\n- \*\*Owner\*\*: ann/);
-  assert.match(markdown, /\*\*Impact\*\*: kv: Without a leader 2\.6 s, Degraded 42 s/);
+  assert.match(markdown, /\*\*Cluster\*\*: kv: Without a leader 2\.6 s, Degraded 42 s/);
   assert.match(
     markdown,
     /- 09:05:01 kv-1 has been down since 09:05:00\.\n- 09:05:09 Replaced\n {2}the disk \(ann\)/,
@@ -92,22 +108,11 @@ test('writes what is known of an incident that goes on, and nothing about cluste
   const markdown = written('en', {
     state: 'open',
     endedAt: null,
-    owner: null,
-    next: text('incident.note', { note: 'Start kv-1 again.' }),
-    explanation: {
-      ...{ at: at(5), certainty: 'inferred', alike: [], hypotheses: [], evidence: [], observations: 1 },
-      cause: text('hypothesis.process-gone', { nodes: 'kv-1' }),
-      nextProbe: null,
-    },
+    owner: '![x](y) <b>',
+    acknowledgedAt: null,
     impacts: [{ ...impact, leaderlessMs: 0, degradedMs: 0 }],
   });
-  assert.match(markdown, /^# Incident 7\n\nkv-1 has been down since 09:05:00\. Start kv-1 again\.\n/);
   assert.match(markdown, /\*\*Duration\*\*: 59 s\n/, 'until the time of the page');
-  assert.match(markdown, /kv-1: process crashed/);
-  assert.doesNotMatch(markdown, /Impact|Recovered|ann\n/);
-  assert.match(
-    written('en', { partOf: '5' }),
-    /^# Incident 7\n\nkv-1 has been down/,
-    'it was not resolved by itself',
-  );
+  assert.ok(markdown.includes(String.raw`!\[x\](y) \<b>`));
+  assert.doesNotMatch(markdown, /Cluster|Recovered|09:05:38/);
 });

@@ -6,6 +6,11 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 
+import { turningPoints } from './turning-points.ts';
+
+/** Names and notes come from users, and must not become links, images or HTML. */
+const escaped = (text: string): string => text.replace(/[\\`*[\]<]/g, '\\$&');
+
 /**
  * An incident as Markdown, for a chat or a postmortem: what failed, why, its impact, and its main events.
  * @param reader the language with its translator, the name of this process's time zone, and the URL of the page
@@ -24,9 +29,10 @@ export const incidentMarkdown = (
     readonly url: string;
   },
 ): string => {
-  const { id, state, since, endedAt, owner, next, correction, explanation, impacts, history } = incident;
+  const { id, since, endedAt, notifiedAt, acknowledgedAt, owner, summary, impacts } = incident;
   const began = new Date(since);
-  const write = translatorFor(began);
+  const translate = translatorFor(began);
+  const write: Translate = (text) => escaped(translate(text));
   const between = lang === 'zh' ? '' : ' ';
   const word = <K extends MessageCode>(code: K, ...[params]: ParamsOf<K>): string =>
     write({ code, params: params ?? {} });
@@ -38,11 +44,15 @@ export const incidentMarkdown = (
   const span = (ms: number): string => writeSpan(Math.floor(ms / 1000) * 1000, lang);
   const until = Date.parse(endedAt ?? incident.at);
   const facts: readonly (readonly [MessageCode, string | null])[] = [
+    ['incidents.impact', summary.impact.map(write).join(between) || null],
+    ['incidents.cause', summary.cause.map(write).join(between) || null],
+    ['summary.next', summary.next && write(summary.next)],
     ['incidents.started', day(since)],
+    ['incidents.notified', notifiedAt === null ? word('incidents.nobody') : day(notifiedAt)],
+    ['incidents.acknowledged', acknowledgedAt === null ? word('incidents.nobody') : day(acknowledgedAt)],
     ['incidents.recovered-at', endedAt === null || incident.isUnmonitored ? null : day(endedAt)],
     ['incidents.lasted', span(until - began.getTime())],
-    ['incidents.owner', owner ?? word('incidents.no-owner')],
-    ['incidents.cause', explanation === null ? null : write(explanation.cause)],
+    ['incidents.owner', owner === null ? word('incidents.no-owner') : escaped(owner)],
     ...impacts.flatMap(({ name, leaderlessMs, lostMs, atRiskMs, degradedMs }) => {
       const lasted = (
         [
@@ -52,30 +62,22 @@ export const incidentMarkdown = (
           ['incidents.degraded', degradedMs],
         ] as const
       ).flatMap(([code, ms]) => (ms > 0 ? [`${word(code)} ${writeSpan(ms, lang)}`] : []));
-      return lasted.length === 0 ? [] : [['incidents.impact', `${name}: ${lasted.join(', ')}`] as const];
+      return lasted.length === 0 ? [] : [['ui.cluster', `${escaped(name)}: ${lasted.join(', ')}`] as const];
     }),
   ];
-  const summary = [
-    ...incident.news,
-    ...(correction === null ? [] : [correction]),
-    ...(next === null ? [] : [next]),
-  ]
-    .map(write)
-    .join(between);
-  const lines = history
-    .filter(({ isMinor }) => !isMinor)
-    .map(({ at, kind, actor, title }) => {
-      const by = kind === 'annotation' && actor !== null ? ` (${actor})` : '';
-      const text = write(title).replaceAll('\n', '\n  ');
-      return `- ${clockTime(at, lang, began.getTime())} ${text}${by}`;
-    });
+  const lines = turningPoints(incident).map(({ at, text, more, event }) => {
+    const by = event?.kind === 'annotation' && event.actor !== null ? ` (${escaped(event.actor)})` : '';
+    const others = more === 0 ? '' : ` ${word('ui.more-like-it', { count: more })}`;
+    return `- ${clockTime(at, lang, began.getTime())} ${write(text).replaceAll('\n', '\n  ')}${others}${by}`;
+  });
   return [
     `# ${word('incidents.one', { id })}`,
-    state === 'open' || incident.partOf !== null
-      ? summary
-      : word(incident.isUnmonitored ? 'incidents.unmonitored' : 'incidents.resolved', { text: summary }),
+    write(summary.title),
+    ...(incident.isUnmonitored === true && endedAt !== null
+      ? [word('incidents.unmonitored-since', { endedAt })]
+      : []),
     facts.flatMap(([code, value]) => (value === null ? [] : [`- **${word(code)}**: ${value}`])).join('\n'),
-    `## ${word('incidents.history')}`,
+    `## ${word('incidents.what')}`,
     lines.join('\n'),
     `${word('incidents.times-in', { zone })} ${url}`,
   ].join('\n\n');

@@ -1,0 +1,183 @@
+import { useState } from 'react';
+
+import { useWidth } from '#components/charts/use-width.ts';
+import { StopAnswer } from '#components/maintenance/answer.tsx';
+import { useStopAnswer } from '#components/maintenance/use-current.ts';
+import { Button } from '#components/marks/button.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
+import { Segments } from '#components/marks/segments.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
+import { hasNews, worstFirst } from '#components/overview/headline.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useTranslations } from '#components/translations.tsx';
+import { placeOf } from '#lib/model/clusters/place.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+import { NO_SELECTION } from '#lib/view/selection.ts';
+import { columnKinds, columnsOf, withDependents } from '#lib/view/topology/fleet-grid.ts';
+import type { Column, ColumnKind } from '#lib/view/topology/fleet-grid.ts';
+
+import { DOWN, GridRow } from './grid-row.tsx';
+
+/** In pixels: the names and margins take the first, and each place at least the second. */
+const FIXED_WIDTH = 330;
+const COLUMN_WIDTH = 90;
+const MIN_COLUMNS = 3;
+const MORE_ROWS = 50;
+
+/** What would happen if a zone, rack or host failed now. */
+const Loss = ({ kind, name }: { kind: ColumnKind; name: string }) => {
+  const t = useTranslations();
+  const title = t('grid.loss', { place: `${kind} ${name}` });
+  return (
+    <section
+      aria-label={title}
+      className="mb-3 min-w-0 rounded-3 border border-line-2 p-3 @5xl:order-last @5xl:w-[364px] @5xl:flex-none"
+    >
+      <h2 className="mb-1 font-head wrap-anywhere">{title}</h2>
+      <StopAnswer current={useStopAnswer({ ...NO_SELECTION, [kind]: [name] })} />
+    </section>
+  );
+};
+
+/** The largest kind of which a place is down, so that a lost host is a red column, too. */
+const tellingKind = (
+  kinds: readonly ColumnKind[],
+  shown: readonly NodeRowDto[],
+  all: readonly NodeRowDto[],
+): ColumnKind | undefined => {
+  const down = shown.filter(({ state }) => state === 'down');
+  return (
+    kinds.find((kind) => down.length > 1 && columnsOf(down, all, kind, 1)[0]?.isDown === true) ?? kinds[0]
+  );
+};
+
+/**
+ * The fleet map: a row for each cluster, worst first, and a column for each zone, rack or host.
+ * @param rows how many clusters are shown at first
+ * @param children stand beside its controls
+ */
+export const FleetGrid = ({
+  clusters,
+  rows,
+  children,
+}: {
+  clusters: readonly ClusterRowDto[];
+  rows: number;
+  children?: React.ReactNode;
+}) => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  const [box, width] = useWidth<HTMLDivElement>();
+  const [more, setMore] = useState(0);
+  const [chosenKind, setKind] = useState<ColumnKind | null>(null);
+  const [chosen, setChosen] = useState<{ kind: ColumnKind; name: string } | null>(null);
+  const all = [...useSnapshot().nodes.values()];
+  const sorted = worstFirst(clusters);
+  const shown = withDependents(sorted.slice(0, rows + more));
+  const hidden = sorted.slice(rows + more);
+  const members = new Map(shown.map(({ cluster }): [string, NodeRowDto[]] => [cluster.id, []]));
+  for (const node of all) for (const { id } of node.clusters) members.get(id)?.push(node);
+  const nodes = [...members.values()].flat();
+  const kinds = columnKinds(nodes);
+  const kind = kinds.find((each) => each === chosenKind) ?? tellingKind(kinds, nodes, all) ?? 'zone';
+  const places = columnsOf(
+    nodes,
+    all,
+    kind,
+    Math.max(MIN_COLUMNS, Math.floor((width - FIXED_WIDTH) / COLUMN_WIDTH)),
+  );
+  const names = useShortNames(
+    places.map(({ name }) => name),
+    14,
+  );
+  const columnOf = (node: NodeRowDto): string =>
+    places.find(({ name }) => name === placeOf(node)[kind])?.name ?? '';
+  const columns = nodes.some((node) => columnOf(node) === '')
+    ? [...places, { name: '', isDown: false }]
+    : places;
+  const selected = isPast || chosen?.kind !== kind ? null : chosen.name;
+  const shadeOf = ({ name, isDown }: Column): string =>
+    isDown ? DOWN : name === selected ? 'bg-(--st-ok)/10' : '';
+  const hasWrites = width > 2 * FIXED_WIDTH && shown.some(({ cluster }) => cluster.writeMs !== undefined);
+  return (
+    <div className="@container mb-5" data-testid="fleet-grid">
+      <div className="mb-1 flex flex-wrap items-center justify-end gap-3">
+        {children}
+        {kinds.length > 1 && (
+          <Segments
+            label={t('ui.place')}
+            values={kinds}
+            chosen={kind}
+            choose={setKind}
+            textOf={(each) => t(each === 'rack' ? 'fleet.rack' : `ui.${each}`)}
+          />
+        )}
+      </div>
+      <div className="items-start gap-6 @5xl:flex">
+        {selected !== null && <Loss kind={kind} name={selected} />}
+        <div ref={box} className="min-w-0 flex-1">
+          <table className="w-full table-fixed border-collapse" aria-label={t('grid.title')}>
+            <thead className="text-12 text-ink-2 [&_th]:font-normal">
+              <tr className="border-b border-line-2">
+                <th scope="col" className="w-[34%] pl-1 text-left @xl:w-60">
+                  {t('ui.cluster')}
+                </th>
+                {columns.map((column) => (
+                  <th key={column.name} scope="col" className={`wrap-anywhere ${shadeOf(column)}`}>
+                    {column.name === '' ? (
+                      t(places.length === 0 ? 'ui.nodes' : 'grid.elsewhere')
+                    ) : (
+                      <button
+                        type="button"
+                        className={`relative min-h-8 w-full px-0.5 ${isPast ? '' : 'quiet'}`}
+                        disabled={isPast}
+                        title={t('grid.hint')}
+                        aria-pressed={column.name === selected}
+                        onClick={() =>
+                          setChosen(column.name === selected ? null : { kind, name: column.name })
+                        }
+                      >
+                        <ShortName name={column.name} among={names} />{' '}
+                        {column.isDown && (
+                          <>
+                            <Glyph name="down" />
+                            <span className="sr-only">{t('ui.state.down')}</span>
+                          </>
+                        )}
+                      </button>
+                    )}
+                  </th>
+                ))}
+                <th scope="col" className="w-12 pr-1 text-right @xl:w-20">
+                  {t('grid.can-lose')}
+                </th>
+                {hasWrites && (
+                  <th scope="col" className="w-20 pr-1 text-right">
+                    {t('grid.write')}
+                  </th>
+                )}
+              </tr>
+            </thead>
+            <tbody>
+              {shown.map(({ cluster, depth }) => {
+                const placed = Map.groupBy(members.get(cluster.id) ?? [], columnOf);
+                const cells = columns.map((column) => ({
+                  name: column.name,
+                  nodes: placed.get(column.name) ?? [],
+                  className: shadeOf(column),
+                }));
+                return <GridRow key={cluster.id} {...{ cluster, depth, cells, hasWrites }} />;
+              })}
+            </tbody>
+          </table>
+          {hidden.length > 0 && (
+            <Button className="ghost" onClick={() => setMore(more + MORE_ROWS)}>
+              {t('grid.more', { count: hidden.length, affected: hidden.filter(hasNews).length })}
+            </Button>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+};

@@ -1,0 +1,125 @@
+import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { ShortName } from '#components/marks/short-name.tsx';
+import { Tolerance } from '#components/marks/tolerance.tsx';
+import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { Link } from '#components/shell/link.tsx';
+import { useNames } from '#components/summary/use-names.ts';
+import { useLang, useTranslations } from '#components/translations.tsx';
+import { writeSpan } from '#lib/messages/duration.ts';
+import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+
+/** More members in one place are counted by state. */
+const MAX_MARKS = 5;
+
+const Members = ({
+  nodes,
+  cluster: { leader, summary },
+}: {
+  nodes: readonly NodeRowDto[];
+  cluster: ClusterRowDto;
+}) => {
+  const t = useTranslations();
+  const leads = ({ id }: NodeRowDto): boolean => leader?.state === 'one' && leader.node === id;
+  const isCutOff = ({ id }: NodeRowDto): boolean =>
+    summary.voters.some((voter) => voter.node === id && voter.isCutOff);
+  const { marked = [], counted = [] } = Object.groupBy(nodes, (node) =>
+    nodes.length <= MAX_MARKS || leads(node) || isCutOff(node) ? 'marked' : 'counted',
+  );
+  return (
+    <span className="flex flex-wrap items-center justify-center">
+      {marked.map((node) => {
+        const state = shownState(node);
+        const glyph =
+          state === 'up' && isCutOff(node) ? 'cut-off' : state === 'up' && leads(node) ? 'leader' : state;
+        const label = `${node.name}: ${t(glyph === 'leader' ? 'ui.role.leader' : glyph === 'cut-off' ? 'grid.cut-off' : `ui.state.${glyph}`)}`;
+        return (
+          <Link
+            key={node.id}
+            href={nodeHref(node.id)}
+            aria-label={label}
+            title={label}
+            prefetch={false}
+            className="grid size-6 place-items-center"
+          >
+            <Glyph name={glyph} />
+          </Link>
+        );
+      })}
+      {[...Map.groupBy(counted, shownState)]
+        .sort(([a], [b]) => STATE_RANK[a] - STATE_RANK[b])
+        .map(([state, own]) => (
+          <span key={state} className="st relative mx-1 gap-1 text-12">
+            <Glyph name={state} />
+            {own.length}
+            <span className="sr-only">{t(`ui.state.${state}`)}</span>
+          </span>
+        ))}
+    </span>
+  );
+};
+
+/** The background of a place or cluster that is down. */
+export const DOWN = 'bg-(--st-down)/8';
+
+export interface Cell {
+  readonly name: string;
+  readonly nodes: readonly NodeRowDto[];
+  readonly className: string;
+}
+
+/** A cluster on the fleet map. @param depth how many dependencies stand above it */
+export const GridRow = ({
+  cluster,
+  depth,
+  cells,
+  hasWrites,
+}: {
+  cluster: ClusterRowDto;
+  depth: number;
+  cells: readonly Cell[];
+  hasWrites: boolean;
+}) => {
+  const t = useTranslations();
+  const lang = useLang();
+  const names = useNames();
+  const { id, name, verdict, quorum, writeMs, dependsOn = [] } = cluster;
+  return (
+    <tr data-cluster={id} className={`border-b border-line ${verdict.level === 'lost' ? DOWN : ''}`}>
+      <th scope="row" className="py-1 pr-2 pl-1 text-left font-normal">
+        <span className="relative flex items-baseline gap-1.5" title={verdict.headline.text}>
+          <Glyph name={LEVEL_GLYPH[verdict.level]} />
+          <span className="sr-only">{t(`ui.level.${verdict.level}`)}</span>
+          {depth > 0 && (
+            <span aria-hidden="true" className="text-ink-3" style={{ paddingLeft: 12 * (depth - 1) }}>
+              └
+            </span>
+          )}
+          <span className="min-w-0 wrap-anywhere">
+            <Link href={topologyHref(id)} prefetch={false} className="font-head">
+              <ShortName name={name} among={names} />
+            </Link>{' '}
+            {dependsOn.length > 0 && (
+              <span className={depth > 0 && dependsOn.length === 1 ? 'sr-only' : 'block text-12 text-ink-2'}>
+                {t('grid.needs', { names: dependsOn.map((other) => names.get(other) ?? other).join(', ') })}
+              </span>
+            )}
+          </span>
+        </span>
+      </th>
+      {cells.map((cell) => (
+        <td key={cell.name} className={cell.className}>
+          <Members nodes={cell.nodes} cluster={cluster} />
+        </td>
+      ))}
+      <td className="pr-1 text-right">
+        {quorum !== null && verdict.level !== 'unknown' && (
+          <Tolerance quorum={quorum} testId={`margin-${id}`} />
+        )}
+      </td>
+      {hasWrites && (
+        <td className="pr-1 text-right text-ink-2">{writeMs !== undefined && writeSpan(writeMs, lang)}</td>
+      )}
+    </tr>
+  );
+};

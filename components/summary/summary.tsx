@@ -1,0 +1,76 @@
+import { useState } from 'react';
+
+import type { GlyphName } from '#components/marks/glyphs.tsx';
+import { Overlay } from '#components/shell/dialog.tsx';
+import { Lead } from '#components/shell/headline.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import type { SummaryDto } from '#lib/events/api/schema.ts';
+
+import { Sentences, SubjectName } from './sentences.tsx';
+import type { Subject } from './sentences.tsx';
+
+/** Impact, cause and next step. A line with nothing to say is left out. */
+export const SummaryLines = ({ summary: { impact, cause, next, subjects } }: { summary: SummaryDto }) => {
+  const t = useTranslations();
+  const [listed, setListed] = useState<Subject['kind'] | null>(null);
+  const lines = [
+    { label: t('incidents.impact'), texts: impact },
+    { label: t('incidents.cause'), texts: cause },
+    { label: t('summary.next'), texts: next === null ? [] : [next] },
+  ].filter(({ texts }) => texts.length > 0);
+  return (
+    <>
+      <dl className="grid gap-y-0.5" data-testid="summary">
+        {lines.map(({ label, texts }) => (
+          <div key={label} className="flex gap-x-2">
+            <dt className="w-12 flex-none text-ink-3">{label} </dt>
+            <dd className="min-w-0">
+              <Sentences texts={texts} subjects={subjects} onMore={setListed} />{' '}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <Overlay
+        open={listed !== null}
+        onClose={() => setListed(null)}
+        title={t('summary.affected')}
+        note={t('summary.affected-note')}
+        shape="pop"
+      >
+        <ul className="grid max-h-[60vh] gap-1.5 overflow-y-auto sm:grid-cols-2">
+          {subjects
+            .filter(({ kind }) => kind === listed)
+            .map((subject) => (
+              <li key={subject.id}>
+                <SubjectName subject={subject} isLink />
+              </li>
+            ))}
+        </ul>
+      </Overlay>
+    </>
+  );
+};
+
+/** The top of a page: the title of a summary, its lines, and the children below them. */
+export const SummaryLead = ({
+  summary,
+  glyph,
+  className = '',
+  children,
+}: {
+  summary: SummaryDto;
+  glyph: GlyphName;
+  className?: string;
+  children?: React.ReactNode;
+}) => (
+  <Lead
+    glyph={glyph}
+    headline={<Sentences texts={[summary.title]} subjects={summary.subjects} />}
+    className={className}
+  >
+    <div className="lede col-start-2 mt-1 max-sm:col-span-2 max-sm:col-start-1" data-testid="lede">
+      <SummaryLines summary={summary} />
+      {children}
+    </div>
+  </Lead>
+);

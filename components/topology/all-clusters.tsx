@@ -1,0 +1,37 @@
+import { useState } from 'react';
+
+import { FleetGrid } from '#components/fleet-grid/fleet-grid.tsx';
+import { Verdict } from '#components/overview/verdict.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useTranslations } from '#components/translations.tsx';
+
+import { ViewTabs } from './view-bar.tsx';
+
+const ROWS = 30;
+
+/** The topology of all clusters. */
+export const AllClusters = ({ hasServices }: { hasServices: boolean }) => {
+  const t = useTranslations();
+  const { clusters } = useSnapshot();
+  const [search, setSearch] = useState('');
+  const found = clusters.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()));
+  return (
+    <>
+      <Verdict clusters={clusters} services={undefined} />
+      <div className="my-3 border-b border-line">
+        {hasServices && <ViewTabs views={['map', 'services']} view="map" />}
+      </div>
+      <FleetGrid clusters={found} rows={ROWS}>
+        <input
+          type="search"
+          className="field mr-auto w-44"
+          aria-label={t('grid.search')}
+          placeholder={t('grid.search')}
+          value={search}
+          onChange={({ target }) => setSearch(target.value)}
+        />
+        <span className="note wide">{t('grid.hint')}</span>
+      </FleetGrid>
+    </>
+  );
+};

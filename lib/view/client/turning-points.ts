@@ -1,0 +1,54 @@
+import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Text } from '#lib/model/text.ts';
+
+type Entry = IncidentPageDto['history'][number];
+
+export interface TurningPoint {
+  readonly at: string;
+  readonly text: Text;
+  /** How many similar events it stands for besides its own. */
+  readonly more: number;
+  /** Absent for the response of people, and for the end. */
+  readonly event?: Entry;
+}
+
+const KINDS = ['fault.injected', 'deploy', 'node.down', 'link.cut', 'leader.elected', 'monitor.isolated'];
+/** Up to this many events of a kind are told one by one. */
+const FEW = 2;
+
+/** Events with the same key tell the same story; null: it is no turning point. */
+const keyOf = ({ id, kind, detail: { level, before } }: Entry): string | null => {
+  if (kind === 'annotation') return id;
+  if (kind !== 'cluster.level') return KINDS.includes(kind) ? kind : null;
+  if (level === before) return null;
+  return level === 'lost' ? 'stopped' : before === 'lost' ? 'resumed' : null;
+};
+
+/** The few events that tell an incident, with people's notes, oldest first. */
+export const turningPoints = ({
+  history,
+  notifiedAt,
+  acknowledgedAt,
+  endedAt,
+  isUnmonitored,
+}: IncidentPageDto): TurningPoint[] => {
+  const chosen = history.filter((event) => keyOf(event) !== null);
+  const first = chosen.some(({ kind }) => kind !== 'annotation')
+    ? []
+    : history.filter(({ isMinor, kind }) => !isMinor && kind !== 'annotation').slice(0, 1);
+  const events = [...Map.groupBy([...first, ...chosen], keyOf).values()].flatMap((alike) =>
+    alike.slice(0, alike.length > FEW ? 1 : FEW).map((event) => ({
+      at: event.at,
+      text: event.title,
+      more: alike.length > FEW ? alike.length - 1 : 0,
+      event,
+    })),
+  );
+  const milestones = [
+    { at: notifiedAt, text: message('incidents.notified') },
+    { at: acknowledgedAt, text: message('incidents.acknowledged') },
+    { at: isUnmonitored === true ? null : endedAt, text: message('incidents.recovered-at') },
+  ].flatMap(({ at, text }) => (at === null ? [] : { at, text, more: 0 }));
+  return [...events, ...milestones].sort((a, b) => a.at.localeCompare(b.at));
+};

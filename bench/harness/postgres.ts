@@ -49,7 +49,7 @@ export interface ServerOptions {
 }
 
 /** PostgreSQL refuses to run as root. */
-const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null;
+export const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null;
 
 export const startPostgres = async ({
   port: wanted,

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { endAbandonedSessions } from './abandoned.ts';
 import { TIMELINE } from './fence.ts';
 import { openSession } from './network/session.ts';
 import type { Session } from './network/session.ts';
@@ -23,6 +24,7 @@ interface Candidate {
 const ask = async (settings: PostgresSettings, host: PostgresHost, connectMs: Ms): Promise<Candidate> => {
   const session = await openSession(settings, host, connectMs);
   try {
+    await endAbandonedSessions(session, connectMs);
     const rank: unknown = (await session.query(RANK, [], connectMs)).rows[0]?.rank;
     if (typeof rank !== 'number') throw new Error('it is a read-only standby');
     return { session, rank };

@@ -73,6 +73,19 @@ void describe('PostgreSQL', { skip: NO_POSTGRES }, () => {
     assert.equal((await writer.commit(change)).length, 1);
   });
 
+  void test('works on a server that refuses WAL functions', async () => {
+    const { settings } = await server.createDatabase();
+    await server.query(
+      'revoke execute on function pg_current_wal_lsn, pg_walfile_name from public',
+      settings.database,
+    );
+    for (const hosts of [settings.hosts, [...settings.hosts, ...settings.hosts]]) {
+      const fence = await leaseOf({ ...settings, hosts }, 'a').acquire(0);
+      assert.notEqual(fence, null);
+      assert.equal((await openPostgresWriter({ ...settings, hosts }, () => fence).commit(change)).length, 1);
+    }
+  });
+
   void test('verifies TLS as sslmode says', async () => {
     const { settings } = await server.createDatabase();
     const load = (more: Partial<PostgresSettings>) => openPostgresObjects({ ...settings, ...more }).load();
@@ -109,6 +122,7 @@ void describe('PostgreSQL', { skip: NO_POSTGRES }, () => {
     await server.stop();
     await standby.promote();
     await assert.rejects(openPostgresWriter(both, () => fence).commit(change), FENCED);
-    assert.equal((await leaseOf(both, 'a').acquire(60_000))?.timeline, 2);
+    const next = await leaseOf(both, 'a').acquire(60_000);
+    assert.ok(next !== null && next.timeline !== fence?.timeline);
   });
 });

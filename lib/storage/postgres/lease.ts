@@ -31,7 +31,7 @@ export interface Lease {
    * @returns a new fence; null: another replica has the lease
    */
   acquire(ttlMs: Ms): Promise<Fence | null>;
-  /** Extends the lease, even an expired one. @returns false if it was taken, or PostgreSQL has failed over */
+  /** Extends the lease, even an expired one. @returns false if it was taken, or PostgreSQL has restarted, failed over or been restored */
   renew(fence: Fence, ttlMs: Ms): Promise<boolean>;
   /** Frees the lease and ends its fence, unless it has moved on. */
   release(fence: Fence): Promise<void>;

@@ -1,10 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { DatabaseError } from 'pg';
+
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { endAbandonedSessions } from './abandoned.ts';
-import { TIMELINE } from './fence.ts';
 import { openSession } from './network/session.ts';
 import type { Session } from './network/session.ts';
 import { addressOf } from './settings.ts';
@@ -13,7 +14,9 @@ import type { PostgresHost, PostgresSettings } from './settings.ts';
 /** How long the other hosts may take once a writable one has answered. */
 const GRACE_MS: Ms = 250;
 const RANK = `select case when pg_is_in_recovery() then null
-  when current_setting('transaction_read_only') = 'on' then 0 else ${TIMELINE} end as rank`;
+  when current_setting('transaction_read_only') = 'on' then 0 else 1 end as rank`;
+/** The name of the WAL file changes at once with a promotion; `pg_control_checkpoint()` only later. */
+const WAL_TIMELINE = `select ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int as timeline`;
 
 interface Candidate {
   readonly session: Session;
@@ -21,13 +24,24 @@ interface Candidate {
   readonly rank: number;
 }
 
+/** A server that refuses WAL functions counts as never promoted. */
+const walTimelineOf = async (session: Session, timeoutMs: Ms): Promise<number> => {
+  try {
+    return Number((await session.query(WAL_TIMELINE, [], timeoutMs)).rows[0]?.timeline);
+  } catch (cause) {
+    if (cause instanceof DatabaseError) return 1;
+    throw cause;
+  }
+};
+
 const ask = async (settings: PostgresSettings, host: PostgresHost, connectMs: Ms): Promise<Candidate> => {
   const session = await openSession(settings, host, connectMs);
   try {
     await endAbandonedSessions(session, connectMs);
     const rank: unknown = (await session.query(RANK, [], connectMs)).rows[0]?.rank;
     if (typeof rank !== 'number') throw new Error('it is a read-only standby');
-    return { session, rank };
+    if (rank === 0 || settings.hosts.length === 1) return { session, rank };
+    return { session, rank: await walTimelineOf(session, connectMs) };
   } catch (cause) {
     session.close();
     throw cause;

@@ -45,3 +45,11 @@ test('a new lease permits nothing to the threads of the old one', () => {
   terms.permit(leader(8), granted);
   assert.equal(standingBy(terms.current.permit), 'quiet');
 });
+
+test('a second failover before the threads have loaded keeps what the first one left', () => {
+  for (const left of [createTermJournal(() => 0).leftovers([]), null]) {
+    const terms = after(leader(6, 2));
+    terms.begin(leader(7, 3), left, null);
+    assert.deepEqual(idsIn(terms.current.replay), ['stored,waiting', 'waiting']);
+  }
+});

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { Ms } from '#lib/model/time.ts';
-import { foldAlerting } from '#lib/storage/state/fold-changes.ts';
+import { foldAlerting, foldChanges } from '#lib/storage/state/fold-changes.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 import type { RoleState } from '../role.ts';
@@ -44,7 +44,9 @@ export class Terms {
     const isUnbroken = this.continuesIn(office);
     const changes = [...this.#term.replay.slice(-1), ...(left === null || wasStandby ? [] : [left.unstored])];
     const replay: StateChange[] = [];
-    if (isUnbroken && left !== null) replay.push(left.recent);
+    // A term that ended before its threads had loaded may not have stored its own replay.
+    const recent = [...this.#term.replay.slice(0, 1), ...(left === null ? [] : [left.recent])];
+    if (isUnbroken && recent.length > 0) replay.push(foldChanges(recent));
     if (changes.length > 0 && office.role !== 'standby') replay.push(foldAlerting(changes));
     else if (changes.length > 0)
       this.#unstored = { change: foldAlerting([this.#unstored?.change ?? {}, ...changes]), at: processMs() };

@@ -5,7 +5,7 @@ import type { StateChange } from '#lib/storage/state/state-store.ts';
 import type { Leftovers } from './term.ts';
 
 /** How far a standby of the database may have been behind. */
-const RECENT_MS: Ms = 300_000;
+export const RECENT_MS: Ms = 300_000;
 const MAX_CHANGES = 1000;
 
 /** Remembers the changes of a term that the database may lack when it ends. */

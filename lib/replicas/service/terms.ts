@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { foldAlerting, foldChanges } from '#lib/storage/state/fold-changes.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
@@ -52,6 +53,13 @@ export class Terms {
       this.#unstored = { change: foldAlerting([this.#unstored?.change ?? {}, ...changes]), at: processMs() };
     setPermit(this.#term.permit, null);
     this.#term = { ...office, permit: newPermit(), ledUntil: isUnbroken ? null : ledUntil, replay };
+  }
+
+  /** Takes the alerts out of what the new term will store. Their messages still go out. @returns the alerts */
+  dropAlerts(): readonly Alert[] {
+    const { alerts, groups: _groups, events: _events, ...rest } = this.#term.replay.at(-1) ?? {};
+    this.#term = { ...this.#term, replay: [rest] };
+    return alerts?.put ?? [];
   }
 
   /** The threads have read their state. If one of them crashes, it goes on from what it has stored since. */

@@ -5,8 +5,12 @@ import { DatabaseSync } from 'node:sqlite';
 
 import { sql } from 'kysely';
 import type { Kysely } from 'kysely';
+import { z } from 'zod';
 
 import { writeFailed } from '#lib/runtime/troubles.ts';
+import { isBehind, readPosition } from '#lib/storage/postgres/position.ts';
+import type { Position } from '#lib/storage/postgres/position.ts';
+import { openForReading } from '#lib/storage/sqlite/reading.ts';
 import { findDamage, salvage } from '#lib/storage/sqlite/salvage.ts';
 import { connect } from '#lib/storage/state/connection.ts';
 import { migrate, STATE_CHECKS } from '#lib/storage/state/schema.ts';
@@ -19,9 +23,44 @@ const INSERT_ROWS = 500;
 
 type Tables = readonly (readonly [table: keyof Schema, rows: readonly object[]])[];
 
+const fileIn = (folder: string): string => path.join(folder, LAST_READ, 'state.db');
+
+const storedPosition = z.object({ counter: z.number(), expiresAt: z.number(), tableOid: z.number() });
+type StoredPosition = z.output<typeof storedPosition>;
+
+/** Where the database was when it was copied; null: unknown. */
+const positionIn = (mirror: Kysely<Schema>): Promise<StoredPosition | null> =>
+  sql`select * from source_position`
+    .execute(mirror)
+    .then(({ rows }) => storedPosition.parse(rows[0]))
+    .catch(() => null);
+
+const putPosition = async (
+  mirror: Kysely<Schema>,
+  { counter, expiresAt, tableOid }: Position,
+): Promise<void> => {
+  await sql`create table if not exists source_position (id integer primary key, counter, expiresAt, tableOid)`.execute(
+    mirror,
+  );
+  await sql`replace into source_position values (1, ${counter}, ${expiresAt}, ${tableOid})`.execute(mirror);
+};
+
+/** Reads the mirror from any thread. @returns null if there is none that can be read */
+export const readMirror = async <T>(
+  folder: string,
+  read: (mirror: Kysely<Schema>, position: StoredPosition) => Promise<T>,
+): Promise<T | null> => {
+  const mirror = connect(() => openForReading(fileIn(folder)));
+  const position = await positionIn(mirror);
+  const result = position && (await read(mirror, position).catch(() => null));
+  await mirror.destroy().catch(() => undefined); // it repeats the error of opening
+  return result;
+};
+
 /** Changes with nearly every write. */
 const markOf = async (db: Kysely<Schema>): Promise<string> =>
   JSON.stringify([
+    (await sql`select counter, (select max(id) from quorate.audit) from quorate.lease`.execute(db)).rows,
     await db.selectFrom('event').select('key').orderBy('id', 'desc').limit(1).execute(),
     await db
       .selectFrom('pool')
@@ -107,7 +146,7 @@ const openInMemory = async (name: string): ReturnType<typeof openFile> => {
 
 /** A local copy of the present state in the database. A replica that doesn't have the lease runs on it. */
 export const openMirror = async (folder: string) => {
-  const name = path.join(folder, LAST_READ, 'state.db');
+  const name = fileIn(folder);
   const { place, file } = await openFile(name).catch(() => openInMemory(name));
   const local = connect(file);
   let mark = '';
@@ -118,9 +157,21 @@ export const openMirror = async (folder: string) => {
     update: async (source: Kysely<Schema>): Promise<void> => {
       const next = await markOf(source);
       if (next === mark) return;
-      const tables = await source.transaction().setIsolationLevel('repeatable read').execute(readPresent);
+      const { position, tables } = await source
+        .transaction()
+        .setIsolationLevel('repeatable read')
+        .execute(async (db) => ({
+          position: await readPosition(db, 'the database'),
+          tables: await readPresent(db),
+        }));
+      // The next leader needs the later state, to say what was lost.
+      const known = await positionIn(local);
+      if (known !== null && isBehind(position, known)) return;
       try {
-        await local.transaction().execute((db) => replaceAll(db, tables));
+        await local.transaction().execute(async (db) => {
+          await replaceAll(db, tables);
+          await putPosition(db, position);
+        });
         mark = next;
       } catch (cause) {
         writeFailed(name, cause);

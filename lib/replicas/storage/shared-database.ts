@@ -1,13 +1,20 @@
+import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { openPostgres } from '#lib/storage/postgres/connection.ts';
 import type { Fence } from '#lib/storage/postgres/fence.ts';
 import { openLease } from '#lib/storage/postgres/lease.ts';
-import { openPostgresAudit, openPostgresObjects } from '#lib/storage/postgres/objects.ts';
+import { openPostgresAudit, openPostgresObjects, readObjects } from '#lib/storage/postgres/objects.ts';
+import { isBehind, readPosition } from '#lib/storage/postgres/position.ts';
 import { nameOf } from '#lib/storage/postgres/settings.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
+import type { ObjectRow } from '#lib/storage/state/object-store.ts';
 
 import { LEASE_MS } from '../role.ts';
 import type { Member } from './last-read.ts';
+import { readMirror } from './mirror.ts';
+import { acceptRollback, reportRollback } from './rollback.ts';
+import type { KnownState, Rollback } from './rollback.ts';
 
 /** Replicas with the same name take turns in one row, so each is remembered for a while. */
 const REMEMBERED_MS: Ms = 6000;
@@ -64,6 +71,7 @@ export const openSharedDatabase = (
   self: () => Member,
   fenceOf: () => Fence | null,
   assertUsable: () => Promise<void>,
+  known: KnownState,
 ) => {
   const name = nameOf(settings);
   const fence = (): Fence => {
@@ -76,16 +84,46 @@ export const openSharedDatabase = (
   const objects = openPostgresObjects(settings, fence);
   let held: Fence | null = null;
   let isUsable = false;
+  const reader = openPostgres(settings, { isReported: false });
+  /** Found before the lease was taken, and not reported yet. */
+  let rollback: Rollback | null = null;
+  const acquire = async (): Promise<Fence | null> => {
+    const position = await lease.position();
+    if (!position.isConfirmed) rollback ??= await acceptRollback(reader.db, position, known, fenceOf());
+    const taken = await lease.acquire(LEASE_MS);
+    if (taken === null && position.isConfirmed) rollback = null; // the other replica reports it
+    return taken;
+  };
+  /** Neither a part of a dump nor an earlier state replaces the objects in use before a leader has accepted it. */
+  const load = (): Promise<ObjectRow[]> =>
+    reader.db.transaction().execute(async (db) => {
+      const position = await readPosition(db, name);
+      if (
+        !position.isConfirmed &&
+        (await readMirror(known.folder, async (_db, last) => isBehind(position, last)))
+      )
+        throw refusal('unavailable', `${name}: it went back in time, and has no leader yet`);
+      return readObjects(db);
+    });
   const release = async (): Promise<void> => {
     if (held !== null) await lease.release(held).catch(() => undefined); // it runs out by itself
   };
   return {
     ...roster,
     name,
-    objects,
+    objects: { load, commit: objects.commit },
+    /**
+     * Says what was lost if the database went back in time. Call it when a term as the leader begins.
+     * @param dropAlerts forgets the alerts that earlier terms couldn't store, and returns them
+     */
+    reportRollback: (dropAlerts: () => readonly Alert[]): void => {
+      if (rollback !== null) reportRollback(name, rollback, rollback.hasOtherRules ? dropAlerts() : []);
+      rollback = null;
+    },
     audit: openPostgresAudit(settings, fence),
     /** How long ago the lease was last renewed; null: it is free. */
     leaseAgeMs: async (): Promise<Ms | null> => {
+      await lease.position(); // a database that is being restored counts as away
       const holder = await lease.holder();
       return holder && Math.max(0, Math.round(LEASE_MS - holder.remainingMs));
     },
@@ -93,13 +131,13 @@ export const openSharedDatabase = (
     contend: async (): Promise<Fence | null> => {
       if (!isUsable) await assertUsable();
       isUsable = true;
-      if (held === null || !(await lease.renew(held, LEASE_MS))) held = await lease.acquire(LEASE_MS);
+      if (held === null || !(await lease.renew(held, LEASE_MS))) held = await acquire();
       return held;
     },
     release,
     close: async (): Promise<void> => {
       await release();
-      await Promise.all([lease.close(), roster.close(), objects.close()]);
+      await Promise.all([lease.close(), roster.close(), objects.close(), reader.close()]);
     },
   };
 };

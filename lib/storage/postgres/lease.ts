@@ -6,7 +6,10 @@ import type { Ms } from '#lib/model/time.ts';
 import { openPostgres } from './connection.ts';
 import { isCurrent, TIMELINE } from './fence.ts';
 import type { Fence } from './fence.ts';
+import { readPosition } from './position.ts';
+import type { Position } from './position.ts';
 import type { PostgresSettings } from './settings.ts';
+import { nameOf } from './settings.ts';
 
 export interface Replica {
   /** Unique for each start. */
@@ -37,6 +40,8 @@ export interface Lease {
   release(fence: Fence): Promise<void>;
   /** Null: the lease is free. */
   holder(): Promise<Holder | null>;
+  /** Also rejects while a dump is being restored. */
+  position(): Promise<Position>;
   /** Records that this replica lives, in place of any other with its name. */
   announce(): Promise<void>;
   /** Ordered by name. */
@@ -91,6 +96,7 @@ export const openLease = (
         from quorate.lease where holder is not null`);
       return holder;
     },
+    position: () => readPosition(db, nameOf(settings)),
     announce: async () => {
       await rows(sql`insert into quorate.replica (name, id, url, version, seen) values (${name}, ${id}, ${url}, ${version}, now())
         on conflict (name) do update set id = excluded.id, url = excluded.url, version = excluded.version, seen = now()`);

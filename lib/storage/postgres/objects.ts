@@ -10,6 +10,23 @@ import { POSTGRES } from './dialect.ts';
 import type { FenceOf } from './fence.ts';
 import type { PostgresSettings } from './settings.ts';
 
+const KINDS_OF_PEOPLE = new Set([
+  'user',
+  'session',
+  'invitation',
+  'token',
+  'reporter_token',
+  'target',
+  'dashboard',
+  'saved_view',
+  'embed',
+  'embed_site',
+  'alias',
+]);
+
+/** False for what Quorate stores by itself, such as its keys. */
+export const isMadeByPeople = ({ kind }: ObjectRow): boolean => KINDS_OF_PEOPLE.has(kind);
+
 export const readObjects = async (db: Kysely<Schema>): Promise<ObjectRow[]> =>
   (await sql<ObjectRow>`select kind, id, value from quorate.object order by rowid`.execute(db)).rows;
 

@@ -50,6 +50,12 @@ const versionTable = (table: string): string =>
     'version',
   );
 
+const KEYED_TABLES = DATA_TABLES.filter((table) => table !== 'checkpoint' && table !== 'audit');
+/** Whether no dump is being restored. The indexes that `keyed` creates are dropped first, and come back after the rows. */
+export const IS_COMPLETE = `(select count(distinct indrelid) from pg_index where indisunique and indexprs is not null
+  and indrelid in (${KEYED_TABLES.map((table) => `to_regclass('quorate.${table}')`).join()})) = ${KEYED_TABLES.length}`;
+export const INCOMPLETE = 'its tables are incomplete; if a dump is being restored, let that finish';
+
 /** Forward-only migrations. Each runs once, in order. */
 const MIGRATIONS: readonly string[] = [
   [
@@ -112,7 +118,10 @@ export const pendingMigrations = async (db: Kysely<Schema>, name: string): Promi
   if (found === undefined || !['UTF8', 'SQL_ASCII'].includes(found.encoding))
     throw unusable(`has the encoding ${found?.encoding}; create the database with ENCODING 'UTF8'`);
   const { version } = found.tables.includes('schema_version')
-    ? await db.selectFrom('schema_version').select('version').executeTakeFirstOrThrow()
+    ? await db
+        .selectFrom('schema_version')
+        .select('version')
+        .executeTakeFirstOrThrow(() => refusal('unavailable', `${name}: ${INCOMPLETE}`))
     : { version: 0 };
   if (version > MIGRATIONS.length)
     throw unusable(

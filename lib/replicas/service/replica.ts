@@ -100,6 +100,7 @@ export class Replica {
       () => this.#self(),
       () => this.term.fence,
       options.assertUsable,
+      { folder: options.folder, objects: () => this.objects.stored() },
     );
     this.audit = this.#database.audit;
     this.#lastRead = openLastRead(options.folder);
@@ -266,6 +267,7 @@ export class Replica {
       if (rows !== null && this.#terms.continuesIn(office)) this.objects.rewrite(rows);
       else if (rows !== null) this.objects.reload(rows);
       this.#terms.begin(office, left, this.#election.ledUntil());
+      if (rows !== null) this.#database.reportRollback(() => this.#terms.dropAlerts());
       this.#isLoaded = false;
       this.#permit();
     });

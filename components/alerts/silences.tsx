@@ -99,6 +99,7 @@ const Row = ({
           )}
           <span className="text-ink-3"> · {by}</span>
         </p>
+        {silence.isUnstored === true && <p className="text-12 text-suspect-ink">{t('silences.unstored')}</p>}
       </div>
       {onExpire !== null && (
         <div className="flex gap-2 @max-xl:col-start-2">

@@ -89,7 +89,7 @@ export const createDataStorage = (options: DataStorageOptions) => {
     duty: termStore?.duty,
     leftovers: (): Leftovers => termStore?.leftovers(log.waiting()) ?? { unstored: {}, recent: {} },
     events,
-    log,
+    log: { ...log, waiting: () => [...(termStore?.inMemory() ?? []), ...log.waiting()] },
     connect: store.connect,
     suspect,
     close,

@@ -170,9 +170,10 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
       b = await start('b');
       await app.set('three', 'firing');
       await eventually('its own alert', () => app.about('MonitorDatabaseUnreachable').length > 0);
-      assert.equal((await send(b, '/api/silences', silence)).status, 503);
+      const rule = { group: 'app', name: 'Later', expr: 'broken == 2' };
+      assert.equal((await send(b, '/api/rules', rule)).status, 503);
       await postgres.start();
-      await eventually('an edit', () => ask(b, '/api/silences', silence));
+      await eventually('an edit', () => ask(b, '/api/rules', rule));
       await app.set('three', 'resolved');
       assert.equal(app.about('three')[0], 'three firing, may repeat');
       assert.equal(app.about('three').length, 2);

@@ -19,7 +19,8 @@ interface Made<T> {
 /** Stores the changes that `data` makes (rules, alerts, notifications), one after another. */
 export interface StateLog {
   /**
-   * Makes a change that follows from observations, and stores it atomically. A failing disk holds up neither later
+   * Makes a change that follows from observations, or that must work in an outage, such as a silence, and stores it
+   * atomically. A failing disk holds up neither later
    * alerts nor their notifications: the change takes effect at once, or after a few seconds if the disk is
    * only slow, and is stored once the disk recovers.
    * @param make may throw: then nothing is changed, and the caller gets the error
@@ -40,6 +41,8 @@ export interface StateLog {
    * the log's state at `at` is final.
    */
   settle(at: Ms): Promise<void>;
+  /** The changes that aren't stored yet, oldest first. */
+  waiting(): StateChange[];
 }
 
 export interface StateLogOptions {
@@ -110,7 +113,6 @@ const outcomeUnknown = async (): Promise<never> => {
 
 /** What a replica needs to know of the changes that aren't stored. */
 interface Backlog {
-  waiting(): StateChange[];
   /** Whether some are in effect already. */
   isAhead(): boolean;
 }

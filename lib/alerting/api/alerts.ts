@@ -20,6 +20,7 @@ import { stateOf } from '../listing.ts';
 import type { Listed, ListedState } from '../listing.ts';
 import { clusterOf } from '../rules/cluster-label.ts';
 import type { LiveAlert } from '../service/services.ts';
+import { silencesAt } from '../silences/api/silences.ts';
 import type { SilenceDraft } from '../silences/silence.ts';
 import type { AlertDto, AlertsDto } from './schema.ts';
 import { live } from './services.ts';
@@ -216,7 +217,7 @@ export const readAlerts = async (
     engine.history
       .alertCounts(lastDay.from, lastDay.to, ids)
       .catch(() => ({ fired: new Map<string, number>(), resolved: 0 })),
-    shown.some(({ status }) => status.state === 'suppressed') ? now.objects('silences').catch(() => []) : [],
+    shown.some(({ status }) => status.state === 'suppressed') ? silencesAt(query.at).catch(() => []) : [],
   ]);
   const silenceOf = new Map(silences.map((silence) => [silence.id, silence]));
   return {

@@ -351,11 +351,13 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       ...createExplanations(shown),
       post: external.post,
       ...silences.service,
-      ...createAcknowledgements(options),
+      ...createAcknowledgements(shown),
     }),
     receivers: whenRestored({ ...receivers.service, ...rotations.service }),
     watchdogs: whenRestored(watchdogs.service),
-    replica: whenRestored(createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs })),
+    replica: whenRestored(
+      createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs, silences }),
+    ),
     silences,
     stateChanged: () => manager.stateChanged(),
     accepted: (change) => {

@@ -9,6 +9,8 @@ import type { Alert } from '../rules/rule.ts';
 import type { RuleManager } from '../rules/service/rule-manager.ts';
 import { createTransitionStore } from '../rules/service/transition-store.ts';
 import type { TransitionStoreOptions } from '../rules/service/transition-store.ts';
+import { adoptAcknowledgements } from '../silences/service/handover.ts';
+import type { Silences } from '../silences/service/silences.ts';
 import type { PingRecord } from '../watchdogs/pings.ts';
 import { isExternal } from './external-alerts.ts';
 import type { ExternalAlerts } from './external-alerts.ts';
@@ -32,6 +34,7 @@ interface Parts extends Pick<TransitionStoreOptions, 'suppressionOf'> {
   readonly manager: RuleManager;
   readonly external: ExternalAlerts;
   readonly notifications: Notifications;
+  readonly silences: Pick<Silences, 'takeOver'>;
   readonly watchdogs: { adopt(records: readonly PingRecord[]): void };
 }
 
@@ -63,6 +66,7 @@ export const createReplicaAlerting = (parts: Parts): ReplicaAlerting => {
       await manager.regroup();
     },
     adopt: async (left) => {
+      await parts.silences.takeOver(left);
       parts.watchdogs.adopt(left.pings?.put ?? []);
       const alerts = (left.alerts?.put ?? []).filter(isNews);
       external.restore(alerts.filter(isExternal));
@@ -77,6 +81,7 @@ export const createReplicaAlerting = (parts: Parts): ReplicaAlerting => {
         alerts.map((alert) => ({ alert, from: 'inactive', to: alert.state })),
         (id) => manager.ruleOf(id) ?? null,
       );
+      await adoptAcknowledgements(parts.log, parts.projection, left.events ?? []);
     },
     idle: () => notifications.idle(),
   };

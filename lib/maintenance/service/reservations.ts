@@ -119,11 +119,13 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
     if (answer !== 'yes' && !force) return checked;
     const reservation = { selection, nodes, hosts, isForced: answer !== 'yes', isReleased: false };
     const draft = { ...rest, startsAt: clock.wall(), matchers: [matcherOf(selection, nodes)], reservation };
-    await silences.edit({ id: null, newId: id, draft, expected: null, actor: rest.createdBy }, () => {
+    const checkAgain = (): void => {
       // A planned silence, or a reservation that a slow disk has stored late, may have come in between.
-      if (!force && (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS))
+      if (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS)
         throw refusal('unavailable', 'nothing was reserved: the check is out of date; try again');
-    });
+    };
+    const edit = { id: null, newId: id, draft, expected: null, actor: rest.createdBy };
+    await silences.edit(edit, force ? undefined : checkAgain);
     await flag();
     return null;
   };

@@ -23,6 +23,7 @@ export const createTermJournal = (now: () => Ms) => {
       skipped.push(change);
       if (skipped.length > MAX_CHANGES) skipped = [foldAlerting(skipped)];
     },
+    inMemory: (): readonly StateChange[] => skipped,
     /** @param waiting the changes that still wait for the database */
     leftovers: (waiting: readonly StateChange[]): Leftovers => ({
       unstored: foldAlerting([...skipped, ...waiting]),

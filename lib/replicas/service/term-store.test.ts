@@ -24,3 +24,22 @@ for (const [code, standing] of Object.entries({ fenced: 'quiet', unavailable: 's
     await assert.rejects(store.commit({}, null), { code });
     assert.equal(store.duty.standing(), standing);
   });
+
+test('a silence that another leader has edited costs neither alerts nor other silences', async () => {
+  const draft = { matchers: [], startsAt: 0, endsAt: 1, createdBy: 'ops', comment: '' };
+  const silences = ['contested', 'new'].map((id) => ({
+    id,
+    version: 1,
+    change: 'created' as const,
+    draft,
+    at: 0,
+    actor: null,
+  }));
+  const alerts = { put: [], remove: ['ended'] };
+  const stored: StateChange[] = [];
+  await leaderStore(async () => undefined, [{ alerts, silences }]).replay(async (change) => {
+    if (change.silences?.[0]?.id === 'contested') throw refusal('version-mismatch', 'it was edited');
+    stored.push(change);
+  });
+  assert.deepEqual(stored, [{ alerts }, { silences: silences.slice(1) }]);
+});

@@ -3,6 +3,7 @@ import { codeOf } from '#lib/model/code-of.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { reportDamage } from '#lib/runtime/troubles.ts';
 import type { StateLogOptions } from '#lib/storage/state-log.ts';
 import { REFUSALS } from '#lib/storage/state/state-store.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
@@ -50,17 +51,32 @@ export const createTermStore = ({ term, commit, project, isAhead }: TermStoreOpt
   return {
     duty,
     commit: term.role === 'leader' ? fenced : inMemory,
+    /** The changes that only took effect in memory. */
+    inMemory: journal.inMemory,
     leftovers: journal.leftovers,
     /** Stores what earlier terms have left. @throws if the database is away */
     replay: async (store: (change: StateChange) => Promise<unknown>): Promise<void> => {
-      for (const change of term.role === 'leader' ? term.replay : [])
+      if (term.role !== 'leader' || term.replay.length === 0) return;
+      const isStored = async (change: StateChange): Promise<boolean> => {
         try {
           await store(change);
-          return;
+          return true;
         } catch (cause) {
           if (!REFUSALS.has(codeOf(cause))) throw cause;
-          console.error(`quorate: changes from before the takeover were not stored: ${messageOf(cause)}`);
+          console.error(`quorate: changes from before the takeover were refused: ${messageOf(cause)}`);
+          return false;
         }
+      };
+      for (const change of term.replay) if (await isStored(change)) return;
+      // A silence that another leader has edited must not cost the alerts, or the other silences.
+      const { silences = [], ...rest } = term.replay.at(-1) ?? {};
+      await isStored(rest);
+      for (const [id, versions] of Map.groupBy(silences, (version) => version.id))
+        if (!(await isStored({ silences: versions })) && versions.some(({ actor }) => actor !== null))
+          reportDamage(
+            `An edit of the silence ${id}`,
+            'It waited for the database, which has another edit. Check the silence.',
+          );
     },
   };
 };

@@ -7,7 +7,7 @@ import type { Permit } from './permit.ts';
 
 /** What the database may lack of a term that has ended. */
 export interface Leftovers {
-  /** The alerts, notifications and pings that it couldn't store. */
+  /** The alerts, notifications, pings, silences and acknowledgements that it couldn't store. */
   readonly unstored: StateChange;
   /** All that it couldn't store, and its last stored changes, which a failover of the database may have lost. */
   readonly recent: StateChange;

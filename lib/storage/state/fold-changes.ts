@@ -15,7 +15,9 @@ const foldEdits = <T extends { readonly id: string }>(
   };
 };
 
-/** One change with the effect that these have on alerts, notifications and pings. */
+const MAX_EVENTS = 20_000;
+
+/** One change with the effect that these have on alerts, notifications, pings, silences and acknowledgements. */
 export const foldAlerting = (changes: readonly StateChange[]): StateChange => {
   const rows = new Map<string, OutboxRow>();
   const attempts = new Map<string, Attempt>();
@@ -36,18 +38,24 @@ export const foldAlerting = (changes: readonly StateChange[]): StateChange => {
     alerts: foldEdits(changes.map(({ alerts }) => alerts)),
     groups: foldEdits(changes.map(({ groups }) => groups)),
     pings: foldEdits(changes.map(({ pings }) => pings)),
+    silences: changes.flatMap(({ silences = [] }) => silences),
+    // Acknowledgements are events, and only apply to alerts that the event log has.
+    events: changes
+      .flatMap(({ events = [] }) => events)
+      .filter(({ kind }) => kind.startsWith('alert.') || kind === 'silence.changed')
+      .slice(-MAX_EVENTS),
     outbox: [...rows.values()],
     attempts: [...attempts.values()],
   };
 };
 
-/** The same with their events and versions. */
+/** The same with all their events and versions. */
 export const foldChanges = (changes: readonly StateChange[]): StateChange => {
   const lists = ['events', ...(Object.keys(VERSION_TABLES) as VersionedKind[])] as const; // the type of its keys
   return {
+    ...foldAlerting(changes),
     ...Object.fromEntries(
       lists.map((list) => [list, changes.flatMap<unknown>((change) => change[list] ?? [])]),
     ),
-    ...foldAlerting(changes),
   };
 };

@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { LRUCache } from 'lru-cache';
+
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
 import type { Duty } from '#lib/alerting/duty.ts';
@@ -165,6 +167,11 @@ export class Notifications {
   readonly #memories = new Map<string, NotificationLogEntry>();
   /** Firing alerts, and resolved ones that a receiver still has to be notified of. */
   readonly #alerts = new Map<string, Alert>();
+  /** The latest messages by key, so that their links work while the store fails. The size counts alerts. */
+  readonly recentMessages = new LRUCache<string, Pick<OutboxRow, 'alerts' | 'createdAt'>>({
+    maxSize: 20_000,
+    sizeCalculation: ({ alerts }) => alerts.length + 1,
+  });
   readonly #resolutions = createResolutions();
   readonly #statuses = createDeliveryStatuses((id) => this.#routing.receivers.get(id)?.name ?? id);
   readonly #inhibitions = createInhibitions(
@@ -396,6 +403,7 @@ export class Notifications {
 
   #keep(row: OutboxRow): void {
     this.#statuses.keep(row, this.#alerts);
+    this.recentMessages.set(row.key, { alerts: row.alerts, createdAt: row.createdAt });
   }
 
   /**

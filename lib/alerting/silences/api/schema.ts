@@ -38,6 +38,8 @@ export const SilenceSchema = z.object({
   title: z.string(),
   /** Only of a maintenance that has reserved nodes. One that is `held` after its end is overdue. */
   reservation: z.enum(['held', 'released']).optional(),
+  /** It acts, but the disk or the database fails, and a restart before that ends would lose this version. */
+  isUnstored: z.boolean().optional(),
 });
 export type SilenceDto = z.infer<typeof SilenceSchema>;
 

@@ -9,6 +9,7 @@ import type { LabelMatcher } from '#lib/alerting/notify/matcher.ts';
 import { iso } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
+import { promptOr } from '#lib/http/prompt.ts';
 import { TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
@@ -16,13 +17,14 @@ import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
+import type { LiveSilence } from '../service/silences.ts';
 import { SILENCE_STATES, silenceMatchers, silenceState } from '../silence.ts';
 import type { SilenceDraft } from '../silence.ts';
 import type { SilenceDraftSchema, SilenceDto, SilencePreviewDto, SilencesDto } from './schema.ts';
 
 const PREVIEWED = 100;
 
-const silenceDto = ({ id, version, draft }: Version<SilenceDraft>, at: Ms): SilenceDto => ({
+const silenceDto = ({ id, version, draft, isUnstored }: LiveSilence, at: Ms): SilenceDto => ({
   id,
   version,
   state: silenceState(draft, at),
@@ -32,6 +34,7 @@ const silenceDto = ({ id, version, draft }: Version<SilenceDraft>, at: Ms): Sile
   createdBy: visible(draft.createdBy),
   comment: visible(draft.comment),
   title: visible(draft.title ?? ''),
+  ...(isUnstored && { isUnstored }),
   ...(draft.reservation && { reservation: draft.reservation.isReleased ? 'released' : 'held' }),
 });
 
@@ -45,8 +48,12 @@ const inOrder = (at: Ms) => {
 };
 
 /** Returns the current silences, or those at a past time, in the order of Alertmanager. */
-export const silencesAt = async (at: Ms | null): Promise<readonly Version<SilenceDraft>[]> =>
-  (await alertSnapshot(live(), at).objects('silences')).toSorted(inOrder(at ?? Date.now()));
+export const silencesAt = async (at: Ms | null): Promise<readonly LiveSilence[]> => {
+  const current = at === null ? await promptOr(live().alerts.silences(), null) : null;
+  return (current ?? (await alertSnapshot(live(), at).objects('silences'))).toSorted(
+    inOrder(at ?? Date.now()),
+  );
+};
 
 export const readSilences = async (past: Ms | null): Promise<SilencesDto> => {
   const silences = await silencesAt(past);

@@ -1,3 +1,4 @@
+import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
 import type { ResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
@@ -35,6 +36,7 @@ export interface AcknowledgementsOptions {
   readonly log: StateLog;
   readonly projection: () => Projection;
   readonly history: () => Pick<HistoryReads, 'message'>;
+  readonly notifications: Pick<Notifications, 'recentMessages'>;
   readonly links: ResponseLinks;
 }
 
@@ -54,7 +56,7 @@ export const createAcknowledgements = (options: AcknowledgementsOptions): Acknow
   const { clock, log, projection, history, links } = options;
   return {
     acknowledge: async ({ alerts: ids, by, until, actor }) => {
-      await log.edit((at, event) => {
+      await log.apply((at, event) => {
         if (until !== null && until <= at) throw refusal('bad-request', "end time can't be in the past");
         const alerts = [...new Set(ids)].flatMap((id) => projection().alerts.get(id) ?? []);
         // An alert that nobody acknowledged must not escalate later because others of its group are released.
@@ -85,7 +87,7 @@ export const createAcknowledgements = (options: AcknowledgementsOptions): Acknow
       const key = links.keyOf(token, clock.wall());
       if (key === null)
         throw refusal('invalid-token', 'this link is invalid or older than a day; open the alert instead');
-      const sent = await history().message(key);
+      const sent = options.notifications.recentMessages.get(key) ?? (await history().message(key));
       return (sent?.alerts ?? []).filter((id) => {
         const alert = projection().alerts.get(id);
         // An alert that has resolved and fires again is a new one, which the reader of the message doesn't know.

@@ -41,6 +41,12 @@ export interface SilenceEdit {
   readonly actor: string;
 }
 
+/** The latest version of a silence. */
+export interface LiveSilence extends Version<SilenceDraft> {
+  /** It acts, but waits in memory for the disk or the database. */
+  readonly isUnstored?: true;
+}
+
 export interface SilencesService {
   /**
    * Creates or edits a silence.
@@ -48,7 +54,9 @@ export interface SilencesService {
    */
   silence(edit: SilenceEdit): Promise<string>;
   /** The latest version of a silence; null: there is none. */
-  silenceById(id: string): Version<SilenceDraft> | null;
+  silenceById(id: string): LiveSilence | null;
+  /** All silences, including those that the store doesn't have yet. */
+  silences(): readonly LiveSilence[];
   /** Ends a silence now. */
   expire(edit: Pick<SilenceEdit, 'expected' | 'actor'> & { readonly id: string }): Promise<void>;
   /** The alerts that matchers select, including pending ones. */
@@ -133,7 +141,8 @@ export class Silences {
   /** Its functions are served to other threads by name. */
   readonly service: SilencesService = {
     silence: (edit) => this.edit(edit),
-    silenceById: (id) => this.#silences.get(id) ?? null,
+    silenceById: (id) => this.#live(this.#silences.all().filter((each) => each.id === id))[0] ?? null,
+    silences: () => this.#live(this.#silences.all()),
     expire: (edit) => this.#expire(edit),
     selected: (matchers) => selectedBy(matchers, this.#options.projection(), this.#options.externalLabels()),
   };
@@ -194,9 +203,15 @@ export class Silences {
     }
   }
 
-  /** @param check runs when no other edit can come in between, and refuses this one by throwing */
+  /**
+   * Creates or edits a silence, also while the store fails.
+   * @param check runs when no other checked edit can come in between, and refuses this one by throwing. A checked edit is
+   * stored now or never, because a restart or another replica must see it in their checks.
+   */
   async edit(edit: SilenceEdit, check?: () => void): Promise<string> {
-    const id = await this.#options.log.edit((at, event) => {
+    const { log } = this.#options;
+    const change = check === undefined ? log.apply : log.edit;
+    const id = await change((at, event) => {
       check?.();
       const versions = this.#edited(edit, at);
       const [{ id: of, draft }] = versions;
@@ -205,6 +220,27 @@ export class Silences {
     });
     await this.#mark();
     return id;
+  }
+
+  /** Continues the silences that another replica couldn't store. Of two edits, the later wins. It can be repeated. */
+  async takeOver({ silences: left = [] }: StateChange): Promise<void> {
+    await this.#options.log.apply((_at, event) => {
+      const silences = [...new Map(left.map((each) => [each.id, each])).values()]
+        .filter(({ id, change, at }) => change !== 'deleted' && at > (this.#silences.get(id)?.at ?? 0))
+        .map((each) => {
+          const change = this.#silences.get(each.id) === undefined ? 'created' : 'edited';
+          return this.#silences.next({ ...each, change, expected: null }, each.at);
+        });
+      const events = silences.map(({ id, change, draft, actor }) =>
+        event(editEvent(change === 'created' ? change : 'edited', id, draft), actor),
+      );
+      return { change: { silences, events }, result: undefined };
+    });
+  }
+
+  #live(versions: readonly Version<SilenceDraft>[]): LiveSilence[] {
+    const waiting = new Set(this.#options.log.waiting().flatMap(({ silences = [] }) => silences));
+    return versions.map((each) => (waiting.has(each) ? { ...each, isUnstored: true } : each));
   }
 
   #index(): void {
@@ -227,7 +263,7 @@ export class Silences {
   }
 
   async #expire({ id, expected, actor }: Parameters<SilencesService['expire']>[0]): Promise<void> {
-    await this.#options.log.edit((at, event) => {
+    await this.#options.log.apply((at, event) => {
       const { draft } = this.#known(id);
       const ended = endedAt(draft, at);
       const version = this.#silences.next({ id, change: 'edited', draft: ended, expected, actor }, at);

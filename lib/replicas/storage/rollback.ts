@@ -102,12 +102,14 @@ export const acceptRollback = async (
   const differences = differencesOf(known.items, await readItems(db, await readObjects(db)));
   const firing = new Set((await readFiring(db)).map(({ id }) => id));
   // The gap in the counter keeps a former leader from continuing its term. A message that has been settled since may
-  // be a "resolved" that is no longer true. Nothing changes if another replica has taken the lease meanwhile.
+  // be a "resolved" that is no longer true; its group starts anew instead of waiting for it.
+  // Nothing changes if another replica has taken the lease meanwhile.
   await sql`with raised as (
-      update quorate.lease set counter = greatest(counter, ${known.counter}) + 1 where counter = ${found.counter} returning 1)
-    delete from quorate.outbox where exists (select from raised) and state = 'waiting' and key <> all (${known.waiting})`.execute(
-    db,
-  );
+      update quorate.lease set counter = greatest(counter, ${known.counter}) + 1 where counter = ${found.counter} returning 1),
+    settled as (
+      delete from quorate.outbox where exists (select from raised) and state = 'waiting' and key <> all (${known.waiting})
+      returning group_id)
+    delete from quorate.notification_group where id in (select group_id from settled)`.execute(db);
   return {
     to: found.counter === 0 ? null : found.expiresAt - LEASE_MS,
     differences,

@@ -16,4 +16,5 @@ services:
 
 volumes:
   data-a:
+    name: ${QUORATE_VOLUME_A:-quorate_data} # that of compose.yml, so that a single machine keeps its data
   data-b:

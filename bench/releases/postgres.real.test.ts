@@ -12,7 +12,7 @@ import { extract } from 'tar';
 
 import { maskedText } from '#lib/config/masked-text.ts';
 import { createBackups } from '#lib/data-folder/backup/backups.ts';
-import { assertStateNotLeftBehind } from '#lib/data-folder/left-behind.ts';
+import { assertStateNotLeftBehind } from '#lib/data-folder/first-copy.ts';
 import { startEngine } from '#lib/engine/boot.ts';
 import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';

@@ -16,6 +16,8 @@ export interface DataFolder {
   readonly troubles: Pick<TroubleBoard, 'list' | 'dismiss'>;
   /** Locks it and stores its format, unless that is done. @throws Error if it must not be written */
   claim(): void;
+  /** Says that files were moved on purpose. Call it in the same turn of the event loop. */
+  forget(names: readonly string[]): void;
   /** Lists its files and unlocks it. Nothing may write there any more. */
   close(): void;
 }
@@ -80,6 +82,7 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
   return {
     troubles: board,
     claim: () => (isClaimed ? undefined : claim()),
+    forget: (names) => inventory.forget(names),
     close: () => {
       clearInterval(timer);
       closing.abort();

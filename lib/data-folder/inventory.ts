@@ -68,6 +68,12 @@ export class Inventory {
       }
   }
 
+  /** Stops expecting files that were moved on purpose. */
+  forget(names: readonly string[]): void {
+    this.#expected = this.#expected.filter((name) => !names.includes(name));
+    this.#stored = null;
+  }
+
   #at(name: string): string {
     return path.join(this.#folder, name);
   }

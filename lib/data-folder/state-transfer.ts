@@ -10,6 +10,7 @@ import { DATABASES, FOLDER_FILE, FORMAT, JSON_FILES, newName } from '#lib/storag
 import { syncToDisk } from '#lib/storage/files.ts';
 import { withPostgres } from '#lib/storage/postgres/connection.ts';
 import { download, upload } from '#lib/storage/postgres/copy.ts';
+import { editObjects, readObjects } from '#lib/storage/postgres/objects.ts';
 import { hasState } from '#lib/storage/postgres/schema.ts';
 import { nameOf } from '#lib/storage/postgres/settings.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
@@ -40,15 +41,15 @@ const newFolder = (parent: string, prefix: string): string => {
 };
 
 /** Works while nobody else writes, and ends the lease: what its holder has in memory is outdated then. */
-const exclusively = (settings: PostgresSettings, mustBeStopped: boolean, work: Work): Promise<void> =>
+export const exclusively = (settings: PostgresSettings, mustBeStopped: boolean, work: Work): Promise<void> =>
   withPostgres(settings, PATIENT, ({ db }) =>
     db.transaction().execute(async (transaction) => {
+      // Not a row lock: a replica that takes the lease terminates the holders of those.
+      await sql`lock table quorate.lease in exclusive mode`.execute(transaction);
       const {
         rows: [lease],
       } = await sql<{ name: string; held: boolean }>`
-        select name, holder is not null and expires > now() as held from quorate.lease for update`.execute(
-        transaction,
-      );
+        select name, holder is not null and expires > now() as held from quorate.lease`.execute(transaction);
       if (mustBeStopped && lease?.held === true)
         throw new Error(`${nameOf(settings)} is in use by ${lease.name}; stop all replicas first`);
       await sql`update quorate.lease set counter = counter + 1, holder = null`.execute(transaction);
@@ -56,11 +57,32 @@ const exclusively = (settings: PostgresSettings, mustBeStopped: boolean, work: W
     }),
   );
 
-/** Copies the state of a locked folder into an empty database. @returns the folder to which its files have moved */
-export const copyToPostgres = async (folder: string, settings: PostgresSettings): Promise<string> => {
-  await exclusively(settings, true, async (db) => {
-    if (await hasState(db)) throw new Error(`${nameOf(settings)} isn’t empty; use a new database`);
+interface CopyOptions {
+  readonly mustBeStopped?: boolean;
+  /** Asked if the database isn't empty. What is replaced is kept in the data folder. */
+  readonly mayReplace?: (db: Transaction<Schema>) => Promise<boolean>;
+}
+
+/**
+ * Copies the state of a locked folder into a database.
+ * @returns the folder to which its files have moved
+ * @throws with code `conflict` if the database has state that must stay
+ */
+export const copyToPostgres = async (
+  folder: string,
+  settings: PostgresSettings,
+  { mustBeStopped = true, mayReplace }: CopyOptions = {},
+): Promise<string> => {
+  await exclusively(settings, mustBeStopped, async (db) => {
+    if (await hasState(db)) {
+      if ((await mayReplace?.(db)) !== true)
+        throw refusal('conflict', `${nameOf(settings)} isn’t empty; use a new database`);
+      await download(db, newFolder(folder, 'replaced-postgres'));
+    }
+    // Running replicas recognize each other by it.
+    const key = (await readObjects(db)).filter(({ kind }) => kind === 'replica_key');
     await upload(db, folder);
+    await editObjects(db, key);
   });
   const aside = newFolder(folder, 'copied');
   writeJsonFile(path.join(folder, FOLDER_FILE), { format: FORMAT }); // or they would be reported as lost

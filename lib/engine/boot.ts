@@ -43,6 +43,7 @@ import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 
 import { eraseSample } from './erase-sample.ts';
+import { importFormerFiles } from './former-files.ts';
 import { setEngine } from './handle.ts';
 import { createThreads } from './threads.ts';
 import { ownTls } from './web-server.ts';
@@ -150,7 +151,7 @@ export const startEngine = async (
   const { postgres } = first.config;
   const monitor = first.config.self.name ?? hostname();
   const connector = createConnector(first.config.unblockedAddresses);
-  const stores = await openMainStores(folder, postgres, dataFolder.claim, () => ({
+  const stores = await openMainStores(folder, postgres, dataFolder, importFormerFiles, () => ({
     name: monitor,
     url: ownReplicaUrl(first.config.self.replicaUrl, LISTEN),
     connector,

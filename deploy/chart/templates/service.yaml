@@ -11,3 +11,25 @@ spec:
     {{- range .Values.service.extraPorts }}
     - {{ toJson . }}
     {{- end }}
+{{- /*
+A stable name for each pod. One headless Service for all would have to be the serviceName of the StatefulSet, which an
+upgrade can't change.
+*/}}
+{{- if gt (int .Values.replicas) 1 }}
+{{- range $index := until (int .Values.replicas) }}
+{{- $pod := printf "%s-%d" (include "quorate.name" $) $index }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $pod }}
+  namespace: {{ quote $.Release.Namespace }}
+  labels: {{- include "quorate.labels" $ | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: {{ $pod }}
+  ports: [{ name: http, port: 9320 }]
+{{- end }}
+{{- end }}

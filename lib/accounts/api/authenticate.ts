@@ -21,15 +21,24 @@ export const cookieIn = (header: string | null, name: string): string | null => 
   return found === undefined ? null : found.slice(found.indexOf('=') + 1).trim();
 };
 
+const SESSION_COOKIES = /(?:^|;)\s*quorate_(?:\d+|replicas)=([\w-]+)/g;
+const MAX_COOKIES = 8;
+
 /**
  * Who makes a request; null if its API token isn't valid. Before the engine runs, pages can be opened, but have no data.
  */
 export const authenticate = ({ headers }: { readonly headers: Pick<Headers, 'get'> }): Principal | null => {
   const engine = servicesOrNull<AccountServices>();
-  return engine === null
-    ? LOCAL
-    : engine.accounts.authenticate({
-        session: cookieIn(headers.get('cookie'), cookieName(engine)),
-        authorization: headers.get('authorization'),
-      });
+  if (engine === null) return LOCAL;
+  const cookies = headers.get('cookie') ?? '';
+  const by = (session: string | null): Principal | null =>
+    engine.accounts.authenticate({ session, authorization: headers.get('authorization') });
+  const principal = by(cookieIn(cookies, cookieName(engine)));
+  if (principal !== null && principal.kind !== 'anonymous') return principal;
+  // A session keeps the name of its cookie when the state moves to PostgreSQL or back.
+  const moved = cookies
+    .matchAll(SESSION_COOKIES)
+    .take(MAX_COOKIES)
+    .map(([, secret = null]) => by(secret));
+  return moved.find((each) => each?.kind === 'user') ?? principal;
 };

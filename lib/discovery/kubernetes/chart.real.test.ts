@@ -72,6 +72,21 @@ test('the chart passes helm lint, and refuses wrong values', { skip: skipWithout
   assert.throws(() => helm('template', '--set=replicas=2'), /replicas/);
 });
 
+test('the chart gives each replica of a pair a name', { skip: skipWithout('helm') }, () => {
+  const headless = helm(
+    'template',
+    'quorate',
+    '--set=replicas=2,config.storage.postgres.url=postgres://q@db/q',
+  )
+    .split(/^---$/m)
+    .map((text) => parse(text))
+    .filter((object) => object?.spec?.clusterIP === 'None');
+  assert.deepEqual(
+    headless.map(({ metadata, spec }) => [metadata.name, spec.selector]),
+    ['quorate-0', 'quorate-1'].map((pod) => [pod, { 'statefulset.kubernetes.io/pod-name': pod }]),
+  );
+});
+
 test('the chart grants exactly what discovery reads', { skip: skipWithout('helm') }, () => {
   const { rules = [] }: V1ClusterRole = helm('template')
     .split(/^---$/m)

@@ -110,6 +110,18 @@ void describe('PostgreSQL', { skip: NO_POSTGRES }, () => {
     await assert.rejects(load({ sslMode: 'verify-ca' }), /self-signed/);
     await assert.rejects(load({ sslMode: 'verify-full', tls }), /does not match/);
     assert.deepEqual(await load({ sslMode: 'verify-full', tls: { ...tls, serverName: 'db' } }), []);
+
+    const bound = { sslMode: 'require', channelBinding: 'require' } as const;
+    for (const method of ['trust', 'password', 'scram-sha-256']) {
+      server.put(
+        'pg_hba.conf',
+        `local all all trust\nhost replication postgres 127.0.0.1/32 trust\nhost all all all ${method}\n`,
+      );
+      await server.restart();
+      if (method === 'scram-sha-256') assert.deepEqual(await load(bound), []);
+      // The server would complain of the wrong password if it got it.
+      else await assert.rejects(load({ ...bound, password: 'wrong' }), /channel binding/);
+    }
   });
 
   void test('finds a promoted standby, where earlier fences have ended', async (t) => {

@@ -3,6 +3,7 @@ import type { TlsAccess } from '#lib/model/targets/access.ts';
 
 /** As in libpq (PostgreSQL documentation, "SSL Support"). */
 export const SSL_MODES = ['disable', 'prefer', 'require', 'verify-ca', 'verify-full'] as const;
+export const CHANNEL_BINDINGS = ['disable', 'prefer', 'require'] as const;
 
 export interface PostgresHost {
   /** A name, an IP address, or the folder of a Unix socket. */
@@ -19,6 +20,8 @@ export interface PostgresSettings {
   /** It is read again for each connection, so that the password can be rotated. */
   readonly passwordFile: string | null;
   readonly sslMode: (typeof SSL_MODES)[number];
+  /** Absent: `prefer`. */
+  readonly channelBinding?: (typeof CHANNEL_BINDINGS)[number] | undefined;
   readonly tls: TlsAccess | null;
   readonly applicationName: string;
   readonly unblockedAddresses: readonly string[];

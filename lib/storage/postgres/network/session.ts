@@ -16,6 +16,7 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { PostgresHost, PostgresSettings } from '../settings.ts';
 import { addressOf } from '../settings.ts';
 import { PARSERS, toStored } from '../values.ts';
+import { requireChannelBinding } from './channel-binding.ts';
 
 /** One connection to one server. */
 export interface Session {
@@ -111,7 +112,7 @@ export const openSession = async (
     database: settings.database,
     password: () => passwordOf(settings),
     ssl: sslOf(settings, host),
-    enableChannelBinding: true,
+    enableChannelBinding: settings.channelBinding !== 'disable',
     application_name: settings.applicationName,
     types: PARSERS,
     stream: () => socket,
@@ -135,8 +136,10 @@ export const openSession = async (
     fail(cause);
     socket.destroy();
   });
+  const binding = settings.channelBinding === 'require' ? requireChannelBinding(client.connection) : null;
   try {
     await answerTo(client.connect(), connectMs);
+    binding?.assertBound();
   } catch (cause) {
     if (!stalledLogins.has(socket)) socket.destroy();
     if (

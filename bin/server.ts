@@ -20,6 +20,7 @@ import { startLog } from '#lib/runtime/log/log.ts';
 
 import { restart } from './become.js';
 import { respondWithScript } from './compressed-scripts.ts';
+import { openHealthSocket } from './health-socket.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
 
@@ -85,6 +86,10 @@ acceptWebSockets(server, isTail, (...upgrade) => {
 });
 await once(server.listen(port, hostname), 'listening').catch((cause: unknown) => fail(messageOf(cause)));
 server.on('error', (cause) => console.error(cause));
+if (process.env.QUORATE_HEALTH_SOCKET)
+  await openHealthSocket(process.env.QUORATE_HEALTH_SOCKET, respond).catch((cause: unknown) =>
+    console.error(`QUORATE_HEALTH_SOCKET: ${messageOf(cause)}; name a file in a writable folder`),
+  );
 let samplePort: Promise<string> | null = null;
 await boot(restart, isTls ? () => (samplePort ??= openSamplePort(respond)) : undefined).catch(
   (cause: unknown) => fail(messageOf(cause)),

@@ -20,6 +20,8 @@ USER 1000:1000
 WORKDIR /var/lib/quorate
 VOLUME /var/lib/quorate
 EXPOSE 9320
-HEALTHCHECK --start-period=2m CMD ["node", "-e", "fetch('http://127.0.0.1:9320/-/healthy').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+# The check needs neither the port nor its certificates.
+ENV QUORATE_HEALTH_SOCKET=/dev/shm/quorate-health.sock
+HEALTHCHECK --start-period=2m CMD ["node", "-e", "http.get({ socketPath: process.env.QUORATE_HEALTH_SOCKET, path: '/-/healthy' }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
 ENTRYPOINT ["quorate"]
 CMD ["serve", "--listen=0.0.0.0:9320", "--data=/var/lib/quorate/data"]

@@ -129,6 +129,13 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     options: ['to', 'config', 'data'],
     run: async (_args, options) => (await import('./copy-state.ts')).copyState(options),
   },
+  'recover-admin': {
+    usage: {
+      NAME: 'Make a new or existing account an administrator, and print a link to choose its password. Without PostgreSQL, stop the instance first.',
+    },
+    options: ['data', 'config'],
+    run: async (args, options) => (await import('./recover-admin.ts')).recoverAdmin(args, options),
+  },
   status: {
     usage: {
       '': 'Show the status of a running instance. The exit code is 3 if a cluster has lost its quorum.',

@@ -78,6 +78,13 @@ export const createUsers = (store: Store, now: () => Ms) => {
     });
     return changed;
   };
+  const invite = ({ id }: User): string => {
+    const secret = newSecret();
+    const others = store.read().invitations.filter(({ user }) => user !== id);
+    const invitation = { hash: hashSecret(secret), user: id, expiresAt: now() + INVITATION_MS };
+    store.change({ invitations: [...others, invitation] });
+    return secret;
+  };
   const setHash = store.transaction(changePassword);
   const acceptHashed = store.transaction((secret: string, name: string, passwordHash: string): User => {
     const user = invited(secret); // again, because the link may have been used meanwhile
@@ -117,13 +124,16 @@ export const createUsers = (store: Store, now: () => Ms) => {
       });
     }),
     /** Creates the secret of a link to choose a password. It replaces earlier links of this account. */
-    invite: store.transaction((id: string): string => {
-      known(id);
-      const secret = newSecret();
-      const others = store.read().invitations.filter(({ user }) => user !== id);
-      const invitation = { hash: hashSecret(secret), user: id, expiresAt: now() + INVITATION_MS };
-      store.change({ invitations: [...others, invitation] });
-      return secret;
+    invite: store.transaction((id: string): string => invite(known(id))),
+    /**
+     * Makes the account of a name an administrator, and invites it.
+     * @returns the secret of the link, and the account's former role; null: it was created
+     */
+    recover: store.transaction((name: string): { secret: string; formerRole: Role | null } => {
+      const user = store.read().users.find((each) => each.name.toLowerCase() === name.toLowerCase());
+      if (user !== undefined)
+        store.change({ users: replace({ ...user, role: 'administrator', editorOf: [] }) });
+      return { secret: invite(user ?? add({ name, role: 'administrator' })), formerRole: user?.role ?? null };
     }),
     /** @throws if the link isn't valid */
     invitation: (secret: string): Invitation => {

@@ -19,7 +19,7 @@ import type { Schema } from '#lib/storage/state/schema.ts';
 import { SCRATCH } from './backup/replace.ts';
 import { folderHasState } from './left-behind.ts';
 
-type Work = (db: Transaction<Schema>) => Promise<void>;
+type Work<T> = (db: Transaction<Schema>) => Promise<T>;
 
 const PATIENT = { timeoutMs: 120_000 };
 
@@ -41,7 +41,11 @@ const newFolder = (parent: string, prefix: string): string => {
 };
 
 /** Works while nobody else writes, and ends the lease: what its holder has in memory is outdated then. */
-export const exclusively = (settings: PostgresSettings, mustBeStopped: boolean, work: Work): Promise<void> =>
+export const exclusively = <T>(
+  settings: PostgresSettings,
+  mustBeStopped: boolean,
+  work: Work<T>,
+): Promise<T> =>
   withPostgres(settings, PATIENT, ({ db }) =>
     db.transaction().execute(async (transaction) => {
       // Not a row lock: a replica that takes the lease terminates the holders of those.
@@ -53,7 +57,7 @@ export const exclusively = (settings: PostgresSettings, mustBeStopped: boolean, 
       if (mustBeStopped && lease?.held === true)
         throw new Error(`${nameOf(settings)} is in use by ${lease.name}; stop all replicas first`);
       await sql`update quorate.lease set counter = counter + 1, holder = null`.execute(transaction);
-      await work(transaction);
+      return work(transaction);
     }),
   );
 

@@ -15,6 +15,7 @@ const name = z
   .min(1)
   .max(63)
   .regex(/^[^\p{C}]*$/u, 'must not contain control characters');
+export const AccountNameSchema = name;
 const MIN_PASSWORD = 12;
 const password = z.string().min(MIN_PASSWORD, `needs at least ${MIN_PASSWORD} characters`).max(200);
 const secret = z.string().min(1).max(200);

@@ -456,6 +456,7 @@ metricStore: null,
       revoke: async () => undefined,
     },
     users: {
+      recover: async () => ({ secret: 'x', formerRole: null }),
       list: () => [user],
       external: async () => user,
       get: () => user,

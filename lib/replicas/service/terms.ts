@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { OWN_RULES } from '#lib/alerting/rules/own-rules.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { foldAlerting, foldChanges } from '#lib/storage/state/fold-changes.ts';
@@ -8,6 +9,7 @@ import type { StateChange } from '#lib/storage/state/state-store.ts';
 import type { RoleState } from '../role.ts';
 import { newPermit, processMs, setPermit } from './permit.ts';
 import type { Leftovers, Term } from './term.ts';
+import { withoutAlerts } from './without-alerts.ts';
 
 export type Office = Pick<Term, 'role' | 'fence'>;
 
@@ -55,11 +57,16 @@ export class Terms {
     this.#term = { ...office, permit: newPermit(), ledUntil: isUnbroken ? null : ledUntil, replay };
   }
 
-  /** Takes the alerts out of what the new term will store. Their messages still go out. @returns the alerts */
+  /**
+   * Takes the active alerts out of what the new term will store, since their rules or targets may be gone. Quorate's alerts
+   * about itself stay. @returns those taken out
+   */
   dropAlerts(): readonly Alert[] {
-    const { alerts, groups: _groups, events: _events, ...rest } = this.#term.replay.at(-1) ?? {};
-    this.#term = { ...this.#term, replay: [rest] };
-    return alerts?.put ?? [];
+    const dropped = (this.#term.replay.at(-1)?.alerts?.put ?? []).filter(
+      ({ state, labels }) => state !== 'resolved' && !OWN_RULES.some(({ name }) => name === labels.alertname),
+    );
+    this.#term = { ...this.#term, replay: this.#term.replay.map((change) => withoutAlerts(change, dropped)) };
+    return dropped;
   }
 
   /** The threads have read their state. If one of them crashes, it goes on from what it has stored since. */

@@ -59,10 +59,19 @@ test('with a disk that fills, a real etcd’s lost quorum is notified and shown'
       await watched.expectPage();
       await waitFor('QuorumLost arrives', () => sent('QuorumLost').length > 0);
       await waitFor('the warning arrives', () => sent('MonitorDiskAlmostFull').length > 0);
+      await product.change('POST /api/silences', {
+        matchers: ['job="other"'],
+        forMs: 3_600_000,
+        createdBy: 'ops',
+      });
+      await product.change('POST /api/maintenance', { node: [etcd.members[2]?.address], force: true });
       await openPage(page, `${product.url}/alerts`);
       await expect(page.getByTestId('trouble-disk-failing')).toContainText('full');
       await expect(page.getByRole('main')).toContainText('QuorumLost');
+      await expect(page.getByText('In effect, but not stored yet.')).toHaveCount(2);
       await expectRecovery(disk, watched);
+      await expect(page.getByText('In effect, but not stored yet.')).toHaveCount(0);
+      expect((await product.get<EventsDto>('/api/events?kind=silence.changed')).events).toHaveLength(2);
       await expect(page.getByTestId('trouble-disk-failing')).toHaveCount(0);
     } finally {
       await Promise.all([watched.stop(), etcd.stop()]);

@@ -74,6 +74,7 @@ const show = async (
     alerts: {
       ...idle.alerts,
       list: listOf(alerts),
+      silences: async () => kept as never, // drafts with only the fields that are read
     },
     history: {
       ...idle.history,

@@ -30,6 +30,7 @@ const serve = (silences: readonly Given[]): void => {
       return edit.id ?? 'new';
     },
     silenceById: async (id) => (kept.find((each) => each.id === id) as never) ?? null,
+    silences: async () => kept.filter(({ change }) => change !== 'deleted') as never,
   };
   setEngine({
     ...idle,

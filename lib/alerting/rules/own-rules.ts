@@ -15,7 +15,7 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     severity: 'critical',
     summary: (folder) => `Quorate can’t write to ${folder}.`,
     advice:
-      'Alerts still go out, but new data waits in memory and changes are refused. Free space or repair the disk; a restart would lose what waits.',
+      'Alerts still go out, but new data waits in memory, and changes other than silences and acknowledgements are refused. Free space or repair the disk; a restart would lose what waits.',
   },
   'disk-low': {
     name: 'MonitorDiskAlmostFull',
@@ -27,7 +27,8 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     name: 'MonitorDatabaseUnreachable',
     severity: 'critical',
     summary: (database) => `Quorate can’t use ${database}.`,
-    advice: 'Alerts still go out, but may repeat. Changes are refused until the database is back.',
+    advice:
+      'Alerts still go out, but may repeat. Changes other than silences and acknowledgements are refused until the database is back.',
   },
   replica: {
     name: 'MonitorReplicaMissing',

@@ -229,7 +229,7 @@ groups:
           severity: critical
         annotations:
           summary: Quorate can’t write to {{ $labels.subject }}.
-          description: "Alerts still go out, but new data waits in memory and changes are refused. Free space or repair the disk; a restart would lose what waits. Details: {{ $labels.reason }}"
+          description: "Alerts still go out, but new data waits in memory, and changes other than silences and acknowledgements are refused. Free space or repair the disk; a restart would lose what waits. Details: {{ $labels.reason }}"
       - alert: MonitorDiskAlmostFull
         expr: quorate_monitor_trouble{kind="disk-low"} == 1
         labels:
@@ -243,7 +243,7 @@ groups:
           severity: critical
         annotations:
           summary: Quorate can’t use {{ $labels.subject }}.
-          description: "Alerts still go out, but may repeat. Changes are refused until the database is back. Details: {{ $labels.reason }}"
+          description: "Alerts still go out, but may repeat. Changes other than silences and acknowledgements are refused until the database is back. Details: {{ $labels.reason }}"
       - alert: MonitorReplicaMissing
         expr: quorate_monitor_trouble{kind="replica"} == 1
         labels:

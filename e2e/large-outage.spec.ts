@@ -140,6 +140,13 @@ test('a lost host', async ({ page }) => {
 test('a lost zone', async ({ page }) => {
   await fleet.kill(({ zone }) => zone === 'us-east-1b');
   await checkPages(page, /Zone us-east-1b is down/, /24 clusters are at risk/);
+  const pages = receiver.received.filter(({ body }) =>
+    body.alerts.some(({ labels }) => labels.alertname === 'NodeDown'),
+  );
+  console.log(
+    pages.map(({ at, body }) => [at, body.groupKey, body.alerts.length, body.commonAnnotations.summary]),
+  );
+  expect(pages.map(({ body }) => body.commonAnnotations.summary)).toContain('Zone us-east-1b is down.');
   await page.getByRole('button', { name: '21 more' }).click();
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(30);
   await openPage(page, `${product.url}/topology`);

@@ -17,7 +17,8 @@ import { AlertMark } from './marks.tsx';
 const COLUMNS = 8;
 
 /** Whether an alert's value only says yes, as in "1 == 1". */
-const isFlag = ({ limit }: AlertDto): boolean => limit === '== 1' || limit === '== 0';
+const isFlag = ({ limit, value }: AlertDto): boolean =>
+  (limit === null && value === 1) || limit === '== 1' || limit === '== 0';
 
 export interface AlertGroup {
   readonly id: string;
@@ -85,7 +86,7 @@ const Cells = ({
       <td>
         <AlertMark alert={alert} />
       </td>
-      <td className={isFolded ? 'wrap pl-4' : 'wrap'}>{children}</td>
+      <td className={isFolded ? 'wrap min-w-48 pl-4' : 'wrap min-w-48'}>{children}</td>
       <td className="wrap">{where}</td>
       <td className="num">{!isFlag(alert) && value}</td>
       <td className="text-ink-2">{!isFlag(alert) && alert.limit}</td>

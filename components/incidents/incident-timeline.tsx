@@ -4,7 +4,6 @@ import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import { useLatest } from '#components/charts/use-latest.ts';
 import { useWidth } from '#components/charts/use-width.ts';
-import { useShortNames } from '#components/marks/short-name.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { MomentProvider } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -13,8 +12,10 @@ import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
+import { shortNames } from '#lib/view/format/short-names.ts';
 
 const LEFT = 140;
+const NAME_CHARS = 19;
 const ROW = 20;
 const MAX_LANES = 5;
 const WORD_OF_LEVEL: Readonly<Record<string, string>> = { healthy: 'up', 'at-risk': 'suspect', lost: 'down' };
@@ -116,9 +117,13 @@ export const IncidentTimeline = ({
       count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
     return count === 0 ? [] : [{ name }, ...sections[code].slice(0, MAX_LANES)];
   });
-  const names = useShortNames(
-    rows.flatMap(({ name, segments }) => (segments === undefined ? [] : name)),
-    19,
+  const names = new Map(
+    Object.values(sections).flatMap((section) => [
+      ...shortNames(
+        section.slice(0, MAX_LANES).map(({ name }) => name),
+        NAME_CHARS,
+      ),
+    ]),
   );
   if (data === undefined) return <LoadingChart error={error} className="h-64" />;
   const scale = timeScale(data.from, data.to, LEFT, Math.max(LEFT + 1, width - 1));

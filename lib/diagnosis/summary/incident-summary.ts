@@ -3,6 +3,7 @@ import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events
 import { message } from '#lib/messages/message.ts';
 import { findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
 import { listed } from '#lib/model/strings/listed.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { domainName } from '../incidents/places.ts';
@@ -49,7 +50,9 @@ const partsOf = (troubles: readonly Trouble[], projection: Projection): Part[] =
     })
     .sort(
       (a, b) =>
-        HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm) || Number(isDependent(a)) - Number(isDependent(b)),
+        HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm) ||
+        Number(isDependent(a)) - Number(isDependent(b)) ||
+        compareNaturally(a.cluster.name, b.cluster.name),
     );
 
 /** The places in which every node is silent and that lie in no larger such place, the largest first. */
@@ -91,21 +94,20 @@ const placeTitle = (domain: FailedDomain): Text => {
   return message('summary.place', { place: domainName(domain), state });
 };
 
-/** One sentence for each kind of harm. */
+/** The title of a job may be about the place, which the summary names already. */
+const consequenceFor = ({ title, cluster: { name }, nodes }: Part): Text =>
+  'place' in title.params ? message('headline.nodes-down', { name, count: nodes.length }) : title;
+
+/** One sentence for each kind of harm. Only the worst lists its clusters. */
 const impactOn = (parts: readonly Part[]): Text[] =>
-  [...Map.groupBy(parts, ({ harm }) => harm)].flatMap(([harm, own]) =>
-    own.length === 1 || (harm === 'lost' && own.length === 2)
-      ? own.map(({ title, cluster, nodes }) =>
-          'place' in title.params
-            ? message('headline.nodes-down', { name: cluster.name, count: nodes.length })
-            : title,
-        )
-      : message('summary.clusters', {
-          harm,
-          count: own.length,
-          names: listed(own.map(({ cluster }) => cluster.name)),
-        }),
-  );
+  [...Map.groupBy(parts, ({ harm }) => harm)].flatMap(([harm, own], i) => {
+    const count = own.length;
+    if (count === 1 || (harm === 'lost' && count === 2)) return own.map(consequenceFor);
+    const names = listed(own.map(({ cluster }) => cluster.name));
+    return i === 0
+      ? message('summary.clusters', { harm, count, names })
+      : message('summary.other-clusters', { harm, count });
+  });
 
 /** An incident at one moment. */
 export interface Moment {

@@ -18,8 +18,9 @@ const KINDS = ['fault.injected', 'deploy', 'node.down', 'link.cut', 'leader.elec
 const FEW = 2;
 
 /** Events with the same key tell the same story; null: it is no turning point. */
-const keyOf = ({ id, kind, detail: { level, before } }: Entry): string | null => {
+const keyOf = ({ id, kind, title, detail: { level, before } }: Entry): string | null => {
   if (kind === 'annotation') return id;
+  if (title.code === 'leader.found') return null;
   if (kind !== 'cluster.level') return KINDS.includes(kind) ? kind : null;
   if (level === before) return null;
   return level === 'lost' ? 'stopped' : before === 'lost' ? 'resumed' : null;

@@ -79,6 +79,8 @@ export interface Threads {
 const STOP_MS = { watch: 900, data: 800, history: 800, telemetry: 800, store: 500 } as const;
 /** The same while the process goes on, so that there is time to write everything. */
 const PAUSE_MS = 10_000;
+/** For the threads without which no alert goes out. Both work in short steps. */
+const HUNG_MS = 20_000;
 
 export const createThreads = (options: ThreadsOptions): Threads => {
   const { folder, objects, monitor, ownUrl, config, discovered, signal } = options;
@@ -204,7 +206,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       const started = await Promise.all([
         start({ name: 'store', options: storeOptions, main: forStore }, ['data', 'history']),
         start({ name: 'history', options: () => null }, ['store', 'data']),
-        start({ name: 'data', options: dataOptions, main: forData }, [
+        start({ name: 'data', options: dataOptions, main: forData, hungMs: HUNG_MS }, [
           'store',
           'watch',
           'history',
@@ -217,7 +219,10 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       }
     },
     startWatch: async () => {
-      threads.set('watch', await start({ name: 'watch', options: watchOptions }, ['data', 'telemetry']));
+      threads.set(
+        'watch',
+        await start({ name: 'watch', options: watchOptions, hungMs: HUNG_MS }, ['data', 'telemetry']),
+      );
     },
     startTelemetry: async () => {
       if (configuresTelemetry(config()) || storesTelemetry(folder)) await startTelemetry();

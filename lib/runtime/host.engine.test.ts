@@ -11,10 +11,10 @@ import type { Remote } from './rpc.ts';
 import { serviceOf } from './services.ts';
 import { hearTroubles } from './troubles.ts';
 
-type Echo = { echo(text: string): string; never(): void; die(): void };
+type Echo = { echo(text: string): string; never(): void; die(): void; spin(): void; block(): void };
 const file = path.join(import.meta.dirname, 'testdata/echo-thread.ts');
 
-const start = async () => {
+const start = async (hungMs = 300_000) => {
   const loopCounters = createLoopCounters();
   const restarted: string[] = [];
   const host = createHost({
@@ -22,7 +22,7 @@ const start = async () => {
     onRestart: (_name, error) => restarted.push(error),
     onLatency: () => undefined,
   });
-  const thread = await host.start({ name: 'data', options: () => ({}) }, () => new Worker(file), []);
+  const thread = await host.start({ name: 'data', options: () => ({}), hungMs }, () => new Worker(file), []);
   return { thread, remote: serviceOf<Remote<Echo>>('test', thread.remote), restarted };
 };
 const until = (isSo: () => boolean) => eventually(String(isSo), isSo, 60_000, 10);
@@ -93,3 +93,17 @@ test('a thread that keeps dying is reported, and one that is restarted on purpos
   assert.deepEqual(await heard, ['thread', 'thread data']);
   await thread.stop(1000);
 });
+
+for (const hang of ['spin', 'block'] as const)
+  test(`restarts a thread that hangs: ${hang}`, async (t) => {
+    t.mock.timers.enable({ apis: ['setInterval'] });
+    const { thread, remote, restarted } = await start(100);
+    remote[hang]().catch(() => undefined);
+    await until(() => {
+      if (thread.deaths().length === 0) t.mock.timers.tick(1000);
+      return restarted.length > 0;
+    });
+    assert.deepEqual(restarted, ['it hung for over 0.1 s']);
+    assert.equal(await remote.echo('a'), 'a');
+    await thread.stop(1000);
+  });

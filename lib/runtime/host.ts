@@ -3,6 +3,8 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
+import { createHangWatch, HANG_CHECK_MS } from './hang-watch.ts';
+import { followLoop, heartbeatMsOf } from './loop-heartbeat.ts';
 import { link } from './rpc.ts';
 import type { Link, Remote } from './rpc.ts';
 import type { ThreadName, ThreadVitals } from './loop-heartbeat.ts';
@@ -25,11 +27,21 @@ export interface ThreadStatus {
   readonly loopDelayP99Ms: number;
 }
 
+interface Death {
+  /** By `performance.now()`. */
+  readonly at: number;
+  readonly reason: string;
+}
+
 export interface HostedThread {
   /** What the thread serves, by service and method as in `alerts.list`. */
   readonly remote: () => Remote<Controls>;
   readonly alive: () => boolean;
   readonly restarts: () => number;
+  /** For how long its event loop has been overdue. */
+  readonly stalledMs: () => number;
+  /** Its latest crashes and hangs, oldest first. */
+  readonly deaths: () => readonly Death[];
   /** Ends the thread at once, which doesn't count as a death. It starts again when `resumed` resolves. */
   suspend(resumed: Promise<void>): Promise<void>;
   /**
@@ -49,6 +61,8 @@ export interface ThreadSpec<Options> {
   readonly main?: object;
   /** Quorate runs without it, so if it can't start, it is only reported and tried again. */
   readonly isOptional?: boolean;
+  /** It is restarted if its event loop hangs for this long; absent: five minutes. */
+  readonly hungMs?: number;
 }
 
 export interface HostOptions {
@@ -58,6 +72,7 @@ export interface HostOptions {
   readonly onLatency: (thread: ThreadName, method: string, ms: number) => void;
 }
 
+const HUNG_MS = 300_000;
 const BACKOFF_MS = 100;
 const BACKOFF_CAP_MS = 10_000;
 const QUICK_DEATH_MS = 60_000;
@@ -65,7 +80,7 @@ const QUICK_DEATH_MS = 60_000;
 const CRASHING = { deaths: 3, ms: 900_000 };
 
 /**
- * Starts threads and keeps them running: connects them to each other by ports, restarts a thread that dies, with
+ * Starts threads and keeps them running: connects them to each other by ports, restarts a thread that dies or hangs, with
  * backoff, and reconnects it. Calls to a dead thread reject. If the first start of a thread fails, `start` rejects,
  * unless the thread is optional.
  */
@@ -95,7 +110,9 @@ export const createHost = (host: HostOptions) => {
     let alive = false;
     let restarts = 0;
     let quickDeaths = 0;
-    let deaths: number[] = [];
+    let deaths: Death[] = [];
+    let hangs = 0;
+    let hangWatch: ReturnType<typeof createHangWatch>;
     let suspension: Promise<void> | null = null;
 
     const launch = (): Promise<void> =>
@@ -118,7 +135,23 @@ export const createHost = (host: HostOptions) => {
         mine.on('error', (error) => {
           failure = error instanceof Error ? error : new Error(String(error));
         });
+        // Work that is long but finite must get done in the end, so each hang doubles the limit.
+        const limitMs = (spec.hungMs ?? HUNG_MS) * 2 ** hangs;
+        hangWatch = createHangWatch({
+          worker: mine,
+          hasRun: followLoop(host.loopCounters, spec.name),
+          heartbeatMs: () => heartbeatMsOf(host.loopCounters, spec.name),
+          limitMs,
+          onHung: () => {
+            clearInterval(checks);
+            hangs = performance.now() - startedAt < CRASHING.ms + limitMs ? hangs + 1 : 0;
+            failure = new Error(`it hung for over ${limitMs / 1000} s`);
+            void mine.terminate();
+          },
+        });
+        const checks = setInterval(() => void hangWatch.check(), HANG_CHECK_MS).unref();
         mine.once('exit', () => {
+          clearInterval(checks);
           alive = false;
           running.delete(spec.name);
           attachers.delete(spec.name);
@@ -133,7 +166,9 @@ export const createHost = (host: HostOptions) => {
             suspension = null;
             return;
           }
-          deaths = [...deaths, performance.now()].filter((at) => performance.now() - at < CRASHING.ms);
+          deaths = [...deaths, { at: performance.now(), reason: reason.message }].filter(
+            ({ at }) => performance.now() - at < CRASHING.ms,
+          );
           if (deaths.length >= CRASHING.deaths)
             reportTrouble({
               kind: 'thread',
@@ -179,6 +214,8 @@ export const createHost = (host: HostOptions) => {
       remote: () => joined.remote,
       alive: () => alive,
       restarts: () => restarts,
+      stalledMs: () => hangWatch.stalledMs(),
+      deaths: () => deaths,
       suspend: async (resumed) => {
         if (!attachers.has(spec.name)) return; // it is about to start anyway
         suspension = resumed;

@@ -13,7 +13,7 @@ export type ThreadName = (typeof THREADS)[number];
 /** Threads that detection doesn't depend on. Their heartbeat only measures their delay, so it may wake them seldom. */
 export const BACKGROUND: readonly ThreadName[] = ['history', 'telemetry'];
 const BACKGROUND_HEARTBEAT_MS = 5000;
-/** Thread `watch` reads the counters, so nobody needs its own. */
+/** Thread `watch` reads the counters, so its own only has to show a hang. */
 const isCompared = (thread: ThreadName): boolean => thread !== 'watch' && !BACKGROUND.includes(thread);
 
 /** One counter per thread, in shared memory. If a counter stops increasing, that event loop is stalled. */
@@ -26,6 +26,12 @@ const IS_IDLE = THREADS.length;
 /** Tells all threads whether their heartbeats may be `IDLE_MS` apart. */
 export const setIdle = (loopCounters: SharedArrayBuffer, isIdle: boolean): void =>
   void Atomics.store(new Int32Array(loopCounters), IS_IDLE, Number(isIdle));
+
+/** About how far apart the heartbeats of a thread are now. */
+export const heartbeatMsOf = (loopCounters: SharedArrayBuffer, thread: ThreadName): Ms => {
+  if (!isCompared(thread)) return BACKGROUND_HEARTBEAT_MS;
+  return Atomics.load(new Int32Array(loopCounters), IS_IDLE) === 1 ? IDLE_MS : LOOP_HEARTBEAT_MS;
+};
 
 export const loopCountOf = (loopCounters: SharedArrayBuffer, thread: ThreadName): number =>
   Atomics.load(new Int32Array(loopCounters), THREADS.indexOf(thread));
@@ -63,9 +69,7 @@ export const startLoopHeartbeat = (
   const delays = createHistogram();
   let timer: NodeJS.Timeout | undefined;
   const wait = (): void => {
-    const usualMs = Atomics.load(counters, IS_IDLE) === 1 ? IDLE_MS : LOOP_HEARTBEAT_MS;
-    const aboutMs = isCompared(thread) ? usualMs : BACKGROUND_HEARTBEAT_MS;
-    const intervalMs = togetherMs(aboutMs, Date.now());
+    const intervalMs = togetherMs(heartbeatMsOf(loopCounters, thread), Date.now());
     const dueAt = performance.now() + intervalMs;
     timer = setTimeout(() => {
       Atomics.add(counters, index, 1);

@@ -30,6 +30,7 @@ import type { RemoteServices } from './services.ts';
 import type { MainForTelemetry, TelemetryOptions } from './telemetry.ts';
 import { telemetryOnDemand } from './telemetry-on-demand.ts';
 import type { TelemetryOnDemand } from './telemetry-on-demand.ts';
+import { threadFault } from './thread-faults.ts';
 import { configuresTelemetry, storesTelemetry } from './unused-telemetry.ts';
 import type { WatchOptions } from './watch.ts';
 import { prepareWorkers, takeWorker } from './workers.ts';
@@ -198,6 +199,13 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       },
       prepare: prepareWorkers,
       isLoaded: async () => threads.get('data')?.alive() === true && (await services.data.status()).ready,
+      fault: () => threadFault(threads, performance.now()),
+      stuckStage: async () => (await services.data.status()).canary?.stuck ?? null,
+      crashSince: (since) =>
+        threads
+          .get('data')
+          ?.deaths()
+          .findLast(({ at }) => at > since)?.reason ?? null,
       reach: async () => services.data.reach(),
       adopt: (left) => services.data.adopt(left),
     },

@@ -24,6 +24,8 @@ export interface Statement {
   /** Whether its lease is certain to last. */
   readonly isSole: boolean;
   readonly hasDatabase: boolean;
+  /** Whether its threads can't alert. */
+  readonly isFaulty: boolean;
 }
 
 export interface RoleState {
@@ -34,6 +36,7 @@ export interface RoleState {
   /** Until then, it may notify. */
   readonly actsUntil: Ms;
   readonly hasDatabase: boolean;
+  readonly isFaulty: boolean;
   /** When the database last answered, and when it last didn't. */
   readonly answeredAt: Ms;
   readonly failedAt: Ms;
@@ -50,6 +53,7 @@ export type RoleInput =
   | { readonly kind: 'yielded' }
   /** The threads haven't read their state yet. */
   | { readonly kind: 'unloaded' }
+  | { readonly kind: 'checked'; readonly isFaulty: boolean }
   /** All others that answered. */
   | { readonly kind: 'peers'; readonly askedAt: Ms; readonly peers: readonly Statement[] };
 
@@ -62,22 +66,28 @@ export const firstRole = (id: string, now: Ms): RoleState => ({
   soleUntil: NEVER,
   actsUntil: NEVER,
   hasDatabase: false,
+  isFaulty: false,
   answeredAt: now,
   failedAt: NEVER,
   ledAt: NEVER,
 });
 
-export const statementOf = ({ id, role, soleUntil, hasDatabase }: RoleState, now: Ms): Statement => ({
+export const statementOf = (
+  { id, role, soleUntil, hasDatabase, isFaulty }: RoleState,
+  now: Ms,
+): Statement => ({
   id,
   role,
   isSole: now < soleUntil,
   hasDatabase,
+  isFaulty,
 });
 
 /** Sorts replicas by their right to notify. All replicas come to the same order. */
 export const byRank = (a: Statement, b: Statement): number =>
   Number(b.isSole) - Number(a.isSole) ||
   ROLES.indexOf(a.role) - ROLES.indexOf(b.role) ||
+  Number(a.isFaulty) - Number(b.isFaulty) ||
   (a.id < b.id ? -1 : 1);
 
 /** Whether to ask for the lease. When the database is back, the replica that notified meanwhile goes first: it knows what was sent. */
@@ -122,6 +132,8 @@ export const stepRole = (state: RoleState, input: RoleInput, now: Ms): RoleState
       return state.role === 'leader' && !state.hasDatabase && now >= state.soleUntil
         ? { ...state, role: 'interim' }
         : state;
+    case 'checked':
+      return { ...state, isFaulty: input.isFaulty };
     case 'peers':
       return now - input.askedAt < UNSURE_MS ? withPeers(state, input.peers, input.askedAt) : state;
   }

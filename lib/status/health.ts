@@ -35,6 +35,8 @@ const wasReady = new Set<string>();
 export const whyUnready = async (): Promise<string | null> => {
   const engine = live();
   if (engine.stopping.aborted) return 'it is stopping';
+  const leaderless = engine.replica?.whyLeaderless('ready') ?? null;
+  if (leaderless !== null) return leaderless;
   const { ready, waitingFor, threads } = await readStatus({ lang: 'en' });
   if (waitingFor !== null) return `${waitingFor.what} ${waitingFor.done} of ${waitingFor.total}`;
   if (!ready || threads.some(({ alive }) => !alive)) return 'a thread does not answer';

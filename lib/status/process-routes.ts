@@ -45,7 +45,8 @@ export const processRoutes = [
         'healthy',
         servicesOrNull<StatusServices>() === null
           ? null
-          : whyUnhealthy(await readStatus({ lang: 'en' }), performance.now()),
+          : (live().replica?.whyLeaderless('healthy') ??
+              whyUnhealthy(await readStatus({ lang: 'en' }), performance.now())),
       ),
   }),
   route('get /-/ready', {

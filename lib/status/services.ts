@@ -5,6 +5,7 @@ import type { DataFolderServices } from '#lib/data-folder/api/services.ts';
 import { runningServices } from '#lib/http/services.ts';
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
+import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 
@@ -12,7 +13,13 @@ import type { DataStatus } from './data-status.ts';
 
 /** What reads of the whole status need of the running engine. */
 export interface StatusServices
-  extends AlertingServices, DashboardServices, DataFolderServices, IngestServices, LogServices {
+  extends
+    AlertingServices,
+    DashboardServices,
+    DataFolderServices,
+    IngestServices,
+    LogServices,
+    ReplicaServices {
   readonly data: Remote<{ status(): DataStatus }>;
   readonly telemetry: Remote<{ isReady(): boolean }>;
   readonly threads: () => ThreadStatus[];

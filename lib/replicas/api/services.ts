@@ -5,7 +5,7 @@ import type { Replica } from '../service/replica.ts';
 
 export interface ReplicaServices extends ServerServices {
   /** Absent without `storage.postgres`. */
-  readonly replica?: Pick<Replica, 'list' | 'remove' | 'gateway'> | undefined;
+  readonly replica?: Pick<Replica, 'list' | 'remove' | 'gateway' | 'whyLeaderless'> | undefined;
 }
 
 export const live = runningServices<ReplicaServices>;

@@ -20,6 +20,9 @@ const peerStatus = z.object({
   role: z.enum(ROLES),
   isSole: z.boolean(),
   hasDatabase: z.boolean(),
+  // An earlier release doesn't send these.
+  isFaulty: z.boolean().default(false),
+  isLoaded: z.boolean().default(true),
   reach: z.object({ up: z.number(), down: z.number(), roundMs: z.number() }),
   // A later release may have more kinds.
   troubles: z.array(
@@ -101,8 +104,11 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
     },
     upstream: (): Upstream | null =>
       leader && { client, to: leader.peer.member, signal: leader.ended.signal },
-    /** Of those that could take over. */
-    reaches: () => peers.flatMap((peer) => (stateOf(peer) === 'ok' ? (peer.status?.reach ?? []) : [])),
+    /** The status of those that could take over. @param needsDatabase false: this replica lacks it, too */
+    successors: (needsDatabase: boolean) =>
+      peers
+        .filter((peer) => peer.error === '' && (needsDatabase ? stateOf(peer) === 'ok' : isHeard(peer)))
+        .flatMap(({ status }) => (status?.isLoaded === true && !status.isFaulty ? status : [])),
     list: () => peers.map((peer) => ({ ...peer.member, state: stateOf(peer) })),
     /**
      * Reports what is wrong with them, since a standby has no alerts of its own.
@@ -113,7 +119,7 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
       for (const peer of peers) {
         const [state, { name, url }] = [stateOf(peer), peer.member];
         const reason = {
-          ok: null,
+          ok: peer.status?.isFaulty === true ? 'Its threads hang or keep crashing.' : null,
           silent: `It doesn’t answer at ${url}: ${peer.error}`,
           'no-database': hasDatabase ? 'It can’t reach the database.' : null,
           'same-name': `The one at ${url} has the name of another; give each its own self.name.`,

@@ -17,6 +17,7 @@ import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 import { createGateway } from '../api/gateway.ts';
 import type { ReplicaDto } from '../api/schema.ts';
+import { createFaultCheck, whyLeaderless } from '../fitness.ts';
 import { createPeerClient, fingerprintOf } from '../network/peer-client.ts';
 import type { OwnTls } from '../network/peer-client.ts';
 import { createReachCheck, reachOf } from '../reach.ts';
@@ -53,6 +54,12 @@ export interface ReplicaThreads {
   prepare(): void;
   /** Whether they have read their state. */
   isLoaded(): Promise<boolean>;
+  /** Why they can't alert; null: nothing is known. It doesn't wait for them. */
+  fault(): string | null;
+  /** The stage at which the canary is stuck; null: none. */
+  stuckStage(): Promise<string | null>;
+  /** Why the thread that reads the state has died after a time of `performance.now()`; null: it hasn't. */
+  crashSince(since: Ms): string | null;
   reach(): Promise<Reach>;
   adopt(left: StateChange): Promise<void>;
   /** Called when objects or the term have changed. */
@@ -63,13 +70,15 @@ const ASK_MS: Ms = 500;
 const TERM_MS: Ms = 100;
 const FOLLOW_MS: Ms = 2000;
 const CALL_MS: Ms = 5000;
+/** As long as `/-/healthy` allows for a start. */
+const LOAD_MS: Ms = 120_000;
 
 /** Troubles that a standby doesn't pass on, since the leader finds them itself. */
 const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set(['database', 'replica', 'metrics-copies']);
 
 const ROLE_TEXTS = {
   leader: 'this replica is the leader',
-  interim: 'this replica reaches neither the database nor a leader, and notifies from what it last read',
+  interim: 'this replica finds no leader and can’t use the database, so it notifies from what it last read',
   standby: 'this replica is a standby',
 };
 
@@ -92,6 +101,10 @@ export class Replica {
   #electing: Promise<void> = Promise.resolve();
   #isLoaded = false;
   #reach = reachOf([]);
+  #stuckStage: string | null = null;
+  /** By `performance.now()`. */
+  #termSince: Ms = performance.now();
+  #leaderlessSince: Ms | null = null;
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
@@ -120,6 +133,7 @@ export class Replica {
     });
     this.calls.set('status', () => ({
       ...statementOf(this.#election.state(), processMs()),
+      isLoaded: this.#isLoaded && this.#terms.has(this.#election.office()),
       reach: this.#reach,
       troubles:
         this.term.role === 'standby'
@@ -145,6 +159,12 @@ export class Replica {
   /** Whether this replica notifies now. */
   isActing(): boolean {
     return standingBy(this.term.permit) !== 'quiet';
+  }
+
+  /** Why it fails a check for lack of a leader; null: it doesn't. */
+  whyLeaderless(check: 'ready' | 'healthy'): string | null {
+    const now = performance.now();
+    return whyLeaderless(check, now - (this.#leaderlessSince ?? now), this.#election.isLeaseRenewed());
   }
 
   /** Finds its first role, before any thread starts. It doesn't wait for a database that is away. @throws if that is unusable */
@@ -176,7 +196,9 @@ export class Replica {
       const peers = await this.#peers.ask(this.#lastRead.members.get());
       this.#election.step({ kind: 'peers', askedAt, peers });
       this.#peers.review(this.#election.state().hasDatabase, this.isActing());
-      if (!this.isActing() && peers.every(({ isSole }) => !isSole)) threads.prepare();
+      const isLed = this.isActing() || this.#peers.upstream() !== null;
+      this.#leaderlessSince = isLed ? null : (this.#leaderlessSince ?? performance.now());
+      if (!this.isActing() && peers.every(({ isSole, isFaulty }) => !isSole || isFaulty)) threads.prepare();
     });
     loop(TERM_MS, async () => {
       if (this.#terms.has(this.#election.office())) return;
@@ -185,13 +207,23 @@ export class Replica {
       threads.onChange();
     });
     loop(ASK_MS, () => this.#checkThreads(threads));
+    const isFaultLasting = createFaultCheck();
+    loop(ASK_MS, async () => {
+      const fault = threads.fault() ?? this.#whyStuck();
+      this.#election.step({ kind: 'checked', isFaulty: fault !== null });
+      const { role, hasDatabase } = this.#election.state();
+      const hasSuccessor = this.#peers.successors(hasDatabase).length > 0;
+      if (isFaultLasting(role !== 'standby' && fault !== null, hasSuccessor, processMs()))
+        this.#yield(String(fault));
+    });
     const shouldYield = createReachCheck();
     loop(FOLLOW_MS, async () => {
       this.#reach = await threads.reach().catch(() => reachOf([]));
-      const standbys = standingBy(this.term.permit) === 'sole' ? this.#peers.reaches() : [];
-      if (!shouldYield(this.#reach, standbys, processMs())) return;
-      console.warn('this replica gives up the lead: most of its scrapes fail, unlike those of a standby');
-      this.#election.stepDown();
+      this.#stuckStage = await threads.stuckStage().catch(() => null);
+      const standbys =
+        standingBy(this.term.permit) === 'sole' ? this.#peers.successors(true).map(({ reach }) => reach) : [];
+      if (shouldYield(this.#reach, standbys, processMs()))
+        this.#yield('most of its scrapes fail, unlike those of a standby');
     });
     loop(FOLLOW_MS, async () => {
       if (await this.#follow()) threads.onChange();
@@ -244,6 +276,31 @@ export class Replica {
     return { id: this.#id, name, url, version: VERSION, certificate: fingerprintOf(ownTls()) };
   }
 
+  #yield(reason: string): void {
+    console.warn(`this replica gives up the lead: ${reason}`);
+    this.#election.stepDown();
+  }
+
+  /** Why threads whose event loops run can't alert; null: they can. */
+  #whyStuck(): string | null {
+    if (!this.#isLoaded)
+      return performance.now() - this.#termSince > LOAD_MS ? 'its threads haven’t read their state' : null;
+    const stage = this.#stuckStage;
+    return stage === null || stage === 'store' ? null : `its canary is stuck at the stage "${stage}"`;
+  }
+
+  /** Reads the objects for a term as leader. The second attempt is for a connection that has gone stale. */
+  #loadObjects(): ReturnType<SharedDatabase['objects']['load']> {
+    const { objects } = this.#database;
+    return objects
+      .load()
+      .catch(() => objects.load())
+      .catch((cause: unknown) => {
+        this.#election.cannotRead(messageOf(cause));
+        throw cause;
+      });
+  }
+
   #permit(): void {
     this.#terms.permit(this.#election.office(), this.#election.state());
   }
@@ -262,13 +319,14 @@ export class Replica {
     const office = this.#election.office();
     if (this.#terms.has(office)) return;
     // Read under the lease, so no other replica changes them any more.
-    const rows = office.role === 'leader' ? await this.#database.objects.load() : null;
+    const rows = office.role === 'leader' ? await this.#loadObjects() : null;
     await restart((left) => {
       if (rows !== null && this.#terms.continuesIn(office)) this.objects.rewrite(rows);
       else if (rows !== null) this.objects.reload(rows);
       this.#terms.begin(office, left, this.#election.ledUntil());
       if (rows !== null) this.#database.reportRollback(() => this.#terms.dropAlerts());
       this.#isLoaded = false;
+      this.#termSince = performance.now();
       this.#permit();
     });
     console.info(ROLE_TEXTS[office.role]);
@@ -283,6 +341,8 @@ export class Replica {
       this.#isLoaded = isLoaded;
       if (isLoaded) this.#terms.loaded();
       else this.#election.step({ kind: 'unloaded' });
+      const crash = isLoaded || term.role !== 'leader' ? null : threads.crashSince(this.#termSince);
+      if (crash !== null && this.#terms.has(this.#election.office())) this.#election.cannotRead(crash);
     }
     await this.#terms.handOver((change) =>
       term.role === 'standby'

@@ -13,6 +13,7 @@ import type { SeriesReading } from './from-series/readings.ts';
 import type { Aliases } from './hosts/hosts.ts';
 import type { JudgedNode } from './live.ts';
 import type { MonitorConfig } from './monitor-config.ts';
+import type { Observations } from './nodes/observation.ts';
 import type { ArrivedHeartbeat, Rejected } from './nodes/pushes.ts';
 import type { Found } from './plan.ts';
 import type { MonitorState } from './state.ts';
@@ -59,6 +60,8 @@ export type Input =
   | { readonly kind: 'symptoms'; readonly symptoms: readonly Symptom[] }
   /** State from before this start; null: there is none. Sent once, before the first `configured`. */
   | { readonly kind: 'restored'; readonly past: Past | null }
+  /** What this replica saw in its previous term. Sent once, right after the first `configured`. */
+  | { readonly kind: 'resumed'; readonly observations: Observations }
   /** The stored status of clusters, if it came too late for `restored`. Takes effect at the next tick. */
   | { readonly kind: 'recalled'; readonly clusters: ProjectionJson['clusters'] }
   /** What to monitor from now on, with file discovery targets by job. Nothing is monitored before the first one. */

@@ -18,6 +18,7 @@ import type { EvaluatorOptions } from './nodes/node-evaluator.ts';
 import { createNodeRegistry } from './nodes/node-registry.ts';
 import { createPushes } from './nodes/pushes.ts';
 import { createSymptoms } from './nodes/symptoms.ts';
+import { resumeNodes } from './nodes/takeover.ts';
 import { createOutput } from './output.ts';
 import type { Output } from './output.ts';
 import { createPlanning } from './planning.ts';
@@ -193,6 +194,8 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
         return symptoms.take(input.symptoms, at);
       case 'restored':
         return restore(input.past, at);
+      case 'resumed':
+        return resumeNodes(parts, input.observations, at);
       case 'recalled':
         registry.recall(input.clusters);
         return planning.outdate();

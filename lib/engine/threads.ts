@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
+import { pause } from '#lib/runtime/clock.ts';
 import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { withCanaries } from '#lib/detection/service/canaries.ts';
@@ -82,6 +83,8 @@ const STOP_MS = { watch: 900, data: 800, history: 800, telemetry: 800, store: 50
 const PAUSE_MS = 10_000;
 /** For the threads without which no alert goes out. Both work in short steps. */
 const HUNG_MS = 20_000;
+/** A takeover doesn't wait longer for a `watch` that hangs. */
+const OBSERVATIONS_MS = 900;
 
 export const createThreads = (options: ThreadsOptions): Threads => {
   const { folder, objects, monitor, ownUrl, config, discovered, signal } = options;
@@ -147,6 +150,8 @@ export const createThreads = (options: ThreadsOptions): Threads => {
       ? { ...all, heartbeats: all.heartbeats.filter(({ push }) => push === null) }
       : all;
   };
+  /** Only for the first start of `watch` in a term. */
+  const handedOver: Required<WatchOptions>['observations'][] = [];
   const watchOptions = (): WatchOptions => ({
     monitor,
     boot: life(),
@@ -156,6 +161,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     isReplica: options.postgres !== null,
     isInterim: options.term()?.role === 'interim',
     loopCounters,
+    observations: handedOver.pop() ?? null,
   });
 
   /** Nobody waits for its start, so it may still be starting when all stop. */
@@ -186,7 +192,11 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     services,
     watched,
     forReplica: {
-      restart: (between) => {
+      restart: async (between) => {
+        handedOver[0] = await Promise.race([
+          services.watch.observations().catch(() => null),
+          pause(OBSERVATIONS_MS, signal).then(() => null),
+        ]);
         prepareWorkers();
         return restartForTerm(
           threads,

@@ -3,8 +3,10 @@ import type { MessagePort } from 'node:worker_threads';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
+import type { Observations } from '#lib/detection/nodes/observation.ts';
 import { sourceOf } from '#lib/detection/nodes/source.ts';
 import { ownHosts } from '#lib/detection/service/canaries.ts';
+import { observationsOf } from '#lib/detection/nodes/takeover.ts';
 import { createDeliveryWay } from '#lib/detection/service/delivery.ts';
 import { createForget } from '#lib/detection/service/forget.ts';
 import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
@@ -49,6 +51,8 @@ export interface WatchOptions {
   readonly isObserver?: boolean;
   /** Observers report to another replica. Absent: false. */
   readonly isStandby?: boolean;
+  /** Those of the replica's previous term. */
+  readonly observations?: Observations | null;
 }
 
 /** Threads whose stalls count as the monitor's own. */
@@ -117,7 +121,7 @@ export const createWatch = (
   proberOf: typeof createPlannedProber = createPlannedProber,
   outbox = createOutbox(options.boot),
 ) => {
-  const { isObserver = false, isInterim = false } = options;
+  const { isObserver = false, isInterim = false, observations = null } = options;
   let config = options.config;
   let discovered = new Map(options.found);
   let keepAt = clock.mono() + KEEP_MS;
@@ -219,7 +223,10 @@ export const createWatch = (
       step({ kind: 'recalled', clusters: projection.clusters });
     },
     areSeedsReady: seeds.isReady,
-    plan,
+    plan: () => {
+      plan();
+      if (observations !== null) step({ kind: 'resumed', observations });
+    },
   });
 
   const turn = (wasIdle: boolean): void => {
@@ -267,6 +274,7 @@ export const createWatch = (
       if (startup.isPlanned()) plan();
       ticks.wake();
     },
+    observations: () => (startup.isPlanned() ? observationsOf(monitor.state.nodes, now()) : observations),
     metrics: () => metrics.text(probes.counters, outbox.pending(), monitor.state),
   };
 

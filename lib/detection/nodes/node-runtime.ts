@@ -14,6 +14,8 @@ import type { FailedChecks, Sign } from './failed-checks.ts';
 import type { Pool } from '../suspicion/pools.ts';
 import type { NodeDetail, ProbeRecord } from '../live.ts';
 import type { NodePlan } from '../plan.ts';
+import { shiftedChecks } from './observation.ts';
+import type { Observation } from './observation.ts';
 import { ProbeLog } from './probe-log.ts';
 import { silenceLimit } from './silence-limit.ts';
 import type { SilenceLimit } from './silence-limit.ts';
@@ -171,6 +173,36 @@ export class NodeRuntime {
   reset(): void {
     this.#isSteady = false;
     this.#evidence.reset();
+  }
+
+  observation(at: Ms): Observation {
+    return {
+      state: this.#state,
+      isCrashed: this.#isCrashed || this.#isCrashTolerated,
+      silentMs: this.silenceMs(at),
+      failed: this.#failed,
+    };
+  }
+
+  /**
+   * Continues what an earlier runtime observed until `observedAt`. The time since then doesn't count as silence.
+   * @param isWitnessed others may hear the node, so only the evidence is kept, and not the verdict
+   */
+  resume(
+    { state, isCrashed, silentMs, failed }: Observation,
+    observedAt: Ms,
+    at: Ms,
+    isWitnessed: boolean,
+  ): void {
+    // The connection that would have shown a crash in between was closed with the earlier runtime.
+    if (isCrashed || (failed === null && state === 'up')) this.#evidence.reset();
+    if (failed === null || this.#state === 'down') return;
+    this.#failed = shiftedChecks(failed, at - observedAt);
+    if (silentMs !== null) this.#lastHeard = at - silentMs;
+    if (state !== 'down' || isWitnessed) return;
+    this.#isCrashed = isCrashed;
+    if (isCrashed) this.#verdict.crashed(at);
+    else this.#verdict.missedElsewhere();
   }
 
   /** An observer calls it down while we have no network. */

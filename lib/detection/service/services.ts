@@ -6,6 +6,7 @@ import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { NodesConfig } from '../config/config.ts';
+import type { Observations } from '../nodes/observation.ts';
 import type { ArrivedHeartbeat, PushAnswer } from '../nodes/pushes.ts';
 import type { NodeSource } from '../nodes/source.ts';
 import type { SensitivityReport } from '../sensitivity.ts';
@@ -39,5 +40,7 @@ export interface WatchControl {
   record(event: MainEvent): void;
   /** Applies a configuration, with the targets of file discovery by heartbeat job. */
   configure(config: NodesConfig, found: readonly (readonly [string, readonly TargetGroup[]])[]): void;
+  /** For the end of a replica's term; null: nothing was monitored yet. */
+  observations(): Observations | null;
   metrics(): Promise<string>;
 }

@@ -21,7 +21,6 @@ import { withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownReplicaUrl } from '#lib/replicas/config/replica-url.ts';
-import { observeForLeader } from '#lib/replicas/service/observing.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { compareOpenFiles } from '#lib/runtime/file-reserve.ts';
 import { applyFlags, ownOrigin } from '#lib/runtime/flags.ts';
@@ -31,6 +30,7 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { createConfigManager, readConfig } from '#lib/settings/config-manager.ts';
+import type { ConfigManager } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
@@ -45,6 +45,7 @@ import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { eraseSample } from './erase-sample.ts';
 import { importFormerFiles } from './former-files.ts';
 import { setEngine } from './handle.ts';
+import { wireReplica } from './replica-wiring.ts';
 import { createThreads } from './threads.ts';
 import { ownTls } from './web-server.ts';
 
@@ -162,7 +163,9 @@ export const startEngine = async (
   const maintenance = setInterval(() => void objects.maintain(), MAINTAIN_MS).unref();
   const stopping = new AbortController();
   const metrics = createThreadMetrics();
+  const replicas = wireReplica(replica, monitor, (): ConfigManager => configManager);
   const threads = createThreads({
+    replicas,
     folder,
     dataFolder,
     objects,
@@ -203,6 +206,7 @@ export const startEngine = async (
     services.telemetry.configure(current()).catch(() => undefined);
   };
   const onChange = (): void => {
+    replicas.outdate();
     configure();
     announce(configManager.current().self.externalUrl);
   };
@@ -323,8 +327,7 @@ export const startEngine = async (
   });
 
   announce(first.config.self.externalUrl);
-  replica?.run({ ...threads.forReplica, onChange }, stopping.signal);
-  if (replica !== undefined) observeForLeader(replica, monitor, services.observers, stopping.signal);
+  replicas.run(threads, onChange, stopping.signal);
   void sites.run(stopping.signal);
 
   return {

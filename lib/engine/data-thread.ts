@@ -12,6 +12,7 @@ runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
     sites: () => main().sites(),
     troubles: () => main().troubles(),
     flushKeys: () => main().flushKeys(),
+    compare: (ruleFiles) => main().compare(ruleFiles),
     random: Math.random,
     hasMainRun: followLoop(loopCounters, 'main'),
   }),

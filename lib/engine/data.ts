@@ -4,6 +4,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
+import type { Digests } from '#lib/replicas/digests.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { createNotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
@@ -56,6 +57,7 @@ import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
 import { createDataMetrics } from '#lib/runtime/thread-metrics.ts';
 import { createDataStorage } from './data-storage.ts';
 import type { DataStorage } from './data-storage.ts';
+import { ruleFileDigests } from './loaded-digests.ts';
 import type { DataControl, DataServices } from './services.ts';
 
 export interface DataOptions {
@@ -77,6 +79,8 @@ export interface MainForData {
   troubles(): readonly Trouble[];
   /** Rejects unless the keys are stored. */
   flushKeys(): Promise<void>;
+  /** Whether another replica has other rules or targets. */
+  compare(ruleFiles: Digests): Promise<boolean>;
 }
 
 /** A quarter of this thread's heap, at about 1 KB per series. */
@@ -104,6 +108,7 @@ interface Surroundings {
   readonly random: () => number;
   readonly sites: () => Promise<readonly SiteFlags[]>;
   readonly troubles: () => Promise<readonly Trouble[]>;
+  readonly compare: MainForData['compare'];
   readonly flushKeys: MainForData['flushKeys'];
   /** Whether the event loop of the main thread has run since the last call. */
   readonly hasMainRun: () => boolean;
@@ -166,6 +171,19 @@ const followRules = async (
       replica
         .followRules(reader)
         .catch((cause: unknown) => taskFailed('following the leader’s rules', cause)),
+    );
+};
+
+/** A replica keeps the alerts that it took over while another one has other files. */
+const compareFiles = async (
+  { replica }: Alerting,
+  { duty }: DataStorage,
+  { compare }: Surroundings,
+  signal: AbortSignal,
+): Promise<void> => {
+  if (duty !== undefined)
+    await repeat(FOLLOW_RULES_MS, signal, () =>
+      replica.compare((groups) => compare(ruleFileDigests(groups))).catch(console.error),
     );
 };
 
@@ -345,6 +363,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         remotes.run(signal),
         watch.run(signal),
         followRules(alerting, storage, signal),
+        compareFiles(alerting, storage, around, signal),
         runSelfAlerts(own, signal),
         storage.duty?.isStandby === true
           ? Promise.resolve()

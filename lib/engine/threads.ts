@@ -51,6 +51,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
   readonly sites: MainForData['sites'];
+  readonly replicas: Pick<MainForData, 'compare'>;
   readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
   readonly signal: AbortSignal;
 }
@@ -121,6 +122,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   };
   const forData: MainForData = {
     sites: options.sites,
+    compare: options.replicas.compare,
     troubles: () => options.dataFolder.troubles.list(),
     flushKeys: () => objects.flush(),
   };

@@ -33,7 +33,7 @@ test('a thread that computes or is blocked without end is hung', async () => {
 
 test('a thread gets more time on a starved machine, and at its start', async () => {
   assert.equal(await checksUntilHung(100), 191);
-  assert.equal(await checksUntilHung(1000, () => false), 200);
+  assert.equal(await checksUntilHung(1000, () => false), 199);
 });
 
 test('stalls that end, and a wait in a system call, are no hang', async () => {

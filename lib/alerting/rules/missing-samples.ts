@@ -22,6 +22,8 @@ export interface Inheritance {
   readonly isInherited: (alert: Alert) => boolean;
   /** Whether its expression hasn't returned it since. */
   readonly isUnconfirmed: (alert: Alert) => boolean;
+  /** Whether it may come from a rule or target that only another replica has. Absent: no. */
+  readonly isForeign?: (alert: Alert) => boolean;
   /** The expressions of the rules that record a metric. */
   readonly sourcesOf: (metric: string) => readonly string[];
 }
@@ -133,6 +135,7 @@ export class SampleCheck {
 
   /** Whether the samples can't show that the condition of an active alert has ended. */
   *lacksSamples(alert: Alert): Task<boolean> {
+    if (this.#inheritance.isForeign?.(alert) === true) return true;
     const isUnconfirmed = this.#inheritance.isUnconfirmed(alert);
     if (alert.state === 'pending' && !isUnconfirmed) return false;
     this.#needs ??= allNeedsOf(this.#rule.expr, this.#inheritance.sourcesOf);

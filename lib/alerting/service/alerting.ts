@@ -312,6 +312,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     sandbox: createRuleSandbox(),
     onChange: () => manager.regroup(),
   });
+  let firstRead: Promise<unknown> = Promise.resolve();
+  const fileGroups = () => Promise.allSettled([firstRead]).then(() => files.groups());
   const ruleServices = createRuleServices(options, { ...settings, repositories, manager, files });
   const heartbeat = createHeartbeat({ ...options, ...settings });
   const watchdogs = createWatchdogs({ ...options, ...settings, versions: repositories.watchdogs });
@@ -356,7 +358,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     receivers: whenRestored({ ...receivers.service, ...rotations.service }),
     watchdogs: whenRestored(watchdogs.service),
     replica: whenRestored(
-      createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs, silences }),
+      createReplicaAlerting({ ...shown, repositories, manager, external, watchdogs, silences, fileGroups }),
     ),
     silences,
     stateChanged: () => manager.stateChanged(),
@@ -378,7 +380,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
         downMs,
       );
       // The last valid rules of each file are already in effect, so a slow file must not delay scrapes.
-      await Promise.race([files.configure(config), delay(FILES_MS, undefined, { ref: false })]);
+      firstRead = files.configure(config);
+      await Promise.race([firstRead, delay(FILES_MS, undefined, { ref: false })]);
       await manager.regroup();
       void ruleServices.followFile().catch(() => undefined); // reported by the log
       void receivers.followFile().catch(() => undefined); // reported by the log; the next configuration tries again

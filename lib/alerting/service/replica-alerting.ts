@@ -5,7 +5,7 @@ import type { Projection } from '#lib/events/projection.ts';
 import { incidentOfAlert } from '../incident-of-alert.ts';
 import type { Notifications } from '../notify/service/notifications.ts';
 import { limitText } from '../rules/expr.ts';
-import type { Alert } from '../rules/rule.ts';
+import type { Alert, RuleGroup } from '../rules/rule.ts';
 import type { RuleManager } from '../rules/service/rule-manager.ts';
 import { createTransitionStore } from '../rules/service/transition-store.ts';
 import type { TransitionStoreOptions } from '../rules/service/transition-store.ts';
@@ -22,6 +22,8 @@ export interface ReplicaAlerting {
   followRules(reader: Pick<StateReader, 'latest'>): Promise<void>;
   /** Continues the alerts that only a former leader knew, so that their messages and their ends go out. Can be repeated. */
   adopt(left: StateChange): Promise<void>;
+  /** @param differ gets the groups of this replica's rule files once they are read, and says whether another replica differs */
+  compare(differ: (groups: readonly RuleGroup[]) => Promise<boolean>): Promise<void>;
   /** Resolves when no message is in flight. */
   idle(): Promise<void>;
 }
@@ -32,6 +34,7 @@ interface Parts extends Pick<TransitionStoreOptions, 'suppressionOf'> {
   readonly alertOf: (id: string) => Alert | null;
   readonly repositories: Repositories;
   readonly manager: RuleManager;
+  readonly fileGroups: () => Promise<readonly RuleGroup[]>;
   readonly external: ExternalAlerts;
   readonly notifications: Notifications;
   readonly silences: Pick<Silences, 'takeOver'>;
@@ -83,6 +86,7 @@ export const createReplicaAlerting = (parts: Parts): ReplicaAlerting => {
       );
       await adoptAcknowledgements(parts.log, parts.projection, left.events ?? []);
     },
+    compare: async (differ) => manager.compared(await differ(await parts.fileGroups())),
     idle: () => notifications.idle(),
   };
 };

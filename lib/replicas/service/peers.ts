@@ -40,6 +40,13 @@ interface Peer {
   wellAt: Ms;
 }
 
+/** Another replica on the list. */
+export interface OtherReplica {
+  readonly name: string;
+  /** Calls one of its `calls`. @throws Error, at once if it has stopped answering */
+  call(name: string, body: unknown, timeoutMs: Ms): Promise<unknown>;
+}
+
 const ANSWER_MS: Ms = 1000;
 /** Longer than a restart. */
 const MISSING_MS: Ms = 60_000;
@@ -109,6 +116,14 @@ export const createPeers = (self: Pick<Member, 'id' | 'name'>, client: PeerClien
       peers
         .filter((peer) => peer.error === '' && (needsDatabase ? stateOf(peer) === 'ok' : isHeard(peer)))
         .flatMap(({ status }) => (status?.isLoaded === true && !status.isFaulty ? status : [])),
+    others: (): OtherReplica[] =>
+      peers.map((peer) => ({
+        name: peer.member.name,
+        call: async (...call) => {
+          if (peer.error !== '' && !isHeard(peer)) throw new Error(`it doesn’t answer: ${peer.error}`);
+          return client.call(peer.member, ...call);
+        },
+      })),
     list: () => peers.map((peer) => ({ ...peer.member, state: stateOf(peer) })),
     /**
      * Reports what is wrong with them, since a standby has no alerts of its own.

@@ -29,6 +29,7 @@ import { openSharedDatabase } from '../storage/shared-database.ts';
 import type { SharedDatabase } from '../storage/shared-database.ts';
 import { createElection } from './election.ts';
 import { createPeers } from './peers.ts';
+import type { OtherReplica } from './peers.ts';
 import { processMs, standingBy } from './permit.ts';
 import type { Leftovers, Term } from './term.ts';
 import { Terms } from './terms.ts';
@@ -149,6 +150,15 @@ export class Replica {
   /** The same on all replicas that have read the database. It is no secret. */
   databaseId(): string {
     return createHmac('sha256', this.#key()).update('database').digest('hex');
+  }
+
+  /** A digest that is the same on all replicas. Without their key, nobody can test guesses of a secret in the text. */
+  digestOf(text: string): string {
+    return createHmac('sha256', this.#key()).update('digest ').update(text).digest('base64url').slice(0, 16);
+  }
+
+  others(): OtherReplica[] {
+    return this.#peers.others();
   }
 
   /** Whether it has the leader's part, with or without the database. */

@@ -41,7 +41,7 @@ export interface AlertmanagersOptions {
   readonly clock: Clock;
   readonly connector: Connector;
   readonly duty?: Duty | undefined;
-  readonly rules: Pick<RuleManager, 'groups' | 'stateOf'>;
+  readonly rules: Pick<RuleManager, 'alerts'>;
   readonly config: () => Pick<AlertsConfig, 'alerting' | 'externalLabels'>;
   readonly externalUrl: () => string;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
@@ -58,10 +58,7 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
   let relabel = compileRelabel([]);
 
   /** Alerts that are active, and those that have resolved lately. */
-  const alerts = (): readonly Alert[] =>
-    rules
-      .groups()
-      .flatMap((group) => group.rules.flatMap(({ id }) => [...rules.stateOf(id).alerts.values()]));
+  const alerts = (): readonly Alert[] => rules.alerts();
 
   const follow = (): void => {
     const next = config().alerting;

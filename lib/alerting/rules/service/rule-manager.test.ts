@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
+import type { Duty } from '#lib/alerting/duty.ts';
 import { eventually, START } from '#lib/detection/service/testdata/monitor.ts';
 import { done } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -42,7 +43,7 @@ const groupOf = (name: string, ...ids: string[]): RuleGroup => ({
 });
 
 /** Starts a rule manager with a manual clock. Rules named `heavy` run until the test releases them. */
-const start = (t: TestContext, first: readonly RuleGroup[]) => {
+const start = (t: TestContext, first: readonly RuleGroup[], duty?: Duty) => {
   let files = first;
   let now = START;
   let mono = 0;
@@ -62,6 +63,7 @@ const start = (t: TestContext, first: readonly RuleGroup[]) => {
     return { value: { type: 'scalar', at, value: 1 } };
   }
   const manager = new RuleManager({
+    duty,
     clock,
     log: createStateLog({
       clock,
@@ -233,3 +235,32 @@ test('built-in rules are also evaluated when a state changes, and when `for` end
   await eventually('it is evaluated again', () => evaluatedAt('own') === first + 2010);
   assert.equal(evaluatedAt('theirs'), first);
 });
+
+/** A new leader with a firing alert of the rule `1`, which its own files lack, or evaluate to other alerts. */
+const takeOver = async (t: TestContext, rule: 'missing' | 'changed') => {
+  const rules: Rule[] = rule === 'missing' ? [] : [{ ...ruleOf('1'), kind: 'alert' }];
+  const groups = [{ ...groupOf('g'), rules: [...rules, ruleOf('2')] }];
+  const { manager, regroup, next, advance } = start(t, groups, { isStandby: false, standing: () => 'sole' });
+  const times = { activeAt: START, firedAt: START, resolvedAt: null, keptSince: null };
+  manager.adopt([
+    { ...times, id: '1/x', ruleId: '1', state: 'firing', labels: {}, annotations: {}, value: 1 },
+  ]);
+  await regroup(groups);
+  return async (doFilesDiffer: boolean, afterMs = 0): Promise<boolean> => {
+    advance(afterMs);
+    await manager.compared(doFilesDiffer);
+    await next('2');
+    return manager.alerts().some(({ id, state }) => id === '1/x' && state === 'firing');
+  };
+};
+
+for (const rule of ['missing', 'changed'] as const)
+  test(`an alert whose rule is ${rule} on the new leader fires until the replicas agree, for a day at most`, async (t) => {
+    const fires = await takeOver(t, rule);
+    assert.deepEqual(
+      [await fires(true), await fires(true, 3_600_000), await fires(false)],
+      [true, true, false],
+    );
+    const firesOn = await takeOver(t, rule);
+    assert.deepEqual([await firesOn(true), await firesOn(true, 24 * 3_600_000)], [true, false]);
+  });

@@ -13,6 +13,7 @@ import { restoreAlert } from '../alerting.ts';
 import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
 import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
 import type { QueryFunc, RuleState } from '../group.ts';
+import { advanceBy } from '../holding.ts';
 import { createInheritance } from '../inheritance.ts';
 import { sourcesIn } from '../rule.ts';
 import type { Alert, Rule, RuleGroup } from '../rule.ts';
@@ -163,6 +164,17 @@ export class RuleManager {
     await this.#retireGone(before);
   }
 
+  /** Tells a replica whether another one has loaded other files. Call it regularly: it ends the alerts that were kept for that. */
+  async compared(doFilesDiffer: boolean): Promise<void> {
+    this.#inheritance?.compared(doFilesDiffer);
+    await this.#retireGone(new Map());
+  }
+
+  /** Those of all rules, also of rules that only another replica has. */
+  alerts(): Alert[] {
+    return [...this.#states.values()].flatMap(({ alerts }) => [...alerts.values()]);
+  }
+
   groups(): readonly RuleGroup[] {
     return this.#groups;
   }
@@ -207,19 +219,34 @@ export class RuleManager {
     await this.#schedule.idle();
   }
 
-  /** Retires rules that no longer exist: their alerts and series end. */
+  /** Retires rules that no longer exist: their alerts and series end, unless another replica may still have the rule. */
   async #retireGone(before: ReadonlyMap<string, Rule>): Promise<void> {
     const at = this.#options.clock.wall();
     const transitions: AlertTransition[] = [];
+    const touched: Alert[] = [];
     for (const [id, state] of this.#states) {
       if (this.#rules.has(id)) continue;
-      this.#states.delete(id);
-      const retired = retireRule(state, at);
+      const kept = new Map<string, Alert>();
+      // Rules from the UI are the same on all replicas.
+      for (const alert of before.get(id)?.source === 'ui' ? [] : state.alerts.values()) {
+        if (this.#inheritance?.isForeign(alert) !== true) continue;
+        const next = {
+          ...alert,
+          ...advanceBy(alert, 'unknown', at, { forMs: 0, keepFiringForMs: 0 }, 'keep'),
+        };
+        if (next.state !== 'firing') continue;
+        kept.set(alert.id, next);
+        if (alert.held?.by !== next.held?.by) touched.push(next);
+      }
+      if (kept.size === 0) this.#states.delete(id);
+      else this.#states.set(id, { ...unevaluated, alerts: kept });
+      const alerts = new Map(state.alerts.entries().filter(([each]) => !kept.has(each)));
+      const retired = retireRule({ ...state, alerts }, at);
       transitions.push(...retired.transitions);
       if (retired.ended.length > 0) this.#options.write([], retired.ended, at);
     }
     // The alerts have ended even if the store refuses to record it.
-    await this.#store(transitions, (id) => before.get(id) ?? null).catch(() => undefined);
+    await this.#store(transitions, (id) => before.get(id) ?? null, touched).catch(() => undefined);
   }
 
   #noteEvaluation(group: RuleGroup, evaluation: GroupEvaluation): void {

@@ -293,6 +293,7 @@ export const startEngine = async (
     ...services,
     ...sites.services,
     replica,
+    writeRelay: replica?.writeRelay,
     isReplica: replica !== undefined,
     ruleSandbox,
     threads: threads.status,

@@ -5,9 +5,11 @@ import { lengthOf, partsOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
+import type { WriteReceipt } from '../service/remote-write.ts';
 import { createWriteGroups } from '../service/write-groups.ts';
 import { describeRejected } from '../tsdb/ordered-writes.ts';
 import { live } from './services.ts';
+import type { WriteAnswer } from './services.ts';
 
 export const MAX_WRITE_BYTES = 32 * 1024 * 1024;
 const PROTOBUF = /^application\/x-protobuf\s*(?:;|$)/i;
@@ -15,20 +17,35 @@ const PROTOBUF = /^application\/x-protobuf\s*(?:;|$)/i;
 const VERSION_2 = /;\s*proto\s*=\s*io\.prometheus\.write\.v2\.Request\b/i;
 const OTHER_PROTO = /;\s*proto\s*=\s*(?!prometheus\.WriteRequest\b)/i;
 
-interface Answer {
-  readonly status: number;
-  /** Senders log it. They repeat the request after a 5xx, and drop its samples after a 4xx. */
-  readonly text: string | null;
-  readonly headers?: Readonly<Record<string, string>>;
-}
-
 const store = createWriteGroups((requests) => live().remoteWrite.receive(requests));
+
+const answerOf = (
+  { samples, histograms, exemplars, rejected }: WriteReceipt,
+  isSecond: boolean,
+): WriteAnswer => {
+  const written: Readonly<Record<string, string>> = isSecond
+    ? {
+        'x-prometheus-remote-write-samples-written': String(samples),
+        'x-prometheus-remote-write-histograms-written': String(histograms),
+        'x-prometheus-remote-write-exemplars-written': String(exemplars),
+      }
+    : {};
+  return rejected.length === 0
+    ? { status: 204, text: null, headers: written }
+    : { status: 400, text: `not all samples were stored: ${describeRejected(rejected)}`, headers: written };
+};
+
+/** The slower of two copies of a request is out of order, though all its samples are stored. */
+const asCopy = (receipt: WriteReceipt): WriteReceipt => ({
+  ...receipt,
+  rejected: receipt.rejected.filter(([reason]) => reason !== 'out of order sample'),
+});
 
 /** Stores the samples of a request. Never rejects: errors are answers. */
 export const receiveWrite = async (
   headers: Pick<Headers, 'get'>,
   readBody: (room: Reservation) => Promise<Uint8Array>,
-): Promise<Answer> => {
+): Promise<WriteAnswer> => {
   const type = headers.get('content-type') ?? '';
   const isSecond = VERSION_2.test(type);
   if (!PROTOBUF.test(type) || (!isSecond && OTHER_PROTO.test(type)))
@@ -36,22 +53,17 @@ export const receiveWrite = async (
   if ((headers.get('content-encoding') ?? 'snappy') !== 'snappy')
     return { status: 415, text: 'compress the body with snappy' };
   try {
-    const { samples, histograms, exemplars, rejected } = await new Reservation('push').during(
-      async (room) => {
-        room.fit(lengthOf(headers), MAX_WRITE_BYTES);
-        return store({ body: await readBody(room), version: isSecond ? 2 : 1 });
-      },
-    );
-    const written: Readonly<Record<string, string>> = isSecond
-      ? {
-          'x-prometheus-remote-write-samples-written': String(samples),
-          'x-prometheus-remote-write-histograms-written': String(histograms),
-          'x-prometheus-remote-write-exemplars-written': String(exemplars),
-        }
-      : {};
-    return rejected.length === 0
-      ? { status: 204, text: null, headers: written }
-      : { status: 400, text: `not all samples were stored: ${describeRejected(rejected)}`, headers: written };
+    return await new Reservation('push').during(async (room) => {
+      room.fit(lengthOf(headers), MAX_WRITE_BYTES);
+      const body = await readBody(room);
+      const { writeRelay } = live();
+      // The leader comes first: samples that were stored here would be out of order when the sender repeats them.
+      const passed = (await writeRelay?.pass(headers, body)) ?? null;
+      if (passed !== null && (passed.status >= 500 || passed.status === 429)) return passed;
+      const mayBeCopy = writeRelay?.mayBeCopy(headers) === true;
+      const receipt = await store({ body, version: isSecond ? 2 : 1 });
+      return passed ?? answerOf(mayBeCopy ? asCopy(receipt) : receipt, isSecond);
+    });
   } catch (cause) {
     const { status, body } = problemOf(cause);
     return { status, text: body.message, headers: retryHeaders(status) };

@@ -20,7 +20,7 @@ export interface GatewayOptions {
   readonly calls: ReadonlyMap<string, (body: unknown) => unknown>;
 }
 
-/** They are about this process, or fill its own samples. */
+/** They are about this process. A remote write fills its own samples, and its route passes it on. */
 const LOCAL = /^\/(?:metrics|-\/(?:healthy|ready|reload|stall)|api\/v1\/write)$/;
 
 /** Stands before the API and the pages. Its methods return false for requests that this replica answers as usual. */

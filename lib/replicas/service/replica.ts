@@ -20,6 +20,7 @@ import type { ReplicaDto } from '../api/schema.ts';
 import { createFaultCheck, whyLeaderless } from '../fitness.ts';
 import { createPeerClient, fingerprintOf } from '../network/peer-client.ts';
 import type { OwnTls } from '../network/peer-client.ts';
+import { createWriteRelay } from '../network/write-relay.ts';
 import { createReachCheck, reachOf } from '../reach.ts';
 import type { Reach } from '../reach.ts';
 import { statementOf } from '../role.ts';
@@ -88,6 +89,7 @@ export class Replica {
   readonly objects: Objects;
   readonly audit: SharedDatabase['audit'];
   readonly gateway: ReturnType<typeof createGateway>;
+  readonly writeRelay: ReturnType<typeof createWriteRelay>;
   /** What other replicas may call, by name. */
   readonly calls = new Map<string, (body: unknown) => unknown>();
   readonly #id = randomUUID();
@@ -124,6 +126,7 @@ export class Replica {
     this.#key = () => this.objects.ensure(keys, () => randomBytes(32).toString('base64url'));
     const proofFor = (url: string): string => createHmac('sha256', this.#key()).update(url).digest('hex');
     this.#peers = createPeers(this.#self(), createPeerClient(options.connector, options.ownTls, proofFor));
+    this.writeRelay = createWriteRelay(() => this.isLeading(), this.#peers.upstream);
     this.gateway = createGateway({
       isLeading: () => this.isLeading(),
       upstream: this.#peers.upstream,

@@ -70,6 +70,8 @@ export interface TelemetryServices {
     isReady(): boolean;
     /** Resolves when it is ready and knows the nodes: a log line gets the label of its node only when it arrives. */
     prepared(): Promise<void>;
+    /** For another replica: a method of `traces` or `logs`, such as `logs.query`, on what is stored here. */
+    readOwn(method: string, args: readonly unknown[], signal: AbortSignal): Promise<unknown>;
   };
   readonly traces: StoredTraces;
   readonly tracingApis: TracingApis;

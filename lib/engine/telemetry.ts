@@ -3,6 +3,11 @@ import path from 'node:path';
 import type { SenderRefusal } from '#lib/accounts/principal.ts';
 import { accountSettings } from '#lib/accounts/settings.ts';
 import type { Start } from '#lib/accounts/settings.ts';
+import { createReplicaReader } from '#lib/ingest/stores/replica-reader.ts';
+import type { ReplicaAnswers } from '#lib/ingest/stores/replica-reader.ts';
+import { withLogsOnReplicas } from '#lib/logs/service/on-replicas.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import { serve } from '#lib/runtime/services.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { createForwarder } from '#lib/ingest/network/forwarder.ts';
 import { createPushListeners } from '#lib/ingest/network/push-listeners.ts';
@@ -19,6 +24,7 @@ import type { Remote } from '#lib/runtime/rpc.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import { RequestSymptoms } from '#lib/traces/request-symptoms.ts';
 import { FORWARDED_SPANS } from '#lib/traces/service/forwarding.ts';
+import { withTracesOnReplicas } from '#lib/traces/service/on-replicas.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
 import { withTracesElsewhere } from '#lib/traces/service/stored-elsewhere.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
@@ -39,6 +45,8 @@ export interface TelemetryOptions {
 export interface MainForTelemetry {
   /** Why a sender with this `Authorization` header may not send data; null: it may. */
   refusalOf(authorization: string | null): SenderRefusal | null;
+  /** Calls `readOwn` on the other replicas. */
+  readReplicas(method: string, args: readonly unknown[]): Promise<ReplicaAnswers>;
   readonly assignAlias: Aliases['assign'];
 }
 
@@ -83,13 +91,22 @@ export const createTelemetry = (
     },
   });
   const elsewhere = { clock, connector };
+  const own = serve({ traces: traces.service, logs: logs.service });
+  const askFor = (service: string) => (method: string, args: readonly unknown[]) =>
+    main().readReplicas(`${service}.${method}`, args);
+  const isAlone = config.postgres === null;
+  const hasOwnPorts = (): boolean => Object.values(config.listenPush).flat().length > 0;
   const allTraces = withTracesElsewhere(
-    traces.service,
+    isAlone
+      ? traces.service
+      : withTracesOnReplicas(traces.service, createReplicaReader(traces.service, askFor('traces'))),
     createStoreReader({ ...elsewhere, stores: () => config.readFrom.traces }),
     senders.nodeOf,
   );
   const allLogs = withLogsElsewhere(
-    logs.service,
+    isAlone
+      ? logs.service
+      : withLogsOnReplicas(logs.service, createReplicaReader(logs.service, askFor('logs')), hasOwnPorts),
     createStoreReader({ ...elsewhere, stores: () => config.readFrom.logs }),
   );
   const push = createPushReceiver([...traces.routes, ...logs.routes]);
@@ -110,6 +127,10 @@ export const createTelemetry = (
       isReady: () => isReady,
       prepared: async () => {
         await Promise.all([opening, senders.refreshed()]);
+      },
+      readOwn: async (method, args, signal) => {
+        if (!Object.hasOwn(own, method)) throw refusal('not-found', `no method ${method}`);
+        return own[method]?.(...([...args, signal] as never[])); // the caller has run it with the same arguments
       },
       setAliases: senders.setAliases,
       configure: (next) => {

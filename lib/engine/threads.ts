@@ -51,7 +51,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
   readonly sites: MainForData['sites'];
-  readonly replicas: Pick<MainForData, 'compare'>;
+  readonly replicas: Pick<MainForData, 'compare'> & Pick<MainForTelemetry, 'readReplicas'>;
   readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
   readonly signal: AbortSignal;
 }
@@ -128,7 +128,11 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   };
   const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
   const aliases = openAliases(objects);
-  const forTelemetry: MainForTelemetry = { ...options.senderCheck, assignAlias: aliases.assign };
+  const forTelemetry: MainForTelemetry = {
+    ...options.senderCheck,
+    assignAlias: aliases.assign,
+    readReplicas: options.replicas.readReplicas,
+  };
   const dataOptions = (): DataOptions => ({
     folder,
     monitor,

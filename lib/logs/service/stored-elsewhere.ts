@@ -1,93 +1,18 @@
 import type { LogStore as OtherStore } from '#lib/ingest/config/stores.ts';
 import type { ReadPath, StoreReader, UnreadStore } from '#lib/ingest/stores/store-reader.ts';
 import { labelOf, labelsKey } from '#lib/model/series/labels.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
 
 import { LEVEL_LABEL, LEVELS } from '../level.ts';
 import type { Level } from '../level.ts';
-import type { LogqlExpr } from '../logql/ast.ts';
 import { parseLogql } from '../logql/parse.ts';
 import { clickhouse } from './clickhouse.ts';
-import { createStreamList } from './found-lines.ts';
-import type {
-  FoundLine,
-  LogMatrix,
-  LogQuery,
-  LogRange,
-  LogResult,
-  LogSeries,
-  LogsService,
-  LogVolume,
-} from './logs.ts';
+import { commonSeries, findsGaps, joinedLines, joinedSeries } from './joined-results.ts';
+import type { LogRange, LogsService, LogVolume } from './logs.ts';
 import { loki } from './loki.ts';
-import { NO_STATS } from './store-api.ts';
 import type { LogStoreApi } from './store-api.ts';
 import { victorialogs } from './victorialogs.ts';
 
 const APIS: Readonly<Record<OtherStore['type'], LogStoreApi>> = { loki, victorialogs, clickhouse };
-
-/** The lines of several sources. One that is in two of them counts once. */
-const joinedLines = (results: readonly LogResult[], { limit, newestFirst }: LogQuery): LogResult => {
-  const list = createStreamList();
-  const found = new Map<string, FoundLine>();
-  let hasMore = false;
-  for (const result of results) {
-    if (result.type !== 'lines') continue;
-    hasMore ||= result.hasMore;
-    const counts = new Map<string, number>();
-    for (const line of result.lines) {
-      const labels = result.streams[line.stream] ?? {};
-      const text = `${line.us} ${line.ns} ${line.line}`;
-      const count = (counts.get(text) ?? 0) + 1;
-      counts.set(text, count);
-      const key = `${count} ${text}`;
-      if (!found.has(key)) found.set(key, { ...line, stream: list.idOf(labels) });
-    }
-  }
-  const sign = newestFirst ? -1 : 1;
-  const lines = [...found.values()].toSorted((a, b) => sign * (a.us - b.us || a.ns - b.ns));
-  return {
-    type: 'lines',
-    streams: list.streams,
-    lines: lines.slice(0, limit),
-    hasMore: hasMore || lines.length > limit,
-    stats: results[0]?.stats ?? NO_STATS,
-  };
-};
-
-/** The points of several sources. At the same time, the first one counts. */
-const joinedSeries = (results: readonly LogResult[]): LogMatrix => {
-  const found = new Map<string, { readonly labels: Labels; readonly points: Map<number, number> }>();
-  for (const result of results)
-    for (const { labels, points } of result.type === 'matrix' ? result.series : []) {
-      const key = labelsKey(labels);
-      const series = found.get(key) ?? { labels, points: new Map<number, number>() };
-      found.set(key, series);
-      for (const [at, value] of points) if (!series.points.has(at)) series.points.set(at, value);
-    }
-  const series = [...found.values()].map(({ labels, points }): LogSeries => ({
-    labels,
-    points: [...points].toSorted(([a], [b]) => a - b),
-  }));
-  return { type: 'matrix', series, stats: results[0]?.stats ?? NO_STATS };
-};
-
-/** Whether an expression has values where lines are missing. */
-const findsGaps = (expr: LogqlExpr): boolean =>
-  expr.type === 'vector' ? findsGaps(expr.inner) : expr.type === 'range' && expr.op === 'absent_over_time';
-
-/** The points that all sources have. */
-const commonSeries = (own: LogMatrix, others: readonly LogResult[]): LogMatrix => {
-  const series = own.series.map(({ labels, points }): LogSeries => {
-    const times = others.map((other) => {
-      const all = other.type === 'matrix' ? other.series : [];
-      const same = all.find((each) => labelsKey(each.labels) === labelsKey(labels));
-      return new Set(same?.points.map(([at]) => at));
-    });
-    return { labels, points: points.filter(([at]) => times.every((each) => each.has(at))) };
-  });
-  return { ...own, series: series.filter(({ points }) => points.length > 0) };
-};
 
 export interface StoredLogs extends LogsService {
   /** The servers that couldn't be read the last time. */
@@ -98,7 +23,10 @@ export interface StoredLogs extends LogsService {
  * Adds the lines of other servers to those that are stored here. Servers are asked for the time before the oldest line
  * here, or for all the time if they get other lines.
  */
-export const withLogsElsewhere = (here: LogsService, stores: StoreReader<OtherStore>): StoredLogs => {
+export const withLogsElsewhere = (
+  here: LogsService & Partial<StoredLogs>,
+  stores: StoreReader<OtherStore>,
+): StoredLogs => {
   const readAll = async <Range extends LogRange, T>(
     range: Range,
     read: (api: LogStoreApi, path: ReadPath, range: Range) => Promise<T | null>,
@@ -170,6 +98,6 @@ export const withLogsElsewhere = (here: LogsService, stores: StoreReader<OtherSt
         levels: [...counts].map(([level, each]) => ({ level, counts: each })),
       } satisfies LogVolume;
     },
-    unread: stores.unread,
+    unread: () => [...(here.unread?.() ?? []), ...stores.unread()],
   };
 };

@@ -35,7 +35,7 @@ export interface StoredTraces extends TracesService {
 
 /** Adds the traces of other servers to those that are stored here. Spans that are in both count once. */
 export const withTracesElsewhere = (
-  here: TracesService,
+  here: TracesService & Partial<StoredTraces>,
   stores: StoreReader<TraceStore>,
   nodeOf: NodeOf,
 ): StoredTraces => ({
@@ -66,5 +66,5 @@ export const withTracesElsewhere = (
     ]);
     return [...new Set([...own, ...others.flat()])].toSorted();
   },
-  unread: stores.unread,
+  unread: () => [...(here.unread?.() ?? []), ...stores.unread()],
 });

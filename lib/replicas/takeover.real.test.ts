@@ -107,11 +107,12 @@ void test('a pair of replicas', { skip: NO_POSTGRES }, async (t) => {
       embed = JSON.parse(await ask(b, '/api/embeds', { panel: 'overview' })).path.replace('?', '/data?');
       const { pingUrl } = JSON.parse(await ask(b, '/api/watchdogs', { name: 'job', periodMs: 3_600_000 }));
       await ask(b, `${new URL(pingUrl).pathname}/fail`);
-      await fetch(`${b.url}/api/heartbeats/worker`, {
+      const pushed = await fetch(`${b.url}/api/heartbeats/worker`, {
         method: 'POST',
         headers: { authorization: `Bearer ${PUSH_TOKEN}`, 'content-type': 'application/json' },
         body: '{}',
       });
+      assert.ok(pushed.ok, `${pushed.status} ${await pushed.text()}`);
       await app.set('one', 'firing');
       const { alerts }: { alerts: { id: string }[] } = JSON.parse(await ask(b, '/api/alerts?state=firing'));
       await ask(b, '/api/alerts/acknowledge', { alerts: alerts.map(({ id }) => id), by: 'admin' });

@@ -43,6 +43,7 @@ const resolvesAt = (
   };
   const inheritance = createInheritance(TAKEOVER, () => rules);
   inheritance.add([alert]);
+  inheritance.compared(false);
   const samples = createTestSamples();
   const around: GroupSurroundings = {
     query: (text, at) => instantQuery(parsePromql(text), samples, at),

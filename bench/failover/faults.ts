@@ -3,13 +3,26 @@ import { startPostgres } from '../harness/postgres.ts';
 import { ip } from './world.ts';
 import type { World } from './world.ts';
 
-type Replica = Awaited<ReturnType<World['settled']>>['leader'];
+export type Replica = Awaited<ReturnType<World['settled']>>['leader'];
 
 export interface Fault {
   readonly name: string;
   readonly needsTakeover?: true;
+  /** Something breaks only once the fault is in effect, and must be paged while that lasts. */
+  readonly mustPageMeanwhile?: true;
+  /** Absent: ten seconds. */
+  readonly lastsMs?: number;
   /** @returns what ends it */
-  cause(world: World, leader: Replica): Promise<() => unknown>;
+  cause(world: World, leader: Replica, strike: Strike): Promise<() => unknown>;
+}
+
+/** One use of a fault. */
+export interface Strike {
+  readonly standby: Replica;
+  /** Unique. Each broken part whose name starts with it must fire and resolve. */
+  readonly part: string;
+  /** Notes the time from the standby's lease to the page of a target that died with the leader. */
+  readonly paged: (ms: number) => void;
 }
 
 /** Drops all that a host sends to the leader. */

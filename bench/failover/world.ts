@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { openSync, writeFileSync } from 'node:fs';
+import { mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -11,13 +11,18 @@ import { z } from 'zod';
 import { PASSWORD, startPostgres } from '../harness/postgres.ts';
 import { eventually } from '../harness/wait.ts';
 
+export const PATIENCE_MS = 20_000;
 const QUORATE = path.join(import.meta.dirname, '../../bin/quorate.ts');
 const RULES = `groups: [{ name: app, rules: [{ alert: Broken, expr: broken == 1 }, { alert: Rising, expr: 'increase(ticks_total[5m]) > 5' }] }]`;
-/** Notes at each commit whether the writer has the lease. */
+/** Notes at each commit whether the writer has the lease, and when the lease changes hands. */
 const WITNESS = `create table public.writes (stale boolean); grant all on public.writes to quorate;
   create function public.witness() returns trigger language plpgsql as $$ begin
     insert into public.writes select holder is null or name != current_setting('application_name') from quorate.lease;
     return null; end $$;
+  create table public.takeovers (at timestamptz); grant all on public.takeovers to quorate;
+  create function public.taken() returns trigger language plpgsql as $$ begin
+    insert into public.takeovers values (clock_timestamp()); return null; end $$;
+  create trigger taken after update on quorate.lease for each row when (old.name != new.name) execute function public.taken();
   ${['event', 'alert', 'outbox', 'notification_group', 'object', 'audit']
     .map(
       (table) => `create constraint trigger witness after insert or update or delete on quorate.${table}
@@ -37,12 +42,18 @@ export const ip = (line: string): void => void execFileSync('ip', line.split(' '
 
 /** A target that never fails, and a webhook that notes what was true when a message came. */
 const startApp = async (port: number) => {
+  /** Parts with a hyphen have no series: a fault gives them rules or targets of their own. */
   const broken = new Map<string, boolean>();
-  const arrivals: { subject: string; status: string; isLabelled: boolean; isBroken: boolean }[] = [];
+  const arrivals: { at: number; subject: string; status: string; isLabelled: boolean; isBroken: boolean }[] =
+    [];
   const note = (body: unknown): void => {
     for (const { status, labels, annotations } of Message.parse(body).alerts) {
-      const subject = labels.part ?? labels.alertname ?? '';
+      const subject =
+        (/^(?:Broken|NodeDown|Own)/.test(labels.alertname ?? '') ? labels.part : null) ??
+        labels.alertname ??
+        '';
       arrivals.push({
+        at: Date.now(),
         subject,
         status,
         isLabelled: 'may_repeat' in annotations,
@@ -52,7 +63,9 @@ const startApp = async (port: number) => {
   };
   const server = createServer(async (request, response) => {
     if (request.url === '/hook') await json(request).then(note, () => undefined); // its sender was killed
-    const parts = [...broken].map(([part, is]) => `broken{part="${part}"} ${Number(is)}\n`);
+    const parts = [...broken]
+      .filter(([part]) => !part.includes('-'))
+      .map(([part, is]) => `broken{part="${part}"} ${Number(is)}\n`);
     response
       .setHeader('content-type', 'text/plain; version=0.0.4')
       .end(`ticks_total ${process.uptime()}\n${parts.join('')}`);
@@ -64,7 +77,7 @@ const startApp = async (port: number) => {
 /** Two replicas, each in its own network namespace, and two servers of PostgreSQL. All end with this process. */
 export const startWorld = async (number: number, folder: string) => {
   const net = `10.${number}.0`;
-  const hosts = { hook: `${net}.1`, postgres: `${net}.2`, target: `${net}.3` };
+  const hosts = { hook: `${net}.1`, postgres: `${net}.2`, target: `${net}.3`, mortal: `${net}.4` };
   ip(`link add br${number} address 02:00:00:00:00:01 up type bridge`);
   for (const host of Object.values(hosts)) ip(`addr add ${host}/24 dev br${number}`);
   const port = 8000 + number;
@@ -90,35 +103,46 @@ export const startWorld = async (number: number, folder: string) => {
     const [data, url] = [path.join(folder, name), `http://${host}:9320`];
     const targets = `static_configs: [{ targets: ['${hosts.target}:${port}'] }]`;
 
-    writeFileSync(
-      `${data}.yml`,
-      `self: { name: ${name}, replica_url: '${url}' }
+    // Through the working directory, each replica has its own file at the same path.
+    const cwd = `${data}-files`;
+    mkdirSync(cwd);
+    const setRules = (rules: readonly object[]): void =>
+      writeFileSync(path.join(cwd, 'own.yml'), JSON.stringify({ groups: [{ name: 'own', rules }] }));
+    /** @param job a further heartbeat job */
+    const configure = (job = ''): void =>
+      writeFileSync(
+        `${data}.yml`,
+        `self: { name: ${name}, replica_url: '${url}' }
 storage: { postgres: { url: 'postgres://quorate:${PASSWORD}@${addresses.join()}/${database}?application_name=${name}' } }
 global: { scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }
-rule_files: [rules.yml]
+rule_files: [rules.yml, /proc/self/cwd/own.yml]
 scrape_configs: [{ job_name: app, ${targets} }]
-heartbeats: [{ name: node, interval: 1s, tcp: {}, ${targets} }]
+heartbeats: [{ name: node, interval: 1s, tcp: {}, ${targets} }, ${job}]
 notify:
   route: { receiver: hook, group_by: ['...'], group_wait: 0s, group_interval: 1s }
   receivers: [{ name: hook, webhook_configs: [{ url: 'http://${hosts.hook}:${port}/hook' }] }]
 `,
-    );
+      );
+    setRules([]);
+    configure();
     const log = openSync(`${data}.log`, 'a');
     const args = ['serve', '--insecure', `--listen=${host}:9320`, `--data=${data}`, `--config=${data}.yml`];
     const start = () =>
       spawn('nsenter', [...inside, process.execPath, QUORATE, ...args], {
         stdio: ['ignore', log, log],
-        env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off' },
+        env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off', QUORATE_TEST_COMMANDS: '1' },
+        cwd,
       });
-    const ask = async (address: string) => {
+    const ask = async (address: string, method = 'GET') => {
       // Without accounts, Quorate answers only to names that it knows as its own.
       const { statusCode, body } = await request(url + address, {
+        method,
         headers: { host: 'localhost:9320' },
         signal: AbortSignal.timeout(3000),
       });
-      return new Response(await body.text(), { status: statusCode });
+      return new Response((await body.text()) || null, { status: statusCode });
     };
-    return { name, host, start, ask, process: start() };
+    return { name, host, start, ask, configure, setRules, process: start() };
   };
   const [a, b] = await Promise.all([startReplica(11), startReplica(12)]);
   const query = (text: string) => servers.primary.query(text, database);
@@ -147,7 +171,16 @@ notify:
     );
   await settled();
   await query(WITNESS);
-  return { ...app, hosts, servers, query, settled };
+  /** The first such message; null: none comes in time. */
+  const arrival = (subject: string, status: string) =>
+    eventually(
+      'it',
+      () => app.arrivals.find((each) => each.subject === subject && each.status === status),
+      PATIENCE_MS,
+    ).catch(() => null);
+  const databaseUrl = (): string =>
+    `postgres://quorate:${PASSWORD}@127.0.0.1:${servers.primary.port}/${database}`;
+  return { ...app, arrival, databaseUrl, hosts, servers, query, settled };
 };
 
 export type World = Awaited<ReturnType<typeof startWorld>>;

@@ -35,11 +35,11 @@ const answerOf = (
     : { status: 400, text: `not all samples were stored: ${describeRejected(rejected)}`, headers: written };
 };
 
-/** The slower of two copies of a request is out of order, though all its samples are stored. */
-const asCopy = (receipt: WriteReceipt): WriteReceipt => ({
-  ...receipt,
-  rejected: receipt.rejected.filter(([reason]) => reason !== 'out of order sample'),
-});
+/** The slower of two copies of a request stores nothing, which senders must not take for a failure. */
+const asCopy = (receipt: WriteReceipt): WriteReceipt => {
+  const rejected = receipt.rejected.filter(([reason]) => reason !== 'out of order sample');
+  return { ...receipt, ...(rejected.length === 0 ? receipt.received : {}), rejected };
+};
 
 /** Stores the samples of a request. Never rejects: errors are answers. */
 export const receiveWrite = async (

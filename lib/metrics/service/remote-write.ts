@@ -42,6 +42,8 @@ export interface WriteReceipt {
   readonly histograms: number;
   readonly exemplars: number;
   readonly rejected: readonly (readonly [reason: string, samples: number])[];
+  /** What a request of version 2.0 had, whether it was stored or not. */
+  readonly received?: Pick<WriteReceipt, 'samples' | 'histograms' | 'exemplars'>;
 }
 
 /** The data points that weren't stored, by the reason. */
@@ -73,6 +75,15 @@ const PACKING = { encoding: 'snappy', maxBytes: 32 * 1024 * 1024, countValues: v
 
 const addCounts = (to: Map<Rejection, number>, counts: Written['rejected']): void => {
   for (const [reason, count] of counts) to.set(reason, (to.get(reason) ?? 0) + count);
+};
+
+const countsOf = (series: readonly WrittenSeries[]): NonNullable<WriteReceipt['received']> => {
+  const counts = { samples: 0, histograms: 0, exemplars: 0 };
+  for (const { samples, exemplars } of series) {
+    for (const { histogram } of samples) counts[histogram === undefined ? 'samples' : 'histograms'] += 1;
+    counts.exemplars += exemplars.length;
+  }
+  return counts;
 };
 
 export interface RemoteWriteOptions {
@@ -108,6 +119,7 @@ export const createRemoteWrite = ({
     const histograms = invalid === 0 ? [] : [['invalid histogram', invalid] as const];
     return {
       ...stored,
+      ...(version === 2 ? { received: countsOf(series) } : {}),
       rejected: [...histograms, ...(mislabeled === undefined ? [] : [mislabeled]), ...rejected],
     };
   }

@@ -45,8 +45,9 @@ const startTarget = async (world: World, part: string, replicas: readonly Replic
     await once(started.stdout, 'data');
     return started;
   };
+  world.mortals.set(`${world.hosts.mortal}:${port}`, part);
   let child = await start();
-  const job = `{ name: ${part}, interval: 1s, pull: { path: / }, static_configs: [{ targets: ['${world.hosts.mortal}:${port}'], labels: { part: ${part} } }] }`;
+  const job = `{ name: ${part}, interval: 1s, pull: { path: / }, static_configs: [{ targets: ['${world.hosts.mortal}:${port}'] }] }`;
   for (const replica of replicas) replica.configure(job);
   await eventually('the target', async () =>
     (await (await replicas[0]?.ask('/api/nodes'))?.text())?.includes(part),

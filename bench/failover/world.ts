@@ -44,16 +44,23 @@ export const ip = (line: string): void => void execFileSync('ip', line.split(' '
 const startApp = async (port: number) => {
   /** Parts with a hyphen have no series: a fault gives them rules or targets of their own. */
   const broken = new Map<string, boolean>();
-  const arrivals: { at: number; subject: string; status: string; isLabelled: boolean; isBroken: boolean }[] =
-    [];
+  /** The parts of the nodes that faults kill, by address. */
+  const mortals = new Map<string, string>();
+  const arrivals: {
+    at: number;
+    labels: object;
+    subject: string;
+    status: string;
+    isLabelled: boolean;
+    isBroken: boolean;
+  }[] = [];
   const note = (body: unknown): void => {
     for (const { status, labels, annotations } of Message.parse(body).alerts) {
-      const subject =
-        (/^(?:Broken|NodeDown|Own)/.test(labels.alertname ?? '') ? labels.part : null) ??
-        labels.alertname ??
-        '';
+      const part = labels.alertname === 'NodeDown' ? mortals.get(labels.node ?? '') : labels.part;
+      const subject = part ?? labels.alertname ?? '';
       arrivals.push({
         at: Date.now(),
+        labels,
         subject,
         status,
         isLabelled: 'may_repeat' in annotations,
@@ -71,7 +78,7 @@ const startApp = async (port: number) => {
       .end(`ticks_total ${process.uptime()}\n${parts.join('')}`);
   });
   await once(server.listen(port, '0.0.0.0'), 'listening');
-  return { broken, arrivals };
+  return { broken, mortals, arrivals };
 };
 
 /** Two replicas, each in its own network namespace, and two servers of PostgreSQL. All end with this process. */

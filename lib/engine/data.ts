@@ -1,6 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import type { MessagePort } from 'node:worker_threads';
 
+import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
@@ -187,6 +188,17 @@ const compareFiles = async (
     );
 };
 
+const endRemovedNodes = async (
+  { monitor }: DataOptions,
+  samples: Samples,
+  select: SelectSeries,
+  { events }: DataStorage,
+  clock: Clock,
+): Promise<void> => {
+  const stale = await seriesOfRemovedNodes(select, events.projection(), monitor, clock.wall());
+  if (stale.length > 0) samples.appender().append({ at: clock.wall(), values: [], stale });
+};
+
 /** Thread `data`: scrapes, samples, queries, rules, alerts and notifications. */
 export const createData = (options: DataOptions, around: Surroundings): ThreadContent => {
   const { clock, random, hasMainRun } = around;
@@ -259,6 +271,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     });
     if (recovered === null) return;
     const { reader, lastAliveAt } = recovered;
+    if (options.term !== undefined) await endRemovedNodes(options, samples, select, storage, clock);
     await repairAlertLog(log, events.projection(), await reader.alerts());
     await alerting.restore(reader, lastAliveAt === null ? 0 : Math.max(0, clock.wall() - lastAliveAt));
     ready = true;

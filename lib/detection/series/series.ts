@@ -82,7 +82,7 @@ const NODE_SERIES: readonly NodeSeries[] = [
 
 /** The label sets of all series that a node can have, with their names. */
 export const nodeLabelSets = (
-  { id, labels: { zone, host } }: JudgedNode['status'],
+  { id, labels: { zone, host } }: Pick<JudgedNode['status'], 'id' | 'labels'>,
   monitor: string,
 ): Labels[] =>
   NODE_SERIES.map(({ name, isObserved, labels }) => ({

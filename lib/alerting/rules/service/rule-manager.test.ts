@@ -264,3 +264,12 @@ for (const rule of ['missing', 'changed'] as const)
     const firesOn = await takeOver(t, rule);
     assert.deepEqual([await firesOn(true), await firesOn(true, 24 * 3_600_000)], [true, false]);
   });
+
+test('a new leader evaluates a change before the first interval has passed', async (t) => {
+  const group: RuleGroup = { ...groupOf('g', 'a'), source: 'builtin', intervalMs: 3_600_000 };
+  const { manager, advance, evaluatedAt } = start(t, [group], { isStandby: false, standing: () => 'sole' });
+  manager.stateChanged();
+  advance(10);
+  await eventually('an evaluation', () => evaluatedAt('a') !== null);
+  assert.equal(evaluatedAt('a'), START + 10);
+});

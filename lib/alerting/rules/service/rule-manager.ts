@@ -114,6 +114,8 @@ export class RuleManager {
         this.#evaluate(group, Math.max(at, this.#actsSince), signal)
           .catch((cause: unknown) => (signal.aborted ? undefined : this.#fail(group, at, cause)))
           .catch(() => undefined), // rejects only during shutdown
+      // A new leader pages at once. It keeps the alerts whose series are still missing.
+      options.duty !== undefined,
     );
   }
 

@@ -23,10 +23,12 @@ const EXTRA_BURST_MS = 1000;
 /**
  * Starts the evaluation of each rule group at its own interval, and in between on request.
  * @param evaluate must not reject
+ * @param mayStartEarly whether an extra evaluation may come before the first regular one
  */
 export const createRuleSchedule = (
   clock: Clock,
   evaluate: (group: RuleGroup, at: Ms, signal: AbortSignal) => Promise<void>,
+  mayStartEarly = false,
 ) => {
   let schedule = new Map<string, Scheduled>();
   /** Evaluations in progress, by group id. */
@@ -38,8 +40,12 @@ export const createRuleSchedule = (
   /** By group id, monotonic: the earliest time for an extra evaluation, and when the earlier ones are paid for. */
   const limits = new Map<string, { readonly notBefore: Ms; readonly paidAt: Ms }>();
 
+  const firstExtraAt = mayStartEarly ? -Infinity : Infinity;
   const untilExtraMs = (id: string, now: Ms): Ms =>
-    Math.max((requests.get(id) ?? Infinity) - now, (limits.get(id)?.notBefore ?? Infinity) - clock.mono());
+    Math.max(
+      (requests.get(id) ?? Infinity) - now,
+      (limits.get(id)?.notBefore ?? firstExtraAt) - clock.mono(),
+    );
   const start = (id: string, group: RuleGroup, at: Ms, isExtra: boolean, signal: AbortSignal): void => {
     const began = clock.mono();
     if (isExtra) requests.delete(id);
@@ -61,7 +67,7 @@ export const createRuleSchedule = (
     has: (groupId: string): boolean => schedule.has(groupId),
     /**
      * Asks for an extra evaluation at a time or soon after it; the earliest request counts. Extra evaluations take at
-     * most a tenth of the time. None comes before the first regular one, since series may still be missing.
+     * most a tenth of the time. By default, none comes before the first regular one, since series may still be missing.
      */
     request: (groupId: string, at: Ms): void => {
       if (schedule.has(groupId)) requests.set(groupId, Math.min(at, requests.get(groupId) ?? at));

@@ -74,6 +74,8 @@ const FOLLOW_MS: Ms = 2000;
 const CALL_MS: Ms = 5000;
 /** As long as `/-/healthy` allows for a start. */
 const LOAD_MS: Ms = 120_000;
+/** A database that went back in time lacks the record of sent messages, so for this long all say that they may repeat. */
+const REPEATS_MS: Ms = 600_000;
 
 /** Troubles that a standby doesn't pass on, since the leader finds them itself. */
 const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set(['database', 'replica', 'metrics-copies']);
@@ -107,6 +109,7 @@ export class Replica {
   #stuckStage: string | null = null;
   /** By `performance.now()`. */
   #termSince: Ms = performance.now();
+  #repeatsUntil: Ms = 0;
   #leaderlessSince: Ms | null = null;
 
   constructor(options: ReplicaOptions) {
@@ -234,7 +237,9 @@ export class Replica {
       this.#reach = await threads.reach().catch(() => reachOf([]));
       this.#stuckStage = await threads.stuckStage().catch(() => null);
       const standbys =
-        standingBy(this.term.permit) === 'sole' ? this.#peers.successors(true).map(({ reach }) => reach) : [];
+        this.isActing() && processMs() < this.#election.state().soleUntil
+          ? this.#peers.successors(true).map(({ reach }) => reach)
+          : [];
       if (shouldYield(this.#reach, standbys, processMs()))
         this.#yield('most of its scrapes fail, unlike those of a standby');
     });
@@ -315,7 +320,9 @@ export class Replica {
   }
 
   #permit(): void {
-    this.#terms.permit(this.#election.office(), this.#election.state());
+    const state = this.#election.state();
+    const mayRepeat = performance.now() < this.#repeatsUntil;
+    this.#terms.permit(this.#election.office(), mayRepeat ? { ...state, soleUntil: 0 } : state);
   }
 
   /** Reads the other replicas and the objects. @returns whether objects in use have changed */
@@ -337,7 +344,8 @@ export class Replica {
       if (rows !== null && this.#terms.continuesIn(office)) this.objects.rewrite(rows);
       else if (rows !== null) this.objects.reload(rows);
       this.#terms.begin(office, left, this.#election.ledUntil());
-      if (rows !== null) this.#database.reportRollback(() => this.#terms.dropAlerts());
+      if (rows !== null && this.#database.reportRollback(() => this.#terms.dropAlerts()))
+        this.#repeatsUntil = performance.now() + REPEATS_MS;
       this.#isLoaded = false;
       this.#termSince = performance.now();
       this.#permit();

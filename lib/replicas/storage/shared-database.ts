@@ -115,10 +115,13 @@ export const openSharedDatabase = (
     /**
      * Says what was lost if the database went back in time. Call it when a term as the leader begins.
      * @param dropAlerts forgets the alerts that earlier terms couldn't store, and returns them
+     * @returns whether it went back
      */
-    reportRollback: (dropAlerts: () => readonly Alert[]): void => {
-      if (rollback !== null) reportRollback(name, rollback, rollback.hasOtherRules ? dropAlerts() : []);
+    reportRollback: (dropAlerts: () => readonly Alert[]): boolean => {
+      if (rollback === null) return false;
+      reportRollback(name, rollback, rollback.hasOtherRules ? dropAlerts() : []);
       rollback = null;
+      return true;
     },
     audit: openPostgresAudit(settings, fence),
     /** How long ago the lease was last renewed; null: it is free. */

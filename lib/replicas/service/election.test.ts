@@ -89,6 +89,9 @@ test('a leader that can’t read its state notifies without it, and tries again'
   assert.equal(await run(15_000), 'a interim');
   assert.match(logged(), /no such table/);
   assert.equal(await run(6000), 'a sole');
+  a.cannotRead('no such table');
+  assert.equal(await run(35_000), 'a interim');
+  assert.equal(await run(6000), 'a sole');
 });
 
 test('a leader that yields is replaced, also without the lease', async (t) => {

@@ -13,6 +13,7 @@ const TROUBLE_MS: Ms = 6000;
 const AGELESS_READS = 4;
 /** How long a leader goes on without the stored state before it tries to read it again. */
 const UNREADABLE_MS: Ms = 20_000;
+const MAX_UNREADABLE_MS: Ms = 320_000;
 const VACANT =
   'no replica leads, and the lease can’t be taken. A restore may be unfinished, or the server’s clock was set back';
 
@@ -35,7 +36,7 @@ export const createElection = (
   let agelessReads = 0;
   let isRenewed = false;
   let isVacant = false;
-  let unreadable: { readonly fence: Office['fence']; readonly until: Ms } | null = null;
+  let unreadable: { readonly fence: Office['fence']; readonly waitMs: Ms; readonly until: Ms } | null = null;
   const isUnreadable = (): boolean =>
     state.role === 'leader' && unreadable?.fence === fence && now() < unreadable.until;
   const step = (input: RoleInput): void => {
@@ -92,8 +93,11 @@ export const createElection = (
     /** Keeps the lease, but notifies from what was last read for a while: another replica couldn't read the state either. */
     cannotRead: (reason: string): void => {
       if (state.role !== 'leader' || !state.hasDatabase) return;
-      unreadable = { fence, until: now() + UNREADABLE_MS };
-      report(`the leader can’t read its state: ${reason}`, 2 * UNREADABLE_MS);
+      // Each attempt restarts the threads, which repeats the messages that couldn't be recorded.
+      const waitMs =
+        unreadable?.fence === fence ? Math.min(MAX_UNREADABLE_MS, 2 * unreadable.waitMs) : UNREADABLE_MS;
+      unreadable = { fence, waitMs, until: now() + waitMs };
+      report(`the leader can’t read its state: ${reason}`, waitMs + UNREADABLE_MS);
       onStep();
     },
     /** Takes or renews the lease if it may. @returns the error of the database; null: none */

@@ -143,9 +143,6 @@ test('a lost zone', async ({ page }) => {
   const pages = receiver.received.filter(({ body }) =>
     body.alerts.some(({ labels }) => labels.alertname === 'NodeDown'),
   );
-  console.log(
-    pages.map(({ at, body }) => [at, body.groupKey, body.alerts.length, body.commonAnnotations.summary]),
-  );
   expect(pages.map(({ body }) => body.commonAnnotations.summary)).toContain('Zone us-east-1b is down.');
   await page.getByRole('button', { name: '21 more' }).click();
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(30);

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { createWorld } from '#lib/detection/from-series/testdata/world.ts';
 import { incidentChanges } from '#lib/diagnosis/incidents/changes.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { ask } from './testdata/stops.ts';
@@ -21,13 +22,14 @@ const job = (name: string, targets: string[], more = {}) => ({
 });
 
 /** `api` needs `db`, which needs `dcs` and `dns`. @param dead these refuse connections after a healthy start */
-const after = (...dead: string[]) => {
+const during = (maintained: string[], dead: string[]) => {
   const { run, step, inspect } = createWorld(
     JSON.stringify({
       clusters: [ensemble('db', 5, { depends_on: ['dcs', 'dns'] }), ensemble('dcs', 3)],
       heartbeats: [job('api', ['api0:80', 'api1:80'], { depends_on: ['db'] }), job('dns', ['dns:80'])],
     }),
   );
+  step({ kind: 'maintained', nodes: maintained });
   for (let i = 0; i < 50; i += 1) {
     const [state, at] = inspect();
     for (const { key, node } of state.probes().values()) {
@@ -46,6 +48,7 @@ const after = (...dead: string[]) => {
       const { level, quorum, sentence } = projection.clusters.get(id) ?? assert.fail();
       return `${level} ${quorum?.margin.pessimistic}: ${renderText(sentence, 'en')}`;
     },
+    isPlanned: (id: string): boolean => isPlanned(projection.clusters.get(id) ?? assert.fail()),
     stop: (...node: string[]): string[] =>
       ask(...inspect(), { node }).clusters.map(
         ({ answer, reason }) => `${answer}: ${renderText(reason, 'en')}`,
@@ -56,6 +59,15 @@ const after = (...dead: string[]) => {
         .sort(),
   };
 };
+const after = (...dead: string[]) => during([], dead);
+
+test('the maintenance of a dependency is no failure, unless something else has failed', () => {
+  const planned = during(['dcs1'], ['dcs1']);
+  assert.deepEqual([planned.isPlanned('db'), planned.incidents()], [true, []]);
+  assert.equal(during(['dcs1', 'db1'], ['dcs1', 'db1']).isPlanned('db'), true);
+  assert.equal(during(['dcs1'], ['dcs1', 'db1']).isPlanned('db'), false);
+  assert.equal(during(['db1'], ['dcs1', 'db1']).isPlanned('db'), false);
+});
 
 test('a cluster tolerates no more failures than its dependency, and a stop names all that it costs', () => {
   const { verdict, stop } = after();

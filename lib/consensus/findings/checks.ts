@@ -1,6 +1,6 @@
 import { checkLatency, checkRequests, checkStall, checkWrites } from './clients.ts';
 import { checkData, checkRefusal, checkReplication } from './data.ts';
-import { checkDependencies } from './dependencies.ts';
+import { checkDependencies, withPlannedDependencies } from './dependencies.ts';
 import type { Facts, Finding, ReportedFacts } from './facts.ts';
 import { checkLock } from './lock.ts';
 import { checkMembers, checkReadability } from './members.ts';
@@ -29,10 +29,12 @@ const FOR_ALL: readonly Check[] = [
   checkDependencies,
 ];
 
-/** Runs all checks of a cluster. Causes come in the order in which they best explain it. */
-export const findingsOf = (facts: Facts): Finding[] => {
+const ownFindings = (facts: Facts): Finding[] => {
   const { view } = facts;
   if (view === null) return [...checkNodes(facts), ...checkReadability(facts), ...checkDependencies(facts)];
   const reported = { ...facts, view };
   return [...(view.hasQuorum ? WITH_QUORUM : WITHOUT_QUORUM), ...FOR_ALL].flatMap((check) => check(reported));
 };
+
+/** Runs all checks of a cluster. Causes come in the order in which they best explain it. */
+export const findingsOf = (facts: Facts): Finding[] => withPlannedDependencies(facts, ownFindings(facts));

@@ -1,7 +1,9 @@
 import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { FindingKind } from '#lib/model/clusters/finding.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
 
+import { effectOf } from '../verdict/ranking.ts';
 import { about } from './facts.ts';
 import type { Facts, Finding } from './facts.ts';
 
@@ -30,6 +32,22 @@ export const checkDependencies = (facts: Facts): Finding[] => [
   }),
   ...withoutStore(facts),
 ];
+
+/** Adds the maintenance of dependencies if nothing else is wrong. A failure in one of them isn't excused by any maintenance. */
+export const withPlannedDependencies = ({ dependencies }: Facts, findings: Finding[]): Finding[] => {
+  const exposing = findings.flatMap(({ kind, dependency = '' }) =>
+    kind === 'dependency-at-risk' ? (dependencies?.get(dependency) ?? []) : [],
+  );
+  if (!exposing.every(isPlanned)) return findings.filter(({ kind }) => kind !== 'maintenance');
+  const isOnlyExposed = findings.every(
+    (each) =>
+      each.kind === 'dependency-at-risk' || (each.kind !== 'maintenance' && effectOf(each) === 'none'),
+  );
+  const subjects = exposing.flatMap(
+    (each) => each.findings?.find(({ kind }) => kind === 'maintenance')?.subjects ?? [],
+  );
+  return isOnlyExposed ? [...about('maintenance', subjects), ...findings] : findings;
+};
 
 /** A cluster with the ids of its dependencies. It tolerates no more failures than they do, and none while one is lost. */
 export const withDependencies = (

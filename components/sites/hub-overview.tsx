@@ -9,6 +9,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { Level } from '#lib/model/clusters/node.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
+import { shownCounts } from '#lib/view/site-counts.ts';
 
 import { sumOf, useSiteText } from './marks.tsx';
 import { SiteItems } from './site-items.tsx';
@@ -19,18 +20,21 @@ import { useSites } from './use-sites.ts';
 type Own = Pick<React.ComponentProps<typeof Verdict>, 'clusters' | 'services'>;
 
 /** @param data absent: it couldn't be read */
-const useSitesHeadline = (data: SitesDto | undefined): { level: Level; sentence: string; lede: string[] } => {
+const useSitesHeadline = (
+  data: SitesDto | undefined,
+): { level: Level; sentence: string; lede: string[]; isPlanned?: true } => {
   const t = useTranslations();
   const textOf = useSiteText();
   if (data?.worst == null) return { level: 'unknown', sentence: t('sites.unread'), lede: [] };
   const { worst, counts } = data;
   const { healthy, unknown } = counts.sites;
   const total = sumOf(counts.sites);
-  const troubled = total - healthy - unknown;
-  if (healthy < total)
+  const troubled = total - healthy - unknown - (counts.plannedSites ?? 0);
+  const sentence = t('sites.headline', { site: worst.name, text: textOf(worst) });
+  if (troubled + unknown > 0)
     return {
       level: worst.level,
-      sentence: t('sites.headline', { site: worst.name, text: textOf(worst) }),
+      sentence,
       lede: [
         ...(troubled > 0 && total > 1 ? [t('sites.troubled', { count: troubled, total })] : []),
         ...(unknown > 0 ? [t('sites.unknown', { count: unknown })] : []),
@@ -41,6 +45,7 @@ const useSitesHeadline = (data: SitesDto | undefined): { level: Level; sentence:
     return { level: 'degraded', sentence: t('sites.critical', { count: critical }), lede: [] };
   if (counts.incidents > 0)
     return { level: 'degraded', sentence: t('sites.open', { count: counts.incidents }), lede: [] };
+  if (worst.isPlanned === true) return { level: 'healthy', sentence, lede: [], isPlanned: true };
   return { level: 'healthy', sentence: t('sites.healthy', { count: total }), lede: [] };
 };
 
@@ -50,7 +55,7 @@ const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undef
   const between = useBetween();
   const own = useHeadline(clusters);
   const troubleText = useTroubleText();
-  const { level, sentence, lede } = useSitesHeadline(data);
+  const { level, sentence, lede, isPlanned } = useSitesHeadline(data);
   const ofServices = services === undefined ? null : (troubleText(services, 1)?.headline ?? null);
   const isOwnFirst =
     level === 'healthy'
@@ -61,7 +66,11 @@ const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undef
     return <Verdict clusters={clusters} services={services} more={[sentence, ...lede].join(between)} />;
   const here = [own?.sentence ?? [], ofServices ?? []].flat().join(between);
   return (
-    <Lead glyph={LEVEL_GLYPH[level]} headline={sentence} className="min-w-0 grow basis-110">
+    <Lead
+      glyph={isPlanned ? 'maintenance' : LEVEL_GLYPH[level]}
+      headline={sentence}
+      className="min-w-0 grow basis-110"
+    >
       <p className="lede col-start-2 mt-1" data-testid="lede">
         {[...lede, ...(here === '' ? [] : [t('sites.here', { text: here })])].join(between)}
       </p>
@@ -82,7 +91,9 @@ export const HubOverview = ({ children, ...own }: Own & { children: React.ReactN
         {isPast && <Verdict {...own} />}
         {!isPast &&
           (isLoading ? <div className="skeleton h-16 grow" /> : <HubVerdict data={data} {...own} />)}
-        {(isPast || data !== undefined) && <Totals ofSites={data?.counts} />}
+        {(isPast || data !== undefined) && (
+          <Totals ofSites={data && { ...data.counts, ...shownCounts(data.counts) }} />
+        )}
         {own.clusters.length > 0 && (
           <span className="wide">
             <EmbedButton panel="overview" />

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { AlertCount } from '#components/alerts/marks.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { LEVEL_GLYPH, LEVEL_INK } from '#components/marks/glyphs.tsx';
-import { Count, LevelMark, StateCount } from '#components/marks/state.tsx';
+import { Count, StateCount } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { LEVELS_WORST_FIRST, STATES_WORST_FIRST } from '#components/overview/counts.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
@@ -12,8 +12,9 @@ import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { SiteRowDto } from '#lib/sites/api/schema.ts';
 import { address } from '#lib/view/api.ts';
+import { shownCounts } from '#lib/view/site-counts.ts';
 
-import { Age, SiteLink, useSiteText } from './marks.tsx';
+import { Age, SiteLevel, SiteLink, useSiteText } from './marks.tsx';
 import { SiteItems } from './site-items.tsx';
 import { REFRESH_MS } from './use-sites.ts';
 
@@ -50,16 +51,17 @@ const Counts = ({ children }: { children: React.ReactNode }) => (
 const Row = ({ site, onOpen }: { site: SiteRowDto; onOpen: () => void }) => {
   const t = useTranslations();
   const textOf = useSiteText();
-  const { name, state, level, url, ageMs, counts } = site;
+  const { name, state, url, ageMs, counts } = site;
+  const { clusters, nodes } = shownCounts(counts);
   return (
     <tr data-site={name}>
       <td className="wide">
-        <LevelMark level={level} />
+        <SiteLevel of={site} />
       </td>
       <td className="wrap lg:w-1/2 py-1.5!">
         <span className="phone text-ink-2">
           <span className="flex justify-between gap-3">
-            <LevelMark level={level} /> <Age ms={ageMs} />
+            <SiteLevel of={site} /> <Age ms={ageMs} />
           </span>
         </span>
         <b className="mr-2 font-strong">
@@ -68,20 +70,22 @@ const Row = ({ site, onOpen }: { site: SiteRowDto; onOpen: () => void }) => {
         <span className="text-ink-2">{textOf(site)}</span>
       </td>
       <Counts>
-        {LEVELS_WORST_FIRST.filter((each) => counts.clusters[each] > 0).map((each) => (
+        {LEVELS_WORST_FIRST.filter((each) => clusters[each] > 0).map((each) => (
           <Count
             key={each}
             glyph={LEVEL_GLYPH[each]}
             ink={LEVEL_INK[each]}
             word={t(`ui.level.${each}`)}
-            count={counts.clusters[each]}
+            count={clusters[each]}
           />
         ))}
+        {clusters.maintenance > 0 && <StateCount state="maintenance" count={clusters.maintenance} />}
       </Counts>
       <Counts>
-        {STATES_WORST_FIRST.filter((each) => counts.nodes[each] > 0).map((each) => (
-          <StateCount key={each} state={each} count={counts.nodes[each]} />
+        {STATES_WORST_FIRST.filter((each) => nodes[each] > 0).map((each) => (
+          <StateCount key={each} state={each} count={nodes[each]} />
         ))}
+        {nodes.maintenance > 0 && <StateCount state="maintenance" count={nodes.maintenance} />}
       </Counts>
       <Counts>
         {(['critical', 'warning'] as const).map((word) => (

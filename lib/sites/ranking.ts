@@ -12,6 +12,8 @@ export interface Site extends Standing {
 /** A site with what can be said of its present. */
 export interface RatedSite extends Site {
   readonly level: Level;
+  /** Only maintenance keeps it from being healthy. */
+  readonly isPlanned?: true;
   readonly counts: Counts;
 }
 
@@ -23,7 +25,10 @@ export const rated = (site: Site): RatedSite => {
   const counts = site.summary?.counts ?? NO_COUNTS;
   if (site.state === 'current') {
     const level = WORST_FIRST.find((each) => counts.clusters[each] > 0);
-    return { ...site, level: level ?? 'unknown', counts };
+    const isExplained = (each: Level): boolean =>
+      each === 'healthy' || counts.clusters[each] <= (counts.maintenance?.clusters[each] ?? 0);
+    const isPlanned = (level === 'at-risk' || level === 'degraded') && WORST_FIRST.every(isExplained);
+    return { ...site, level: level ?? 'unknown', ...(isPlanned && { isPlanned }), counts };
   }
   return {
     ...site,
@@ -37,8 +42,14 @@ export const rated = (site: Site): RatedSite => {
 };
 
 /** A site that has gone quiet may have lost everything, so it comes right after those that have. */
-const rankOf = ({ state, level }: RatedSite): number =>
-  state === 'silent' || state === 'stalled' || state === 'duplicated' ? 0.5 : WORST_FIRST.indexOf(level);
+const rankOf = ({ state, level, isPlanned }: RatedSite): number => {
+  if (state === 'silent' || state === 'stalled' || state === 'duplicated') return 0.5;
+  return isPlanned === true ? WORST_FIRST.indexOf('healthy') - 0.5 : WORST_FIRST.indexOf(level);
+};
+
+/** The part of some counts that is in maintenance, which is added if there is none yet. */
+export const maintenanceIn = (counts: Counts): NonNullable<Counts['maintenance']> =>
+  (counts.maintenance ??= { clusters: { ...NO_COUNTS.clusters }, nodes: { ...NO_COUNTS.nodes } });
 
 export const worstFirst = (sites: readonly RatedSite[]): RatedSite[] =>
   sites.toSorted(
@@ -61,6 +72,9 @@ export const totalOf = (sites: readonly RatedSite[]): Counts => {
     add(total.nodes, counts.nodes);
     add(total.alerts, counts.alerts);
     total.incidents += counts.incidents;
+    if (counts.maintenance === undefined) continue;
+    add(maintenanceIn(total).clusters, counts.maintenance.clusters);
+    add(maintenanceIn(total).nodes, counts.maintenance.nodes);
   }
   return total;
 };

@@ -38,9 +38,14 @@ const problem = item.extend({ severity: z.enum(['critical', 'warning', 'info']).
 const first = <Item extends z.ZodType>(most: number, each: Item) =>
   z.array(each).transform((all) => all.slice(0, most));
 
+const clusters = z.object({ lost: count, 'at-risk': count, degraded: count, unknown: count, healthy: count });
+const nodes = z.object({ down: count, suspect: count, recovering: count, unknown: count, up: count });
+
 export const CountsSchema = z.object({
-  clusters: z.object({ lost: count, 'at-risk': count, degraded: count, unknown: count, healthy: count }),
-  nodes: z.object({ down: count, suspect: count, recovering: count, unknown: count, up: count }),
+  clusters,
+  nodes,
+  /** Those of the nodes that are in maintenance, and of the clusters that lack nothing else. Absent: none. */
+  maintenance: z.object({ clusters, nodes }).optional(),
   alerts: z.object({ critical: count, warning: count, pending: count, suppressed: count }),
   incidents: count,
 });
@@ -58,7 +63,10 @@ const summary = z.object({
   version: line,
   url: z.string().nullable().transform(baseUrlOf),
   counts: CountsSchema.extend({ clusters: byLevel }),
-  clusters: first(LISTED.clusters, item.extend({ level: z.enum(LEVELS).catch('unknown') })),
+  clusters: first(
+    LISTED.clusters,
+    item.extend({ level: z.enum(LEVELS).catch('unknown'), isPlanned: z.boolean().optional() }),
+  ),
   /** Those that fire. */
   alerts: first(LISTED.alerts, problem),
   /** Those that are open. */

@@ -34,13 +34,14 @@ export const siteRowDto = (site: RatedSite, lang: Lang, clusters = CLUSTERS_IN_R
     name,
     state,
     level,
+    ...(site.isPlanned && { isPlanned: true }),
     ageMs,
     url,
     version: summary?.version ?? null,
     counts,
     clusters: (summary?.clusters ?? []).slice(0, clusters).map((cluster) => ({
       ...itemDto(site, 'clusters', cluster, lang),
-      ...(state === 'current' ? {} : { level, ageMs: ageMs ?? 0 }),
+      ...(state === 'current' ? {} : { level, isPlanned: false, ageMs: ageMs ?? 0 }),
     })),
   };
 };
@@ -82,7 +83,11 @@ export const overallDto = (
   const byLevel = { ...NO_COUNTS.clusters };
   for (const { level } of sites) byLevel[level] += 1;
   return {
-    counts: { ...totalOf(sites), sites: byLevel },
+    counts: {
+      ...totalOf(sites),
+      sites: byLevel,
+      plannedSites: sites.filter(({ isPlanned }) => isPlanned).length,
+    },
     worst: sites[0] === undefined ? null : siteRowDto(sites[0], lang),
     alerts: mostUrgent(sites, 'alerts', lang),
     incidents: mostUrgent(sites, 'incidents', lang),

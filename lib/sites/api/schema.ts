@@ -18,7 +18,9 @@ const item = z.object({
   /** Its page on the site; null: the site has no `self.external_url`. */
   url: z.string().nullable(),
 });
-const cluster = item.extend({ level });
+/** Only maintenance keeps it from being healthy. */
+const isPlanned = z.boolean().optional();
+const cluster = item.extend({ level, isPlanned });
 const problem = item.extend({ severity: z.enum(['critical', 'warning', 'info']) });
 export type SiteItemDto = z.infer<typeof cluster> | z.infer<typeof problem>;
 
@@ -27,6 +29,7 @@ const row = z.object({
   state: z.enum(SITE_STATES),
   /** That of its worst cluster. Like all its clusters and nodes, it is `unknown` unless the state is `current`. */
   level,
+  isPlanned,
   /** Since its state was last known; null: never, or before the hub started. */
   ageMs: z.number().nullable(),
   url: z.string().nullable(),
@@ -57,7 +60,7 @@ export type UplinkDto = z.infer<typeof uplink>;
 
 export const SitesSchema = z.object({
   /** Like the next three, of all sites, whatever the query. */
-  counts: CountsSchema.extend({ sites: CountsSchema.shape.clusters }),
+  counts: CountsSchema.extend({ sites: CountsSchema.shape.clusters, plannedSites: z.number().optional() }),
   worst: row.nullable(),
   /** The ten most urgent ones of the sites that are current. */
   alerts: z.array(problem),

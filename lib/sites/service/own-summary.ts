@@ -1,7 +1,8 @@
 import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { message } from '#lib/messages/message.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { clusterRowDto } from '#lib/status/dto.ts';
@@ -10,22 +11,23 @@ import { readStatus, sortClusters } from '#lib/status/read.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { live } from '#lib/status/services.ts';
 
-import { NO_COUNTS } from '../ranking.ts';
+import { maintenanceIn, NO_COUNTS } from '../ranking.ts';
 import { baseUrlOf, LISTED, shortened } from '../report.ts';
 import type { Item, Summary } from '../report.ts';
 
 /** A summary whose ages are still to be computed from times on this machine's clock. */
 export type OwnSummary = (ageOf: (since: Ms) => Ms) => Summary;
 
-const translated = (text: Text): Item['text'] => ({
-  en: shortened(renderText(text, 'en')),
-  zh: shortened(renderText(text, 'zh')),
+const translated = (...texts: readonly Text[]): Item['text'] => ({
+  en: shortened(texts.map((text) => renderText(text, 'en')).join(' ')),
+  zh: shortened(texts.map((text) => renderText(text, 'zh')).join('')),
 });
 
-/** Headlines have no durations, so they stay the same while nothing happens. */
-const textOf = ({ name, verdict: { level, headline, diagnosis } }: ClusterRowDto): Item['text'] => {
-  if (level !== 'healthy') return translated(headline);
-  return diagnosis === null ? { en: '' } : translated(message('headline.attention', { name }));
+/** Titles have no durations, so they stay the same while nothing happens. Causes may, apart from maintenance. */
+const textOf = ({ verdict }: ClusterRowDto): Item['text'] => {
+  const { level, diagnosis, summary } = verdict;
+  if (level === 'healthy' && diagnosis === null) return { en: '' };
+  return translated(summary.title, ...(isPlanned(verdict) ? summary.cause : []));
 };
 
 /** What this instance knows; null: its detection or alerting doesn't work. @throws if a thread doesn't respond */
@@ -62,8 +64,14 @@ export const readOwnSummary = async (): Promise<OwnSummary | null> => {
     alerts: { critical, warning, pending, suppressed },
     incidents: open.counts.open,
   };
-  for (const cluster of state.clusters.values()) counts.clusters[cluster.status.level] += 1;
-  for (const node of state.nodes.values()) counts.nodes[node.status.state] += 1;
+  for (const { status: cluster } of state.clusters.values()) {
+    counts.clusters[cluster.level] += 1;
+    if (isPlanned(cluster)) maintenanceIn(counts).clusters[cluster.level] += 1;
+  }
+  for (const { status: node } of state.nodes.values()) {
+    counts.nodes[node.state] += 1;
+    if (isMaintained(node)) maintenanceIn(counts).nodes[node.state] += 1;
+  }
   const clusters = sortClusters(state)
     .slice(0, LISTED.clusters)
     .map((cluster) => clusterRowDto(cluster, { ...state, places: [], strips: new Map() }, 'en'));
@@ -78,6 +86,7 @@ export const readOwnSummary = async (): Promise<OwnSummary | null> => {
       id: shortened(cluster.id),
       name: shortened(cluster.name),
       level: cluster.verdict.level,
+      ...(isPlanned(cluster.verdict) && { isPlanned: true }),
       text: textOf(cluster),
       ageMs: ageOf(Date.parse(cluster.verdict.since)),
     })),

@@ -12,11 +12,14 @@ const status = z.object({
   monitor: z.object({ name: z.string(), degraded: z.boolean() }),
   config: z.object({ file: z.string().nullable(), error: z.object({ text: z.string() }).nullable() }),
 });
+const said = z.object({ text: z.string() });
+const summary = z.object({ title: said, impact: z.array(said), cause: z.array(said), next: said.nullable() });
 const clusters = z.object({
   clusters: z.array(
     z.object({
       name: z.string(),
-      verdict: z.object({ level: z.string(), sentence: z.object({ text: z.string() }) }),
+      // An older instance has no summary.
+      verdict: z.object({ level: z.string(), sentence: said, summary: summary.optional() }),
     }),
   ),
 });
@@ -127,10 +130,18 @@ const showStatus = async (url: string): Promise<number> => {
     `quorate ${now.version} on ${now.monitor.name}: ${now.ready ? 'ready' : 'not ready'}${now.monitor.degraded ? ', degraded' : ''}`,
   );
   if (now.config.error !== null) console.log(now.config.error.text);
-  for (const cluster of shown.clusters)
-    console.log(
-      `${cluster.verdict.level.padEnd(9)} ${cluster.name.padEnd(20)} ${cluster.verdict.sentence.text}`,
-    );
+  for (const { name, verdict } of shown.clusters) {
+    const { title = verdict.sentence, impact = [], cause = [], next = null } = verdict.summary ?? {};
+    const isWell = verdict.level === 'healthy' && cause.length === 0;
+    console.log(`${verdict.level.padEnd(9)} ${name.padEnd(20)} ${(isWell ? verdict.sentence : title).text}`);
+    for (const [part, texts] of Object.entries({
+      Impact: impact,
+      Cause: cause,
+      Next: next === null ? [] : [next],
+    }))
+      if (!isWell && texts.length > 0)
+        console.log(`  ${part.padEnd(7)} ${texts.map(({ text }) => text).join(' ')}`);
+  }
   return shown.clusters.some((cluster) => cluster.verdict.level === 'lost') ? 3 : 0;
 };
 

@@ -159,11 +159,7 @@ const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Tr
 const verdictOf = ({ name, verdict }: Pick<ClusterRowDto, 'name' | 'verdict'>): Section => ({
   title: name,
   tone: LEVELS[verdict.level].tone,
-  sentence: [
-    ...(verdict.diagnosis?.news ?? []),
-    verdict.sentence,
-    ...(verdict.why?.code === 'why.maintenance' ? [verdict.why] : []),
-  ]
+  sentence: [verdict.summary.title, ...verdict.summary.impact, ...verdict.summary.cause]
     .map(({ text }) => text)
     .join(' '),
 });

@@ -3,6 +3,7 @@ import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 
+import { createRetirements } from './clusters/retirements.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import { createFallbacks } from './clusters/fallbacks.ts';
 import { planOf } from './plan.ts';
@@ -20,6 +21,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
   /** Keys of probes whose endpoint doesn't exist on the member. */
   const without = new Set<string>();
   const fallbacks = createFallbacks();
+  const retirements = createRetirements();
   let isStale = false;
   return {
     /** Null: not configured yet. */
@@ -50,6 +52,10 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
       without.add(key);
       isStale = true;
     },
+    /** Drops the members that are gone for good. Call it regularly. */
+    retire: (groups: ReadonlyMap<ClusterId, Group>): void => {
+      if (config !== null && retirements.follow(config, groups)) isStale = true;
+    },
     /** Marks the plan as stale: something else that it depends on has changed. */
     outdate: (): void => {
       isStale = true;
@@ -58,7 +64,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
     next: (groups: ReadonlyMap<ClusterId, Pick<Group, 'status' | 'known' | 'memory'>>): Plan | null => {
       if (config === null || !isStale) return null;
       isStale = false;
-      return planOf(config, {
+      return planOf(retirements.removedFrom(config), {
         discovered,
         pushed: pushes.nodes(),
         without,

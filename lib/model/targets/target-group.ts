@@ -12,6 +12,8 @@ export interface MemberConfig {
   readonly zone: string | null;
   readonly host: string | null;
   readonly rack?: string | undefined;
+  /** Service discovery has listed it, but no longer does. */
+  readonly isUndiscovered?: true;
 }
 
 /** Of a Kubernetes node: `true`, `false` or `unknown`. */

@@ -300,6 +300,7 @@ series:
   quorate_raft_leader_last_contact_seconds: How long ago a follower of Consul or Nomad heard its leader.
   quorate_redis_memory_used_bytes: Memory that the server uses.
   quorate_redis_memory_max_bytes: Its limit, `maxmemory`; 0 if there is none.
+  quorate_redis_data_lost: 1 for 15 minutes after a master has restarted without its data.
   quorate_redis_master_link_up: 1 if a replica is connected to its master.
   quorate_redis_master_objectively_down: 1 if enough sentinels agree that the master is down.
   quorate_vault_sealed: 1 if the server is sealed.

@@ -29,6 +29,8 @@ const OF_ABSENCE = new Set([
   'ZooKeeperFollowersNotSynced',
 ]);
 
+const NEVER_PLANNED = new Set(['MaintenanceOverrun', 'RedisDataLost']);
+
 /** The reserved nodes, or those that a silence with a title selects by nothing but name and place. */
 export const maintainedNodes = (
   { reservation, title = '', matchers }: SilenceDraft,
@@ -67,7 +69,7 @@ export const explainedBy = (
   { nodes, clusters }: Projection,
   at: Ms,
 ): string[] => {
-  if (alertname === 'MaintenanceOverrun') return [];
+  if (NEVER_PLANNED.has(alertname)) return [];
   const isUp = (id: NodeId): boolean => (nodes.get(id)?.state ?? 'up') === 'up';
   const isMaintained = (id: NodeId): boolean =>
     maintenances.some((each) => at < each.endsAt && each.nodes.has(id));

@@ -47,6 +47,13 @@ export const createMemberReports = (
     if (spec.reads !== null && statements.includes(spec.reads) && group.isElecting())
       output.request(spec.key, ELECTING_POLL_MS);
     const { id, name } = entry.runtime.plan;
+    if (group.known(id).dataLostAt === answer.monoAt) {
+      const detail = { cluster: spec.job, node: id, sign: 'data' };
+      const title = message('cluster.data-lost', { cluster: spec.job, node: name });
+      output.emit([
+        { kind: 'cluster.rebuilt', severity: 'critical', cluster: spec.job, node: id, title, detail },
+      ]);
+    }
     const report = group.report(id);
     if (report?.at === answer.monoAt) entry.vitals.reported(report);
     const startedAt = answer.outcome === 'ok' ? group.startedAt(id) : null;

@@ -100,6 +100,12 @@ export interface DeclaredFields {
   obstacle: 'stuck' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */
   lacksReplicas: boolean;
+  /** It leads replicas, and keeps no log on disk. */
+  isVolatile: boolean;
+  /** It writes a snapshot when it is stopped. */
+  savesAtStop: boolean;
+  /** When it was found to lead without data that it had before its restart; monotonic. */
+  dataLostAt: number;
   /** False: it holds no replicas. */
   hasData: boolean;
   /** What a `yes` leaves out, as a case of the message `stop.unseen`. */

@@ -8,6 +8,7 @@ import type { System } from '../system.ts';
 
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
 import type { ClusterNode } from './cluster-nodes.ts';
+import { persistence, SAVING, saving } from './persistence.ts';
 import { login, REJECTED } from './redis.ts';
 import { rules } from './rules.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
@@ -50,6 +51,7 @@ const status: Rules<'lines'> = {
   // Every failover, and every move of slots to another master, leaves a master with the highest epoch.
   shardsEpoch: ofNodes((nodes) => Math.max(0, ...shardsOf(nodes).map(([{ epoch }]) => epoch))),
   ...writes,
+  ...persistence,
   refusal: [
     { text: '^cluster_state:(fail)$', map: { fail: 'clusterdown' } },
     writes.refusal,
@@ -89,10 +91,11 @@ export const redisCluster: System = {
       timeoutMs: 1000,
     },
     setting: { ...SETTING, login },
+    saving: { ...SAVING, login },
   },
   clients: { writers: 'each', write: 'own' },
   liveness: 'status',
-  fields: { status, setting },
+  fields: { status, setting, saving },
   groups: 'shard',
   termKind: 'epoch',
   leadership: 'none',

@@ -3,6 +3,7 @@ import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/reading
 import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { persistence, SAVING, saving } from './persistence.ts';
 import { rules } from './rules.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
 
@@ -33,6 +34,7 @@ const info: Rules<'group'> = {
   ],
   quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
   ...writes,
+  ...persistence,
   groups: { strings: '^master\\d+:name=([^,]+),' },
   group: [
     { text: '^master\\d+:name=({cluster}),' },
@@ -150,6 +152,7 @@ export const redis: System = {
       timeoutMs: 1000,
     },
     setting: { ...SETTING, login },
+    saving: { ...SAVING, login },
   },
   clients: {
     writers: 'leader',
@@ -157,7 +160,7 @@ export const redis: System = {
     addressOf: (probed, { group }) => (group == null ? probed : null),
   },
   liveness: 'info',
-  fields: { info, sentinel: appointment, setting },
+  fields: { info, sentinel: appointment, setting, saving },
   termKind: 'epoch',
   logUnit: 'byte',
   indexPerTerm: true,

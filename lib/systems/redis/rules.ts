@@ -91,6 +91,23 @@ export const rules = [
       value: '95%',
     },
   ),
+  tested(
+    {
+      name: 'RedisDataLost',
+      expr: 'quorate_redis_data_lost == 1',
+      forMs: 0,
+      severity: 'critical',
+      summary: '{{ $labels.cluster }} has lost data in a restart of {{ $labels.node }}.',
+      description:
+        'The master came back with less than it had, and replicas copy their master. Restore a backup if you need the data. Turn on `appendonly`, or fail over before a restart. This alert ends after 15 minutes.',
+    },
+    {
+      series: { 'quorate_redis_data_lost{cluster="cache", node="r-1"}': '0x4 1x20' },
+      quietAt: '45s',
+      firesAt: '2m',
+      labels: { cluster: 'cache', node: 'r-1' },
+    },
+  ),
   refusalRule(
     'RedisWritesRefused',
     ['redis', 'redis-cluster'],

@@ -3,10 +3,11 @@ import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 type Fields = Scope['fields'];
 
-/** The sections of `INFO` that the rules below read. Redis 6.2 takes one at a time. */
-export const SECTIONS = 'INFO memory\r\nINFO persistence\r\nINFO errorstats\r\nINFO cluster\r\n';
+/** The sections of `INFO` that the rules below and those of `persistence` read. Redis 6.2 takes one at a time. */
+export const SECTIONS =
+  'INFO memory\r\nINFO persistence\r\nINFO errorstats\r\nINFO cluster\r\nINFO keyspace\r\n';
 
-const numberOf = (name: string): Rule => ({ text: `^${name}(\\d+)`, scale: 1 });
+export const numberOf = (name: string): Rule => ({ text: `^${name}(\\d+)`, scale: 1 });
 
 /** A write also needs memory for its own request, so writes fail a little below the limit. */
 const FULL_SHARE = 0.95;

@@ -109,11 +109,16 @@ void describe('commands for maintenance', { concurrency: true }, () => {
     assert.deepEqual(await statesOf('e1'), ['active']);
   });
 
-  void test('passing the end is said at once, and fails', async () => {
-    const script = quorate('maintenance run --node f1 --for 5s', ...WORK);
-    await script.says(/before the work did/);
+  void test('a command that passes the end keeps its node reserved', async () => {
+    const script = quorate('maintenance run --node f1 --for 6s --grace 0s', ...WORK);
+    await script.says(/--for is over/);
+    await ends(quorate('ok-to-stop --node f2 --wait 3s'), 3, /f1 is in maintenance/);
+    const { maintenances } = MaintenancesSchema.parse(await product.get('/api/maintenance'));
+    await product.change(
+      `POST /api/maintenance/${maintenances.find(({ title }) => title === 'f1')?.id}/hold`,
+    );
     script.finish();
-    await ends(script, 6, /the command has finished/);
+    await ends(script, 0, /released f1/);
   });
 
   void test('lost responses and 503s leave no second reservation', async (t) => {

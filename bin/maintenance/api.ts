@@ -35,12 +35,13 @@ export const createApi = (url: string = DEFAULT_URL) => {
       ...(body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
     });
   return {
-    ask: async (selection: NodeSelection) =>
-      StopAnswerSchema.parse(await send(`/api/ok-to-stop?${queryOf(selection)}`)),
+    ask: async (selection: NodeSelection, askedAgoMs: Ms) =>
+      StopAnswerSchema.parse(await send(`/api/ok-to-stop?${queryOf(selection)}&askedAgoMs=${askedAgoMs}`)),
     begin: async (draft: Draft) => MaintenanceSchema.parse(await send('/api/maintenance', 'POST', draft)),
     list: async () => MaintenancesSchema.parse(await send('/api/maintenance')),
     get: async (id: string) => MaintenanceSchema.parse(await send(pathOf(id))),
     progress: async (id: string) => ProgressSchema.parse(await send(`${pathOf(id)}/progress`)),
+    hold: (id: string) => send(`${pathOf(id)}/hold`, 'POST'),
     end: (id: string) => send(pathOf(id), 'DELETE'),
   };
 };

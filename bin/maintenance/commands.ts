@@ -11,7 +11,7 @@ import { Follower } from './follower.ts';
 import { poll } from './poll.ts';
 import { execute, interruptible } from './processes.ts';
 import { explain, objectionsIn, say } from './report.ts';
-import { createQuestion, OUTAGE_MS, release, reserve } from './reservation.ts';
+import { createQuestion, keepHolding, OUTAGE_MS, release, reserve } from './reservation.ts';
 
 const WAIT_MS: Ms = 3_600_000;
 const GRACE_MS: Ms = 60_000;
@@ -24,7 +24,7 @@ const sayNotReleased = ({ id }: MaintenanceDto): void =>
   );
 
 export const okToStop = async (options: Options): Promise<number> => {
-  const ask = createQuestion(createApi(options.url), selectionOf(options));
+  const { ask } = createQuestion(createApi(options.url), selectionOf(options));
   const found = await poll(durationOf(options, 'wait') ?? 0, async (isLast) => {
     const asked = await ask();
     if (isLast || asked.answer === 'yes') return asked;
@@ -32,9 +32,11 @@ export const okToStop = async (options: Options): Promise<number> => {
     return null;
   });
   const lines = found.clusters.map(
-    (each) => `  ${each.id} (${each.nodes.join(', ')}): ${each.answer}. ${explain(each)}`,
+    (each) =>
+      `  ${each.id}${each.nodes.length === 0 ? '' : ` (${each.nodes.join(', ')})`}: ${each.answer}. ${explain(each)}`,
   );
   console.log(options.json ? JSON.stringify(found) : [found.answer, ...lines].join('\n'));
+  if (found.isPending === true) say('to wait for those readings, add --wait 2m');
   return EXIT[found.answer];
 };
 
@@ -51,9 +53,18 @@ export const run = (command: readonly string[], options: Options): Promise<numbe
   interruptible(async (signal) => {
     const [api, draft] = [createApi(options.url), draftOf(options)];
     const graceMs = durationOf(options, 'grace') ?? Math.min(GRACE_MS, (draft.forMs ?? Infinity) / 2);
-    const begun = await reserve(api, draft, durationOf(options, 'wait') ?? WAIT_MS, signal);
+    const begun = await reserve(
+      api,
+      { ...draft, hold: true },
+      durationOf(options, 'wait') ?? WAIT_MS,
+      signal,
+    );
     if (typeof begun === 'string') return EXIT[begun];
-    const follower = new Follower(api, begun);
+    const follower = new Follower(api, begun, true);
+    keepHolding(api, begun);
+    await follower.noteStart();
+    if (signal.aborted) await api.end(begun.id);
+    signal.throwIfAborted();
     const failure = await follower.during(execute(command)).catch(async (cause: unknown) => {
       await release(api, begun, signal);
       throw new Error(

@@ -9,6 +9,8 @@ import { OUTAGE_MS } from './reservation.ts';
 
 /** A member that has just started may look well for a moment. There is one look a second. */
 const STEADY_LOOKS = 4;
+/** Nodes get at least this long to catch up after a command that has overrun. */
+const OVERDUE_MS: Ms = 120_000;
 
 /** The other obstacles also come and go while a node keeps running. */
 const downIn = (waiting: readonly HinderedDto[]): Set<string> =>
@@ -19,18 +21,27 @@ const downIn = (waiting: readonly HinderedDto[]): Set<string> =>
 /** Follows the nodes of a maintenance as they go and come back. */
 export class Follower {
   readonly #api: Api;
+  readonly #isHeld: boolean;
   /** Read again and again, since it may be extended or ended. */
   #maintenance: MaintenanceDto;
   #downAtFirst: ReadonlySet<string> | null = null;
   #hasSeenStop = false;
+  #lookedAt: Ms = 0;
 
-  constructor(api: Api, maintenance: MaintenanceDto) {
+  /** @param isHeld whether its nodes stay reserved past its end */
+  constructor(api: Api, maintenance: MaintenanceDto, isHeld = false) {
+    this.#isHeld = isHeld;
     this.#api = api;
     this.#maintenance = maintenance;
   }
 
   get isOver(): boolean {
-    return this.#maintenance.state === 'overdue' || this.#maintenance.state === 'ended';
+    return (this.#maintenance.state === 'overdue' && !this.#isHeld) || this.#maintenance.state === 'ended';
+  }
+
+  /** Notes which nodes are down before the work begins. If that fails, the next look counts. */
+  async noteStart(): Promise<void> {
+    await this.#look().catch(() => undefined);
   }
 
   /** Watches until the work is done. */
@@ -73,7 +84,8 @@ export class Follower {
         );
       else if (goodLooks >= STEADY_LOOKS) return true;
       else say('confirming that all have caught up');
-      return isLast ? false : null;
+      const isTooLate = this.#maintenance.state === 'overdue' && elapsedMs > graceMs + OVERDUE_MS;
+      return isLast || isTooLate ? false : null;
     };
     return poll(withinMs, attempt, signal);
   }
@@ -82,11 +94,15 @@ export class Follower {
     const { id, endsAt } = this.#maintenance;
     const [maintenance, progress] = await Promise.all([this.#api.get(id), this.#api.progress(id)]).catch(
       (cause: unknown) => {
-        const isHopeless = isTransient(cause) && Date.now() > Date.parse(endsAt) + OUTAGE_MS;
+        const isHopeless =
+          isTransient(cause) && Date.now() > Math.max(Date.parse(endsAt), this.#lookedAt) + OUTAGE_MS;
         throw isHopeless ? new Error(`the maintenance is past its end: ${cause.message}`) : cause;
       },
     );
+    if (this.#isHeld && maintenance.state === 'overdue' && this.#maintenance.state !== 'overdue')
+      say('the time of --for is over: the nodes stay reserved, but their alerts are sent');
     this.#maintenance = maintenance;
+    this.#lookedAt = Date.now();
     const down = downIn(progress.waiting);
     this.#hasSeenStop ||= !down.isSubsetOf((this.#downAtFirst ??= down));
     if (this.isOver)

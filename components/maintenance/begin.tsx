@@ -22,6 +22,7 @@ import { isEmpty } from '#lib/view/selection.ts';
 import { StopAnswer } from './answer.tsx';
 import { SelectionField } from './selection-field.tsx';
 import { useStopAnswer } from './use-current.ts';
+import type { Current } from './use-current.ts';
 
 const MINUTES = { '30m': 30, '1h': 60, '2h': 120, '4h': 240, '1d': 1440 } as const;
 const SPANS = ['30m', '1h', '2h', '4h', '1d'] as const;
@@ -29,11 +30,11 @@ const REFRESH_MS = 5000;
 
 const BeginForm = ({
   selection,
-  answer,
+  current: { data: answer, askedAt },
   onBegun,
 }: {
   selection: NodeSelection;
-  answer: StopAnswerDto | undefined;
+  current: Current<StopAnswerDto>;
   onBegun: (begun: MaintenanceDto) => void;
 }) => {
   const t = useTranslations();
@@ -52,8 +53,12 @@ const BeginForm = ({
     const fields = new FormData(form.current ?? undefined);
     const [createdBy, comment] = [String(fields.get('name')).trim(), String(fields.get('comment'))];
     const names = Object.fromEntries(SELECTOR_KINDS.map((kind) => [kind, selection[kind]]));
+    const askedAgoMs = askedAt === undefined ? 0 : Math.floor(performance.now() - askedAt);
     // The language is that of a refusal.
-    const sent = { lang, body: { ...names, forMs: MINUTES[span] * 60_000, comment, createdBy, force } };
+    const sent = {
+      lang,
+      body: { ...names, forMs: MINUTES[span] * 60_000, comment, createdBy, force, askedAgoMs },
+    };
     onBegun(await request('post /api/maintenance', sent));
     keepName(createdBy);
   });
@@ -120,7 +125,7 @@ const Content = ({ among, initial, onClose }: Subject & { onClose: () => void })
       <SelectionField {...{ among, selection }} onChange={setSelection} />
       <StopAnswer current={current} />
       {current?.data?.nodes.every((node) => reserved.has(node)) !== true && (
-        <BeginForm selection={selection} answer={current?.data} onBegun={replaceOverdue} />
+        <BeginForm selection={selection} current={current ?? {}} onBegun={replaceOverdue} />
       )}
     </div>
   );

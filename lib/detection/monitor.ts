@@ -5,6 +5,7 @@ import type { Instant } from '#lib/model/time.ts';
 
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';
 import { createMemberReports } from './clusters/member-reports.ts';
+import { createReadTimes } from './clusters/read-times.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
 import { NO_ALIASES } from './hosts/hosts.ts';
 import { createLocator } from './hosts/locator.ts';
@@ -84,6 +85,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
   const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const clusterEvaluator = createClusterEvaluator(parts);
   const memberReports = createMemberReports(output, registry);
+  const readTimes = createReadTimes(groups);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
   const fromSeries = createSeriesClusters(groups, (id) => nodes.get(id)?.decision.state === 'down');
@@ -104,6 +106,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     probes = new Map([...plan.probes, ...(plan.relayed ?? [])].map((probe) => [probe.key, probe]));
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
+    readTimes.keep(probes);
     isolation.follow(plan);
     locator.outdate();
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
@@ -122,6 +125,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       fullyEvaluatedAt = at.mono;
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
       locator.record(at.mono);
+      planning.retire(groups);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
     const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
@@ -165,6 +169,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     if (isAnswered(answer) && entry.runtime.plan.via === undefined)
       isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
     if (answer.expiries !== entry.expiries && spec.endpoint === 'liveness') entry.expiries = answer.expiries;
+    readTimes.take(spec, answer);
     if (memberReports.take(entry, spec, answer)) planning.outdate();
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
   };
@@ -175,6 +180,8 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
         return tick(input, at);
       case 'answer':
         return nodeEvaluator.defer(input) ? undefined : read(input, at);
+      case 'reread':
+        return output.request(input.key, 1, input.isRenewed);
       case 'reset':
         return nodeEvaluator.reset(probes.get(input.key)?.node ?? null);
       case 'heartbeats':
@@ -249,6 +256,8 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       symptoms: symptoms.of,
       probes: () => probes,
       lastRead: memberReports.last,
+      readTimes: readTimes.of,
+      seriesSearch: fromSeries.search,
       projection: output.projection,
       versions,
       witnesses,

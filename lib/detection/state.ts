@@ -6,6 +6,8 @@ import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { ReadTimes } from './clusters/read-times.ts';
+import type { SeriesSearch } from './from-series/clusters.ts';
 import type { Locations } from './hosts/hosts.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import type { DueNodes } from './nodes/due-nodes.ts';
@@ -34,8 +36,10 @@ export interface MonitorState {
   readonly probes: () => ReadonlyMap<string, ProbeSpec>;
   /** The last result of an endpoint that isn't a liveness probe. */
   readonly lastRead: (key: string) => ProbeRecord | undefined;
+  readonly readTimes: (spec: ProbeSpec) => ReadTimes;
+  readonly seriesSearch: () => SeriesSearch;
   readonly projection: () => Projection;
-  readonly witnesses: Pick<Witnesses, 'fresh' | 'linkOf' | 'hearings'>;
+  readonly witnesses: Pick<Witnesses, 'fresh' | 'linkOf' | 'hearings' | 'latest'>;
   readonly versions: Versions;
   /** Timestamp of a snapshot served now: not earlier than the last event. */
   readonly snapshotInstant: (wall: Ms) => Ms;

@@ -3,6 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 
 import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
+import { createHolds } from '#lib/maintenance/service/holds.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 import type { Digests } from '#lib/replicas/digests.ts';
@@ -282,6 +283,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
 
   const assertReady = (): void => assertLoaded(ready);
   const maintenance = {
+    holds: createHolds(clock),
     clock,
     silences: alerting.silences,
     projection: events.projection,

@@ -141,7 +141,7 @@ export const createWatch = (
       (input) => step(input),
       clock,
       () => startup.hasPast(),
-      (key) => probes.soon(key, 0, true),
+      (spec, isRenewed) => observers.reread(spec, isRenewed),
     ),
     expectPast: () => startup.waitFor(LONG_RESTORE_WAIT_MS),
     restore: (past) => startup.begin(past),

@@ -41,3 +41,29 @@ export interface ClusterAnswer {
 
 /** How many names of groups and members an answer has at most. */
 export const MAX_NAMED = 20;
+
+/** The answer for a cluster of which no known member would stop. */
+export const untouched = (id: string, answer: Answer, reason: Text): ClusterAnswer => ({
+  id,
+  answer,
+  reason,
+  assumption: null,
+  nodes: [],
+  margin: null,
+  stopsLeader: false,
+  groups: null,
+  notCounted: [],
+});
+
+/** Turns an answer into `unknown`. */
+export const doubted = (found: ClusterAnswer, reason: Text): ClusterAnswer => ({
+  ...found,
+  answer: 'unknown',
+  reason,
+  margin: null,
+  groups: null,
+  assumption: null,
+});
+
+/** Whether it is a yes because only dead members would stop. */
+export const changesNothing = ({ reason }: ClusterAnswer): boolean => reason.code === 'stop.already-down';

@@ -58,6 +58,25 @@ const findingOf = (after: After, group: Group, status: ClusterStatus): Finding =
   return { ...(order < 0 ? votes : replicas), groups: replicas.groups ?? null };
 };
 
+/** A leader that returns empty before any failover makes its replicas discard their copies. */
+const byPersistence = ({ members, stops, isAway }: After, { known, plan }: Group): Finding | null => {
+  const node = members.find(
+    (each) =>
+      stops(each) && !isAway(each) && known(each).isVolatile === true && known(each).savesAtStop !== true,
+  );
+  return node === undefined ? null : no(message('stop.volatile', { node, system: plan.system }));
+};
+
+/** A member that is only silent may still work for others, and a dead exporter says nothing about its member. */
+const isDead = ({ nodes }: MonitorState, { plan }: Group, node: NodeId): boolean => {
+  const entry = nodes.get(node);
+  return (
+    plan.adapter?.liveness !== 'none' &&
+    entry?.decision.state === 'down' &&
+    entry.runtime.last()?.outcome === 'refused'
+  );
+};
+
 const assumptionOf = ({ plan, known, outlook, status }: Group): Text | null => {
   const { assumes = null, statedBy } = outlook() ?? {};
   if (assumes !== null) return message('why.assumes', { assumes });
@@ -88,6 +107,14 @@ export const answersOf = (state: MonitorState, group: Group, maintained: Readonl
   };
   const hindered = members.filter((node) => obstacleOf(node) !== null);
   const assumption = assumptionOf(group);
+  const decide = (after: After): Finding => {
+    if (status === null) return unknown(message('stop.stale', { name: id }));
+    const own = members.filter(after.stops);
+    if (status.level === 'lost' && own.length > 0 && own.every((node) => isDead(state, group, node)))
+      return yes(message('stop.already-down', { name: id }));
+    const found = findingOf(after, group, status);
+    return found.answer === 'no' ? found : (byPersistence(after, group) ?? found);
+  };
   return (stopped: ReadonlySet<NodeId>): ClusterAnswer => {
     const stops = (node: NodeId): boolean => stopped.has(node);
     const after: After = {
@@ -98,8 +125,7 @@ export const answersOf = (state: MonitorState, group: Group, maintained: Readonl
       counts: (node) => !stops(node) && obstacleOf(node) === null,
       mayCount: (node) => !stops(node) && [null, 'late', 'unread'].includes(obstacleOf(node)),
     };
-    const finding =
-      status === null ? unknown(message('stop.stale', { name: id })) : findingOf(after, group, status);
+    const finding = decide(after);
     const notCounted = hindered.flatMap((node) => {
       const obstacle = obstacleOf(node);
       return obstacle === null || stops(node) || status === null ? [] : { node, obstacle };

@@ -1,7 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
 
-import { worstFirst } from './answer.ts';
+import { changesNothing, worstFirst } from './answer.ts';
 import type { Answer, ClusterAnswer } from './answer.ts';
 
 /** What becomes of a cluster that others need. */
@@ -47,9 +47,10 @@ export const withDependencies = (
 ): ClusterAnswer[] => {
   const given = new Map(direct.map((each) => [each.id, each]));
   const dependenciesOf = (id: string): readonly string[] => groups.get(id)?.plan.dependsOn ?? [];
-  const isTouched = (id: string): boolean => given.has(id) || dependenciesOf(id).some(isTouched);
+  const changed = new Set(direct.flatMap((each) => (changesNothing(each) ? [] : each.id)));
+  const isTouched = (id: string): boolean => changed.has(id) || dependenciesOf(id).some(isTouched);
   const limited = (own: ClusterAnswer): ClusterAnswer =>
-    dependenciesOf(own.id).map(fateOf).reduce(limitedBy, own);
+    changesNothing(own) ? own : dependenciesOf(own.id).map(fateOf).reduce(limitedBy, own);
   const fateOf = (id: string): Fate => {
     const group = groups.get(id);
     if (group === undefined) return { id, answer: 'unknown', margin: null, isTouched: false };

@@ -4,15 +4,14 @@ import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import { listed } from '#lib/model/strings/listed.ts';
-import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { worstFirst } from './answer.ts';
+import { doubted, untouched, worstFirst } from './answer.ts';
 import type { Answer, ClusterAnswer } from './answer.ts';
 import { answersOf } from './cluster-answer.ts';
 import { withDependencies } from './dependencies.ts';
-import { unknown } from './finding.ts';
 import { select, unplacedAmong } from './places.ts';
+import { candidatesAmong, isUnscraped } from './unclassified.ts';
 
 export interface StopAnswer {
   readonly answer: Answer;
@@ -21,6 +20,10 @@ export interface StopAnswer {
   readonly hosts: readonly string[];
   /** Those that lose a member, or may, and those that would lose a dependency; worst first. */
   readonly clusters: readonly ClusterAnswer[];
+  /** The ids of all clusters whose state was considered. */
+  readonly restsOn: readonly string[];
+  /** It is `unknown` only until readings from after the question have arrived. */
+  readonly isPending?: true;
 }
 
 /** Whether a cluster may have members anywhere. Seeds that work as a whole cluster are taken for one. */
@@ -36,18 +39,25 @@ const hasUnlocatedMembers = ({ plan, status }: Group): boolean => {
   );
 };
 
-const doubted = (found: ClusterAnswer, reason: Text): ClusterAnswer => ({
-  ...found,
-  ...unknown(reason),
-  margin: null,
-  groups: null,
-  assumption: null,
-});
+const NO_RESPONSE = ['refused', 'timeout', 'unreachable'];
+/** Fewer failures may be those of a restart. */
+const SEED_PROBES = 10;
+
+/** Whether no member has ever been read, and all seeds are down. Waiting wouldn't help, and it would block every host. */
+const isNeverReached = ({ nodes }: MonitorState, { plan, report }: Group): boolean =>
+  plan.members.every(({ node }) => {
+    const recent = nodes.get(node)?.runtime.recent() ?? [];
+    return (
+      report(node) === null &&
+      recent.length >= SEED_PROBES &&
+      recent.every(({ outcome }) => NO_RESPONSE.includes(outcome))
+    );
+  });
 
 /**
  * Whether all clusters keep working if the selected nodes stop now, together with those in maintenance.
+ * It goes by the last readings, however old: see `createConfirmation`.
  * @param at monotonic
- * @param unread clusters whose settings couldn't be read again
  * @throws `not-found` if a name matches nothing
  */
 export const okToStop = (
@@ -55,28 +65,45 @@ export const okToStop = (
   selection: NodeSelection,
   maintained: ReadonlySet<NodeId>,
   at: Ms,
-  unread: ReadonlySet<string> = new Set(),
 ): StopAnswer => {
   const locations = state.locations();
   const selected = select(locations, selection);
   const { nodes, hosts } = selected;
   const isPlace = selected.machines.length + selection.rack.length + selection.zone.length > 0;
+  const restsOn = new Set<string>();
+  const candidates = new Set(candidatesAmong(state, selected));
   const direct = [...state.groups.values()].flatMap((group): ClusterAnswer[] => {
-    const { id: name, system } = group.plan;
+    const { id: name } = group.plan;
     const members = group.plan.members.map(({ node }) => node);
     const isOpen = isPlace && hasUnlocatedMembers(group);
     const unplaced = isPlace ? unplacedAmong(members, locations, selected, state.ownHosts) : [];
     if (!isOpen && unplaced.length === 0 && !members.some((node) => nodes.has(node))) return [];
+    if (isOpen && !members.some((node) => nodes.has(node)) && isNeverReached(state, group))
+      return [untouched(name, 'yes', message('stop.never-reached', { name }))];
+    restsOn.add(name);
+    const isUnclassified = candidates.delete(name) || isUnscraped(state, group);
     const answerFor = answersOf(state, group, maintained, at);
     const found = answerFor(nodes);
     if (found.answer !== 'yes' && found.nodes.length > 0) return [found];
-    if (unread.has(name)) return [doubted(found, message('stop.groups-unread', { name, system }))];
+    if (isUnclassified) return [doubted(found, message('stop.unclassified', { name }))];
     if (isOpen) return [doubted(found, message('stop.seeds', { name }))];
     if (unplaced.length > 0 && answerFor(nodes.union(new Set(unplaced))).answer !== 'yes')
       return [doubted(found, message('stop.unlocated', { name, nodes: listed(unplaced) }))];
     return found.nodes.length > 0 ? [found] : [];
   });
-  const answerOf = (group: Group): ClusterAnswer => answersOf(state, group, maintained, at)(nodes);
-  const clusters = withDependencies(direct, state.groups, answerOf).sort(worstFirst);
-  return { answer: clusters[0]?.answer ?? 'yes', nodes: [...nodes], hosts, clusters };
+  const answerOf = (group: Group): ClusterAnswer => {
+    restsOn.add(group.plan.id);
+    return answersOf(state, group, maintained, at)(nodes);
+  };
+  const leftOut = direct.filter(({ id }) => !restsOn.has(id));
+  const clusters = [
+    ...withDependencies(
+      direct.filter(({ id }) => restsOn.has(id)),
+      state.groups,
+      answerOf,
+    ),
+    ...leftOut,
+    ...Array.from(candidates, (name) => untouched(name, 'unknown', message('stop.unclassified', { name }))),
+  ].sort(worstFirst);
+  return { answer: clusters[0]?.answer ?? 'yes', nodes: [...nodes], hosts, clusters, restsOn: [...restsOn] };
 };

@@ -20,6 +20,10 @@ export interface RestartPlan {
     | null;
 }
 
+/** A leader that mustn't be restarted is still replaced when it is lost. */
+const stopsCluster = ({ answer, reason }: ClusterAnswer): boolean =>
+  answer === 'no' && reason.code !== 'stop.volatile';
+
 /**
  * Members that don't count anyway come first, then those without a vote. The leader is last, so that one election is enough.
  * @param at monotonic
@@ -68,7 +72,6 @@ export const restartPlan = (
   );
   return {
     order: order.map(({ node }) => ({ ...without(new Set([node])), node })),
-    singlePoints:
-      without(new Set()).answer === 'yes' ? singlePoints.filter(({ answer }) => answer === 'no') : null,
+    singlePoints: without(new Set()).answer === 'yes' ? singlePoints.filter(stopsCluster) : null,
   };
 };

@@ -197,6 +197,33 @@ test('Redis needs a server that can take over, and most of its sentinels', () =>
   });
 });
 
+test('a Redis master must be known to save its data', () => {
+  const info = () => 'connected_slaves:2\naof_enabled:0\n';
+  check('redis', 6, sentinels({ info }), { 1: 'no volatile', 2: 'yes' });
+  check('redis', 6, sentinels({ info, setting: resp(['save', '']) }), { 1: 'no volatile' });
+  check('redis', 6, sentinels({ info, setting: resp(['save', '3600 1']) }), { 1: 'yes' });
+  check('redis', 6, sentinels({ info: () => 'connected_slaves:2\naof_enabled:1\n' }), { 1: 'yes' });
+});
+
+test('no member of Patroni may stop once its last contact with the store no longer advances', () => {
+  const lastSeen =
+    (untilMs: Ms): Respond =>
+    (i, path, tMs) =>
+      ({
+        '/liveness': '',
+        '/config': { loop_wait: 2, retry_timeout: 3 },
+        '/leader': {
+          patroni: { name: `n${i}` },
+          role: i === 1 ? 'primary' : 'replica',
+          state: 'running',
+          timeline: 1,
+          dcs_last_seen: 1_700_000_000 + 2 * Math.floor(Math.min(tMs, untilMs) / 2000),
+        },
+      })[path];
+  check('patroni', 3, lastSeen(Infinity), { 2: 'yes store' });
+  check('patroni', 3, lastSeen(-12_000), { 2: 'yes store → no dependency-lost' });
+});
+
 test('Redis Cluster names the shards that would stop', () => {
   check('redis-cluster', 6, shards(), { 15: 'yes', 456: 'yes', 12: 'no too-few', 25: 'no groups 200-299' });
 });

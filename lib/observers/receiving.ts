@@ -6,11 +6,13 @@ import { observersOf } from '#lib/detection/monitor-config.ts';
 import type { Decision } from '#lib/detection/nodes/verdict.ts';
 import { FRESH_MS, placeOf } from '#lib/detection/witnesses.ts';
 import { MAX_MEMBERS } from '#lib/diagnosis/diagnoser.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { HearingDto, ObserverDto } from './api/schema.ts';
 import { assignmentOf } from './assignment.ts';
+import { probeKeys } from './probe-keys.ts';
 import type { Receipt, Report } from './report.ts';
 import type { Watching } from './reporting.ts';
 
@@ -22,15 +24,10 @@ const MAX_INFLATED_BYTES = 64 * 1024 * 1024;
 /** Passes on what targets have answered an observer. @throws if the bodies are damaged or too large */
 const relay = ({ state, clock, step }: Watching, answers: Report['answers'], madeAt: Ms): void => {
   if (answers.length === 0) return;
-  const pools = new Set(answers.map(({ pool }) => pool));
-  const keys = new Map<string, string>();
-  for (const { key, job, node, endpoint } of state.probes().values()) {
-    const plan = pools.has(job) ? state.nodes.get(node)?.runtime.plan : undefined;
-    if (plan?.pool === job) keys.set(`${placeOf(plan)} ${endpoint}`, key);
-  }
+  const keyOf = probeKeys(state, answers);
   let maxOutputLength = MAX_INFLATED_BYTES;
   for (const { pool, address, endpoint, ageMs, ...rest } of answers) {
-    const key = keys.get(`${placeOf({ pool, address })} ${endpoint}`);
+    const key = keyOf({ pool, address, endpoint });
     if (key === undefined) continue;
     const body =
       rest.body === null ? null : inflateSync(Buffer.from(rest.body, 'base64'), { maxOutputLength });
@@ -49,6 +46,7 @@ export const createReceiving = (watching: Watching, first: NodesConfig, onLearne
   let configurations = 0;
   const reportedAt = new Map<string, Ms>();
   const resized = new Set<string>();
+  const rereads = new Map<string, NonNullable<Receipt['reread']>[number]>();
   const targets = () => [...config.clusters, ...config.heartbeats];
   const targetsOf = (observer: string) => targets().filter((each) => observersOf(each).includes(observer));
 
@@ -72,6 +70,12 @@ export const createReceiving = (watching: Watching, first: NodesConfig, onLearne
       configurations += 1;
     },
     resize: (cluster: string): void => void resized.add(cluster),
+    /** Repeats a probe, here or at the observer that sends it. @param isRenewed over a new connection */
+    reread: ({ key, job: pool, node, endpoint }: ProbeSpec, isRenewed: boolean): void => {
+      const { via, address } = state.nodes.get(node)?.runtime.plan ?? {};
+      if (via === undefined) step({ kind: 'reread', key, isRenewed });
+      else rereads.set(key, { pool, address: address ?? '', endpoint, isRenewed });
+    },
     /**
      * Takes a report, as far as it is about the sender's targets.
      * @param isReplica it has our configuration, so it gets none, and counts for all targets but those on loopback
@@ -104,6 +108,9 @@ export const createReceiving = (watching: Watching, first: NodesConfig, onLearne
         assignment: hasIt ? null : JSON.stringify(assignmentOf(observer, config, discovered, seeds.save)),
         diagnosed: [...names].filter((name) => !relayed.has(name) && isDiagnosed(name)),
         resized: [...relayed].filter((name) => resized.delete(name)),
+        reread: [...rereads].flatMap(([key, each]) =>
+          relayed.has(each.pool) && rereads.delete(key) ? each : [],
+        ),
       };
     },
     /** The observers that have a token or a target. */

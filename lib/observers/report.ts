@@ -54,6 +54,7 @@ export const ReportSchema = z.object({
       outcome: outcome.exclude(['slow']),
       ageMs: span,
       status: z.int().nullable(),
+      isRenewed: z.boolean().optional(),
       /** Deflated. */
       body: z.base64().nullable(),
       expiries: z.object({ server: z.number(), client: z.number().nullable() }).optional(),
@@ -71,5 +72,7 @@ export const ReceiptSchema = z.object({
   diagnosed: z.array(z.string()),
   /** The clusters that a user has just accepted without their missing members. */
   resized: z.array(z.string()),
+  /** The probes to repeat now, because somebody waits for them. */
+  reread: z.array(z.object({ ...place, endpoint: z.string(), isRenewed: z.boolean() })).optional(),
 });
 export type Receipt = z.infer<typeof ReceiptSchema>;

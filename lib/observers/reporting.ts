@@ -8,6 +8,7 @@ import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 import type { Assignment } from './assignment.ts';
+import { probeKeys } from './probe-keys.ts';
 import type { Receipt, Report } from './report.ts';
 
 /** A running monitor. */
@@ -97,6 +98,9 @@ export const createReporting = (
         configure(assignment.config);
       }
       for (const cluster of receipt.resized) step({ kind: 'size-accepted', cluster, actor: null });
+      const { reread = [] } = receipt;
+      const keyOf = probeKeys(state, reread);
+      for (const each of reread) step({ kind: 'reread', key: keyOf(each) ?? '', isRenewed: each.isRenewed });
       version = receipt.version;
       last = { receipt, at: clock.mono() };
     },

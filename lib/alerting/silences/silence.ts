@@ -17,6 +17,8 @@ export interface Reservation {
   readonly hosts: readonly string[];
   /** It began although stopping them wasn't known to be safe. */
   readonly isForced: boolean;
+  /** Its caller keeps the nodes reserved past the end, by renewing that. */
+  readonly isHeld?: boolean | undefined;
   /** Somebody ended it, or its nodes were back after its end. Otherwise, it overruns from then on. */
   readonly isReleased: boolean;
 }

@@ -9,8 +9,6 @@ export interface Recovery {
   noteAbsence(node: NodeId, at: Ms): void;
   /** The last sign that a member was away, however briefly; minus infinity: there was none. */
   stoppedAt(node: NodeId): Ms;
-  /** When the request for the last `replicaSets` was sent; minus infinity: there are none. */
-  replicaSetsAskedAt(): Ms;
   /** By the field `lacksReplicas`; null: the system doesn't have it. Without a current report, there is no time. */
   data(now: Ms): { readonly reportedAt: Ms | null; readonly lacksReplicas: boolean } | null;
 }
@@ -23,12 +21,9 @@ export const createRecovery = (currentMs: ReadonlyMap<string, Ms>): Recovery => 
   const stops = new Map<NodeId, Ms>();
   const starts = new Map<NodeId, Ms>();
   const reports = new Map<string, { readonly at: Ms; readonly lacksReplicas: boolean }>();
-  let replicaSetsAskedAt = -Infinity;
   return {
-    replicaSetsAskedAt: () => replicaSetsAskedAt,
-    take: ({ node, endpoint, error, sentAt, observedAt: at, fields }, isVital) => {
-      const { startedAt, lacksReplicas, replicaSets } = fields;
-      if (replicaSets !== undefined) replicaSetsAskedAt = sentAt;
+    take: ({ node, endpoint, error, observedAt: at, fields }, isVital) => {
+      const { startedAt, lacksReplicas } = fields;
       if (isVital && error === 'refused') stops.set(node, at);
       if (typeof lacksReplicas === 'boolean') reports.set(endpoint, { at, lacksReplicas });
       if (typeof startedAt !== 'number') return;

@@ -16,6 +16,14 @@ import type { Remembered } from './remembered.ts';
 const SAVED = 'series clusters';
 const FORGET_MS = 3_600_000;
 
+/** The last search for clusters in the stored series. */
+export interface SeriesSearch {
+  /** By the wall clock. */
+  readonly at: Ms;
+  /** What may turn out to be a cluster with its second scrape. */
+  readonly candidates: readonly SeriesReading[];
+}
+
 const keyOf = ({ source, key }: Pick<Remembered, 'source' | 'key'>): string => `${source} ${key}`;
 
 /** Passes a scrape to a group like the response to a probe at that time. */
@@ -60,6 +68,7 @@ export const createSeriesClusters = (
   const ids = new Map<string, string>();
   /** The last scrape of each member that a group has got. */
   const fed = new WeakMap<Group, Map<string, string>>();
+  let search: SeriesSearch = { at: -Infinity, candidates: [] };
   const shape = (): string =>
     JSON.stringify(
       distinct([...known.values()]).map((each) => [
@@ -70,6 +79,7 @@ export const createSeriesClusters = (
       ]),
     );
   return {
+    search: (): SeriesSearch => search,
     /** @returns whether the plan is stale */
     take: (readings: readonly SeriesReading[], now: Instant): boolean => {
       const shapeBefore = shape();
@@ -88,6 +98,8 @@ export const createSeriesClusters = (
         cluster.members = cluster.members.filter(({ at }) => now.wall - at < FORGET_MS);
         if (cluster.members.length === 0) known.delete(key);
       }
+      const candidates = readings.filter((each) => each.intervalMs === null && !known.has(keyOf(each)));
+      search = { at: now.wall, candidates };
       return shape() !== shapeBefore;
     },
     addTo: (plan: Plan): Plan => {

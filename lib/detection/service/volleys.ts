@@ -148,7 +148,8 @@ export const createSend = (
       if (entry.isFailing) counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       entry.isReset = false;
-      if (!entry.isRemoved) options.onAnswer(entry.key, answer, entry.index);
+      if (!entry.isRemoved)
+        options.onAnswer(entry.key, fresh ? { ...answer, isRenewed: true } : answer, entry.index);
     };
     try {
       const flight = (entry.prober ??= proberOf(entry)).probe(fresh, land);

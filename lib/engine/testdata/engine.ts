@@ -303,7 +303,7 @@ const maintenance = { id: 'x', nodes: ['x'], matchers: [], startsAt: AT, endsAt:
 
 export const engine: Engine = {
   maintenance: {
-    okToStop: async () => ({ answer: 'yes', nodes: ['x'], hosts: [], clusters: [] }),
+    okToStop: async () => ({ answer: 'yes', nodes: ['x'], hosts: [], clusters: [], restsOn: [] }),
     restartPlan: async () => ({ order: [], singlePoints: [] }),
     begin: async () => null,
     end: async () => undefined,

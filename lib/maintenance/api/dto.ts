@@ -24,8 +24,12 @@ export const clusterAnswerDto = (answer: ClusterAnswer, lang: Lang): ClusterAnsw
   notCounted: answer.notCounted.map((each) => hinderedDto(each, lang)),
 });
 
-export const stopAnswerDto = ({ answer, nodes, clusters }: StopAnswer, lang: Lang): StopAnswerDto => ({
+export const stopAnswerDto = (
+  { answer, isPending, nodes, clusters }: StopAnswer,
+  lang: Lang,
+): StopAnswerDto => ({
   answer,
+  ...(isPending && { isPending }),
   nodes,
   clusters: clusters.map((each) => clusterAnswerDto(each, lang)),
 });

@@ -36,6 +36,13 @@ const QUESTION = {
   host: SelectorSchema.describe('a label `host`, or the host in the addresses of nodes; may be repeated'),
   rack: SelectorSchema.describe('a label `rack`; may be repeated'),
   zone: SelectorSchema.describe('a label `zone`; may be repeated'),
+  askedAgoMs: z.coerce
+    .number()
+    .min(0)
+    .optional()
+    .describe(
+      'when you repeat a question: the time since you first asked it, so that readings from then on count',
+    ),
   ...LANG,
 };
 
@@ -62,6 +69,8 @@ const begin = async (body: z.output<typeof MaintenanceDraftSchema>, lang: Lang):
     comment,
     createdBy: createdBy || actor(),
     force,
+    isHeld: body.hold,
+    askedAgoMs: body.askedAgoMs,
   });
   if (refused === null) return maintenanceDto(await live().maintenance.get(id));
   const reasons = stopAnswerDto(refused, lang)
@@ -80,7 +89,7 @@ export const maintenanceRoutes = [
       const other = [...queryOf(request).keys()].find((name) => !Object.hasOwn(QUESTION, name));
       if (other !== undefined)
         throw new Problem('bad-request', `${other}: unknown parameter; use node, host, rack or zone`, other);
-      return stopAnswerDto(await live().maintenance.okToStop(selectionOf(query)), lang);
+      return stopAnswerDto(await live().maintenance.okToStop(selectionOf(query), query.askedAgoMs), lang);
     },
   }),
   route('get /api/clusters/{cluster}/restart-plan', {
@@ -112,7 +121,7 @@ export const maintenanceRoutes = [
     clusterScope: async ({ body }) =>
       body.host.length + body.rack.length + body.zone.length > 0
         ? null
-        : scopeOfNodes((await live().maintenance.okToStop(selectionOf(body))).nodes),
+        : scopeOfNodes((await live().maintenance.okToStop(selectionOf(body), Infinity)).nodes),
     handle: ({ body, lang }) => begin(body, lang),
   }),
   route('get /api/maintenance/{maintenance}', {
@@ -128,6 +137,11 @@ export const maintenanceRoutes = [
       const { waiting, ageMs } = await live().maintenance.progress(params.maintenance);
       return { waiting: waiting.map((each) => hinderedDto(each, lang)), ageMs };
     },
+  }),
+  route('post /api/maintenance/{maintenance}/hold', {
+    summary: 'Keep the nodes of an overdue maintenance reserved for two more minutes',
+    clusterScope: ({ params }) => scopeOfSilence(params.maintenance, null),
+    handle: ({ params }) => live().maintenance.hold(params.maintenance),
   }),
   route('delete /api/maintenance/{maintenance}', {
     summary: 'End a maintenance now, and release its nodes',

@@ -32,7 +32,13 @@ const ClusterAnswerSchema = z.object({
 });
 export type ClusterAnswerDto = z.infer<typeof ClusterAnswerSchema>;
 
-export const StopAnswerSchema = z.object({ answer, nodes: names, clusters: z.array(ClusterAnswerSchema) });
+export const StopAnswerSchema = z.object({
+  answer,
+  /** It is `unknown` only until newer readings have arrived: ask again with `askedAgoMs`. */
+  isPending: z.boolean().optional(),
+  nodes: names,
+  clusters: z.array(ClusterAnswerSchema),
+});
 export type StopAnswerDto = z.infer<typeof StopAnswerSchema>;
 
 export const RestartPlanSchema = z.object({
@@ -65,6 +71,10 @@ export const MaintenanceDraftSchema = z.strictObject({
   createdBy: LineSchema.trim().max(1000).optional(),
   /** Begins it whatever the answer is. */
   force: z.boolean().default(false),
+  /** Since `ok-to-stop` was first asked about this. Readings from then on count; absent: only new ones. */
+  askedAgoMs: z.number().min(0).optional(),
+  /** Keeps the nodes reserved past the end, until two minutes pass without a renewal. */
+  hold: z.boolean().optional(),
 });
 
 export const MaintenanceSchema = z.object({

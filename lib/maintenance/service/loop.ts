@@ -43,7 +43,8 @@ export const runMaintenance = (
     const at = clock.wall();
     if (value === 0 || at - Math.max(endsAt, startedAt) >= PATIENCE_MS || isFiring(silence))
       appender.append({ at, values: [{ labels: seriesOf(silence), value }], stale: [] });
-    if (value === 0) await silences.service.expire({ id, expected: null, actor: 'quorate' });
+    const isHeld = options.holds.among(silences.planned()).some((each) => each.id === id);
+    if (value === 0 && !isHeld) await silences.service.expire({ id, expected: null, actor: 'quorate' });
   };
   const flag = async (): Promise<void> => advice().flagMaintenance([...maintainedNow(options)]);
 

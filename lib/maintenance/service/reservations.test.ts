@@ -11,6 +11,7 @@ const begin = (meanwhile: (world: { now: number; planned: object[] }) => void) =
   const world = { now: 1000, planned: [] };
   const options = {
     clock: { wall: () => world.now, mono: () => world.now },
+    holds: { among: () => [] },
     projection: () => ({ nodes: new Map(), clusters: new Map() }),
     advice: () => ({
       okToStop: async () => ({ answer: 'yes', nodes: ['a'], hosts: [] }),

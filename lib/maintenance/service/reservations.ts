@@ -16,6 +16,7 @@ import type { StopAnswer } from '../ok-to-stop.ts';
 import type { Progress } from '../progress.ts';
 import type { RestartPlan } from '../restart-plan.ts';
 import type { Advice } from './advice.ts';
+import type { Holds } from './holds.ts';
 
 export interface MaintenanceRequest extends Pick<
   Silence,
@@ -23,6 +24,8 @@ export interface MaintenanceRequest extends Pick<
 > {
   readonly selection: NodeSelection;
   readonly force: boolean;
+  readonly isHeld?: boolean | undefined;
+  readonly askedAgoMs?: Ms | undefined;
 }
 
 export interface ListedMaintenance extends Silence {
@@ -30,10 +33,13 @@ export interface ListedMaintenance extends Silence {
 }
 
 export interface MaintenanceService {
-  okToStop(selection: NodeSelection): Promise<StopAnswer>;
+  /** @param askedAgoMs since the question was first asked; absent: 0 */
+  okToStop(selection: NodeSelection, askedAgoMs?: Ms): Promise<StopAnswer>;
   restartPlan(cluster: string): Promise<RestartPlan>;
   /** Checks and reserves in one step. Repeating it changes nothing. @returns why it didn't begin; null: it did */
   begin(request: MaintenanceRequest): Promise<StopAnswer | null>;
+  /** Renews the hold on its nodes. @throws `conflict` if it has ended, or began without a hold */
+  hold(id: string): void;
   end(id: string, actor: string): Promise<void>;
   /** Those that are planned, under way or overdue. */
   list(): ListedMaintenance[];
@@ -45,6 +51,7 @@ export interface MaintenanceService {
 export interface ReservationsOptions {
   readonly clock: Clock;
   readonly silences: Silences;
+  readonly holds: Holds;
   readonly projection: () => Projection;
   readonly advice: () => Remote<Advice>;
 }
@@ -81,9 +88,20 @@ const ANSWER_MS: Ms = 2000;
 
 /** Maintenances are stored as silences. Only the leader of replicas stores anything, so one queue orders all callers. */
 export const createReservations = (options: ReservationsOptions): MaintenanceService => {
-  const { clock, silences, projection, advice } = options;
+  const { clock, silences, holds, projection, advice } = options;
   let queue: Promise<unknown> = Promise.resolve();
 
+  /** The nodes that may stop at any moment. */
+  const reserved = (): Set<NodeId> =>
+    maintainedNow(options).union(
+      new Set(holds.among(silences.planned()).flatMap((each) => listed(each).nodes)),
+    );
+  const ask = async (selection: NodeSelection, askedAt: Ms): Promise<StopAnswer> => {
+    const before = reserved();
+    const found = await advice().okToStop(selection, before, clock.mono() - askedAt);
+    // Others may have reserved nodes while it waited for readings.
+    return reserved().isSubsetOf(before) ? found : ask(selection, askedAt);
+  };
   /** The caller may stop its nodes at once. If this fails, `runMaintenance` flags them. */
   const flag = (): Promise<void> =>
     advice()
@@ -109,19 +127,19 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
     throw refusal('conflict', `the id "${id}" was used before; choose another, or leave it out`);
   };
 
-  const begin = async (request: MaintenanceRequest): Promise<StopAnswer | null> => {
+  const begin = async (request: MaintenanceRequest, askedAt: Ms): Promise<StopAnswer | null> => {
     if (isRepeated(request)) return null;
-    const { id, selection, force, ...rest } = request;
-    const maintained = maintainedNow(options);
-    const checked = await advice().okToStop(selection, maintained);
+    const { id, selection, force, isHeld, ...rest } = request;
+    const maintained = reserved();
+    const checked = await advice().okToStop(selection, maintained, clock.mono() - askedAt);
     const answeredAt = clock.mono();
     const { answer, nodes, hosts } = checked;
     if (answer !== 'yes' && !force) return checked;
-    const reservation = { selection, nodes, hosts, isForced: answer !== 'yes', isReleased: false };
+    const reservation = { selection, nodes, hosts, isHeld, isForced: answer !== 'yes', isReleased: false };
     const draft = { ...rest, startsAt: clock.wall(), matchers: [matcherOf(selection, nodes)], reservation };
     const checkAgain = (): void => {
       // A planned silence, or a reservation that a slow disk has stored late, may have come in between.
-      if (!maintainedNow(options).isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS)
+      if (!reserved().isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS)
         throw refusal('unavailable', 'nothing was reserved: the check is out of date; try again');
     };
     const edit = { id: null, newId: id, draft, expected: null, actor: rest.createdBy };
@@ -131,10 +149,19 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
   };
 
   return {
-    okToStop: (selection) => advice().okToStop(selection, maintainedNow(options)),
-    restartPlan: (cluster) => advice().restartPlan(cluster, maintainedNow(options)),
-    begin: (request) => {
-      const mine = queue.then(() => begin(request));
+    okToStop: (selection, askedAgoMs = 0) => ask(selection, clock.mono() - askedAgoMs),
+    restartPlan: (cluster) => advice().restartPlan(cluster, reserved()),
+    hold: (id) => {
+      const found = get(id);
+      if (found.reservation?.isHeld !== true || found.reservation.isReleased)
+        throw refusal('conflict', 'this maintenance has ended, or began without "hold"; begin another');
+      holds.renew(found);
+    },
+    begin: async ({ askedAgoMs = 0, ...request }) => {
+      const askedAt = clock.mono() - askedAgoMs;
+      // Callers wait for their readings side by side, not in the queue.
+      if (!isRepeated(request)) await ask(request.selection, askedAt);
+      const mine = queue.then(() => begin(request, askedAt));
       queue = mine.catch(() => undefined);
       return mine;
     },

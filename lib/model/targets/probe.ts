@@ -30,6 +30,8 @@ export interface ProbeAnswer {
   readonly isProvisional?: true;
   /** A failure of a request that a later one has overtaken, so it says nothing about the present. */
   readonly isOvertaken?: true;
+  /** A new connection was asked for, so the prober has remembered nothing from earlier responses. */
+  readonly isRenewed?: boolean | undefined;
   /** From the last TLS handshake that succeeded. */
   readonly expiries?: Expiries | undefined;
 }

@@ -49,11 +49,12 @@ const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
 /** Evaluations stop for this long only while the monitor itself stalls or has no network. */
 const PAUSE_MS: Ms = 3000;
 
-const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
+/** Null: the check couldn't be run. */
+export const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
   try {
     return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
   } catch {
-    return null; // the check couldn't be run
+    return null;
   }
 };
 

@@ -7,13 +7,12 @@ const ROUNDS = 8;
 
 const questions: Stop[][] = [];
 for (let seed = first; questions.length < wanted; seed += 1) questions.push(...playStops(seed, ROUNDS));
-const { allowed, wrong, unseen, leaderless, settled, refused } = judgeStops(questions.flat());
+const { allowed, wrong, leaderless, settled, refused } = judgeStops(questions.flat());
 for (const [kind, stops] of Object.entries({ wrong, leaderless, refused }))
   for (const { text } of stops) console.error(`${kind}: ${text}`);
 const share = 1 - refused.length / settled.length;
 console.log(`${questions.length} questions, ${questions.flat().length} answers for clusters, ${allowed.length} of them yes
 yes, and the quorum was lost: ${wrong.length}
-yes, and it was lost with a fault of the last 1.5 s: ${unseen.length}
 yes, and a quorum was left, but no leader within 8 s: ${leaderless.length}
 safe stops on settled, readable clusters: ${settled.length}, yes for ${(100 * share).toFixed(2)} %`);
 process.exitCode = Number(wrong.length > 0 || !(share >= 0.99));

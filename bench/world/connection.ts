@@ -26,7 +26,7 @@ export interface ConnectionOptions {
   readonly network: Network;
   /** Name of the probing monitor on the network. */
   readonly from: string;
-  readonly processAt: (url: string) => Reachable | undefined;
+  readonly processAt: (address: string, port: number) => Reachable | undefined;
   readonly isHostUp: (host: string) => boolean;
   /** Runs a callback that reads one of the monitor's sockets. */
   readonly read: (work: () => void) => void;
@@ -42,7 +42,7 @@ export const createConnections =
   (target: ProbeTarget, { clock, onReset }: Pick<ProberOptions, 'clock' | 'onReset'>): Prober => {
     const url = target.kind === 'http' ? new URL(target.url) : null;
     const address = target.kind === 'http' ? (url?.hostname ?? '') : target.host;
-    const found = processAt(address);
+    const found = processAt(address, target.kind === 'http' ? Number(url?.port || 80) : target.port);
     if (found === undefined) throw new Error(`nothing has the address ${address}`);
     const process = found;
     const { id, host } = process.seat;

@@ -6,7 +6,15 @@ import type { Seat } from './process.ts';
 export interface Scenario {
   readonly seats: readonly Seat[];
   readonly monitors: readonly string[];
+  /** The groups that each group needs. */
+  readonly dependencies?: ReadonlyMap<string, readonly string[]>;
+  /** How the configuration addresses each process. Absent: by an address of its own, with labels. */
+  readonly namings?: ReadonlyMap<string, Naming>;
 }
+
+/** A process is at its host's IP address, at one of its two DNS names, or has a label `host`. */
+const NAMINGS = ['ip', 'name', 'alias', 'label'] as const;
+export type Naming = (typeof NAMINGS)[number];
 
 /** Mostly small groups, as in production, but also some with one or nine members. */
 const SIZES = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 5, 6, 7, 7, 8, 9];
@@ -20,12 +28,12 @@ const groupCount = (random: Random): number => {
 };
 
 /** Draws random groups, plain nodes, hosts and monitors. */
-export const drawScenario = (random: Random): Scenario => {
+export const drawScenario = (random: Random, minGroups = 1): Scenario => {
   const zones = ZONES.slice(0, 1 + random.below(ZONES.length));
   const hosts = zones.flatMap((zone) =>
     Array.from({ length: 1 + random.below(4) }, (_, i) => ({ host: `${zone}${i + 1}`, zone })),
   );
-  const groups = Array.from({ length: groupCount(random) }, (_, i) => ({
+  const groups = Array.from({ length: Math.max(minGroups, groupCount(random)) }, (_, i) => ({
     id: `g${i + 1}`,
     protocol: random.pick(['raft', 'paxos'] as const),
     size: random.pick(SIZES),
@@ -48,4 +56,19 @@ export const drawScenario = (random: Random): Scenario => {
     seats: [...members, ...plain],
     monitors: random.chance(0.1) ? ['monitor-1', 'monitor-2'] : ['monitor-1'],
   };
+};
+
+/** A scenario in which groups need each other, and call the same hosts by different names. */
+export const drawLinkedScenario = (random: Random): Scenario => {
+  const scenario = drawScenario(random, random.pick([1, 2, 2, 3]));
+  const byGroup = Map.groupBy(scenario.seats, ({ group }) => group?.id);
+  const ids = [...byGroup.keys()].filter((id) => id !== undefined);
+  const dependencies = new Map(
+    ids.map((id, i) => [id, i > 0 && random.chance(0.6) ? [random.pick(ids.slice(0, i))] : []]),
+  );
+  const namings = byGroup.values().flatMap((seats) => {
+    const usual = random.pick(NAMINGS);
+    return seats.map(({ id }) => [id, random.chance(0.9) ? usual : random.pick(NAMINGS)] as const);
+  });
+  return { ...scenario, dependencies, namings: new Map(namings) };
 };

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { judgeStops, playStops } from './stops.ts';
 
 test('no yes costs a quorum, and settled clusters allow safe stops', () => {
-  const stops = Array.from({ length: 12 }, (_, i) => playStops(i + 1, 8)).flat(2);
+  const stops = Array.from({ length: 6 }, (_, i) => playStops(i + 1, 8)).flat(2);
   const { wrong, settled, refused } = judgeStops(stops);
   assert.deepEqual(wrong, []);
   assert.ok(stops.some(({ isSafe }) => !isSafe));

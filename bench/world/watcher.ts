@@ -1,3 +1,4 @@
+import type { Reread } from '#lib/maintenance/confirmation.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { requestTo } from '#lib/consensus/readings/adapter.ts';
 import type { MemberIndexes } from '#lib/consensus/view/log/member-numbers.ts';
@@ -31,6 +32,8 @@ export interface WatcherOptions {
   readonly random: () => number;
   /** @param read runs a callback that reads one of the monitor's sockets, at once or when its process resumes */
   readonly connect: (read: (work: () => void) => void) => typeof createProber;
+  /** The addresses of names. */
+  readonly resolved?: ReadonlyMap<string, readonly string[]>;
   readonly onEvent?: (event: NewEvent) => void;
 }
 
@@ -55,6 +58,9 @@ export interface Watcher {
   thaw(): void;
   /** Restarts the process with its stored state, which may arrive late. */
   restart(lateMs?: Ms): void;
+  readonly reread: Reread;
+  /** Exactly these nodes are in maintenance from now on. */
+  maintain(nodes: readonly string[]): void;
   acceptSize(cluster: string): void;
   /** Makes or takes a report, at once or when the process resumes. */
   exchange(work: (observers: ObserversService) => void): void;
@@ -72,7 +78,7 @@ const FORGOTTEN_MS = 8000;
 const LOOP_COUNTS_PER_TICK = 2;
 
 export const createWatcher = (options: WatcherOptions): Watcher => {
-  const { name, config, agenda, epoch, random, connect } = options;
+  const { name, config, agenda, epoch, random, connect, resolved = new Map() } = options;
   let jumpedMs = 0;
   let frozenSince: Ms | null = null;
   let held: (() => void)[] = [];
@@ -88,7 +94,11 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       if (frozenSince !== null) held.push(() => run(work));
       else if (boot === boots) work();
     };
-    const monitor = createMonitor({ name, boot: `${name}.${boot}` });
+    const monitor = createMonitor({
+      name,
+      boot: `${name}.${boot}`,
+      network: { resolved: () => resolved, ownHosts: [] },
+    });
     const step = (input: Parameters<typeof monitor.step>[0]): void => {
       const effects = monitor.step(input, { wall: clock.wall(), mono: clock.mono() });
       for (const { cause } of effects.failures) throw cause;
@@ -209,6 +219,8 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
         lateMs,
       );
     },
+    reread: (probe, isRenewed) => process.observers.reread(probe, isRenewed),
+    maintain: (nodes) => process.run(() => process.step({ kind: 'maintained', nodes })),
     acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),
     exchange: (work) => process.run(() => work(process.observers.service)),
     jump: (ms) => {

@@ -3,6 +3,7 @@ import { loadConfig } from '#lib/settings/load.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { addressedSeats } from './addresses.ts';
 import { Agenda } from './agenda.ts';
 import { createConnections } from './connection.ts';
 import { createWatcher } from './watcher.ts';
@@ -25,16 +26,8 @@ export interface Group {
 export const GATEWAY = 'gateway';
 const GATEWAY_ADDRESS = '10.255.0.1';
 
-const addressOf = (i: number): string => `10.0.${Math.floor(i / 250)}.${(i % 250) + 1}`;
-
-const configOf = ({ seats }: Scenario, observers: readonly string[]): Config => {
-  const entries = seats.map(({ id, zone, host, group }, i) => ({
-    id,
-    zone,
-    host,
-    group,
-    at: `${addressOf(i)}:80`,
-  }));
+const configOf = (scenario: Scenario, observers: readonly string[]): Config => {
+  const entries = addressedSeats(scenario);
   const clusters = Map.groupBy(
     entries.filter(({ group }) => group !== null),
     ({ group }) => group?.id ?? '',
@@ -45,6 +38,7 @@ const configOf = ({ seats }: Scenario, observers: readonly string[]): Config => 
       clusters: [...clusters].map(([name, members]) => ({
         observers,
         name,
+        depends_on: scenario.dependencies?.get(name),
         system: members[0]?.group?.protocol,
         members: members.map(({ id, zone, host, at }) => ({ node: id, address: at, zone, host })),
       })),
@@ -104,15 +98,18 @@ export class World {
     agenda.every(WRITE_MS, () => {
       for (const process of processes.values()) process.write();
     });
-    const at = new Map(seats.map(({ id }, i) => [addressOf(i), processes.get(id)]));
+    const addressed = addressedSeats(scenario);
+    const resolved = new Map(addressed.flatMap(({ name, ip }) => (name === ip ? [] : [[name, [ip]]])));
+    const at = new Map(addressed.map((seat) => [seat.at, processes.get(seat.id)]));
     const gateway = new Process({ id: GATEWAY, host: GATEWAY, zone: '', group: null }, [], around);
     gateway.start();
-    at.set(GATEWAY_ADDRESS, gateway);
+    at.set(`${GATEWAY_ADDRESS}:80`, gateway);
     const config = configOf(scenario, observed === undefined ? [] : [OBSERVER]);
     const watcher = (name: string, own: Config): Watcher =>
       createWatcher({
         name,
         config: own,
+        resolved,
         agenda,
         epoch,
         random: next,
@@ -122,7 +119,7 @@ export class World {
             network,
             from: name,
             read,
-            processAt: (address) => at.get(address),
+            processAt: (address, port) => at.get(`${address}:${port}`),
             isHostUp,
           }),
       });

@@ -7,6 +7,8 @@ import type { Page } from '@playwright/test';
 
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import { startRaft } from '#lib/engine/testdata/servers.ts';
 import { summaryOf } from '#lib/sites/testdata/summaries.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
@@ -110,5 +112,33 @@ test('a site that is set up as the hub says appears on its Overview, among other
   } finally {
     await fleet.stop();
     await Promise.all([hub.stop(), site.stop()]);
+  }
+});
+
+test('a hub shows the maintenance of a dependency as maintenance, and nobody is alerted', async ({
+  page,
+}) => {
+  const hub = await startProduct({ config: '' });
+  const { token } = await hub.change<{ token: string }>('POST /api/sites', { name: 'oslo' });
+  const dcs = await startRaft('dcs', ['e0', 'e1', 'e2'], '7');
+  const db = await startRaft('db', ['p0', 'p1', 'p2'], '7');
+  const site = await startProduct({
+    config: `clusters: [${dcs.config}, ${db.config.replace('{', '{ depends_on: [dcs],')}]
+hub: { url: "${hub.url}", authorization: { credentials: "${token}" } }`,
+  });
+  try {
+    await expect(() => site.change('POST /api/maintenance', { node: ['e1'] })).toPass();
+    await dcs.kill('e1');
+    const alerts = async (): Promise<string[]> =>
+      (await site.get<AlertsDto>('/api/alerts')).alerts
+        .filter(({ labels }) => labels.monitor === undefined)
+        .map(({ rule, silencedBy }) => `${rule} ${silencedBy.length > 0 ? 'withheld' : 'due'}`)
+        .sort();
+    await expect.poll(alerts, { timeout: 60_000 }).toEqual(['NodeDown withheld', 'QuorumAtRisk withheld']);
+    await openPage(page, hub.url);
+    await expect(page.locator('[data-site]')).toContainText(/^maintenance.*In maintenance: e1/);
+    await expectSound(page);
+  } finally {
+    await Promise.all([site, hub, dcs, db].map((each) => each.stop()));
   }
 });

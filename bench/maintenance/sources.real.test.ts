@@ -1,8 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { after, describe, test } from 'node:test';
@@ -16,25 +13,26 @@ import { ETCD, etcdCommand } from '../harness/etcd-command.ts';
 import { freePort } from '../harness/ports.ts';
 import { startProduct } from '../harness/product.ts';
 import type { Product } from '../harness/product.ts';
+import { skipWithout, startProgram } from '../harness/program.ts';
+import type { Program } from '../harness/program.ts';
+import { REDIS } from '../harness/redis.ts';
 import { eventually } from '../harness/wait.ts';
 import { FROM_SOURCE } from '../real/quorate.ts';
 
 import { startScript } from './script.ts';
 
-const REDIS = '/usr/bin/redis-server';
-const skip = [ETCD, REDIS].every(existsSync) ? false : 'it needs etcd-server and redis-server';
+const skip = skipWithout(ETCD, REDIS);
 
 const folder = await mkdtemp(`${tmpdir()}/quorate-sources-`);
-const children: ChildProcess[] = [];
+const children: Program[] = [];
 const products: Product[] = [];
 after(async () => {
-  for (const child of children) child.kill('SIGKILL');
-  await Promise.all(products.map((each) => each.stop()));
+  await Promise.all([...children, ...products].map((each) => each.stop()));
   await rm(folder, { recursive: true });
 });
 
-const run = ([program = '', ...args]: readonly string[]): ChildProcess => {
-  const child = spawn(program, args, { stdio: 'ignore', cwd: folder });
+const run = (command: readonly string[]): Program => {
+  const child = startProgram(command, { cwd: folder });
   children.push(child);
   return child;
 };
@@ -77,7 +75,7 @@ void describe('maintenance of real systems', { concurrency: true, skip }, () => 
     assert.ok(!forTwo.has('yes'));
     const { exited, output } = startScript(product.url, `maintenance begin --node ${targets[0]} --wait 2m`);
     assert.equal(await exited, 0, output.stderr);
-    processes[1]?.kill('SIGKILL');
+    await processes[1]?.stop();
     assert.notEqual(await answerOf(product, `node=${targets[0]}`), 'yes');
   });
 
@@ -106,7 +104,7 @@ void describe('maintenance of real systems', { concurrency: true, skip }, () => 
   void test('a Redis master that restarts empty is reported, even in maintenance', async () => {
     const ports = await Array.fromAsync([0, 1], async () => String(await freePort()));
     const [first = '', second = ''] = ports;
-    const serve = (port: string, ...more: string[]): ChildProcess =>
+    const serve = (port: string, ...more: string[]): Program =>
       run([
         REDIS,
         '--bind',
@@ -126,8 +124,7 @@ void describe('maintenance of real systems', { concurrency: true, skip }, () => 
     const product = await monitor({ clusters: [{ name: 'cache', system: 'redis', members }] });
     await eventually('it is read', async () => (await answerOf(product, 'node=r1')) === 'yes');
     await product.change('POST /api/maintenance', { node: ['r0'], force: true });
-    master.kill();
-    await once(master, 'exit');
+    await master.stop('SIGTERM');
     serve(first);
     await eventually('it pages', async () => (await firing(product)).includes('RedisDataLost'));
     assert.match(JSON.stringify(await product.get('/api/events')), /cache has lost data: r0/);

@@ -52,6 +52,8 @@ export interface Selected {
   readonly nodes: Set<NodeId>;
   /** The hosts that stop as a whole. */
   readonly machines: readonly Host[];
+  /** The same, by where they are. */
+  readonly places: readonly (Pick<Location, 'rack' | 'zone'> & { readonly machines: readonly Host[] })[];
   /** Their names, without those that other hosts share, as behind a proxy. */
   readonly hosts: string[];
 }
@@ -74,9 +76,20 @@ export const select = (locations: Locations, selection: NodeSelection): Selected
   const hosts = new Set(machines.flatMap(({ name, names }) => [name, ...names]));
   for (const [id, { host }] of locations)
     if (hosts.size > 0 && !nodes.has(id)) for (const name of host.names) hosts.delete(name);
-  return { nodes, machines, hosts: [...hosts] };
+  const located = machines.flatMap((host) => host.nodes.flatMap(({ id }) => locations.get(id) ?? []));
+  const places = Array.from(
+    Map.groupBy(located, ({ rack, zone }) => JSON.stringify([rack, zone])).values(),
+    (own) => ({
+      rack: own[0]?.rack,
+      zone: own[0]?.zone,
+      machines: [...new Set(own.map(({ host }) => host))],
+    }),
+  );
+  return { nodes, machines, places, hosts: [...hosts] };
 };
 
+const mayAgree = (a: string | undefined, b: string | undefined): boolean =>
+  a === undefined || b === undefined || a === b;
 const isNamed = ({ name }: Host): boolean => !isIp(name) && !isLoopback(name);
 const shortName = ({ name }: Host): string => name.toLowerCase().split('.', 1).join('');
 
@@ -108,7 +121,7 @@ const mayBeSame = (a: Host, b: Host, ownHosts: readonly string[]): boolean => {
 export const unplacedAmong = (
   members: readonly NodeId[],
   locations: Locations,
-  { nodes, machines }: Selected,
+  { nodes, places }: Selected,
   ownHosts: readonly string[],
 ): NodeId[] => {
   const hosts = members.flatMap((id) => locations.get(id) ?? []);
@@ -116,10 +129,11 @@ export const unplacedAmong = (
   // A cluster calls a host by one name. If it has a member there, its other members' different names mean other hosts.
   const isToldApart = (machine: Host, host: Host): boolean =>
     used.has(machine) && machine.isLabelled === host.isLabelled && isNamed(machine) === isNamed(host);
-  return hosts.flatMap(({ node: { id }, host }) =>
-    !nodes.has(id) &&
-    machines.some((machine) => !isToldApart(machine, host) && mayBeSame(machine, host, ownHosts))
-      ? id
-      : [],
-  );
+  const mayRunThere = ({ host, rack, zone }: Location): boolean =>
+    places
+      .filter((place) => mayAgree(place.rack, rack) && mayAgree(place.zone, zone))
+      .some(({ machines }) =>
+        machines.some((machine) => !isToldApart(machine, host) && mayBeSame(machine, host, ownHosts)),
+      );
+  return hosts.flatMap((each) => (!nodes.has(each.node.id) && mayRunThere(each) ? each.node.id : []));
 };

@@ -14,6 +14,8 @@ const site = (name: string, degraded: number): RatedSite => {
     state: 'current',
     ageMs: 0,
     heldMs: 0,
+    isOverdue: false,
+    isDuplicated: false,
     url: null,
     summary: { ...summaryOf(), counts },
   });

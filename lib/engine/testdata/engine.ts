@@ -304,6 +304,7 @@ const maintenance = { id: 'x', nodes: ['x'], matchers: [], startsAt: AT, endsAt:
 export const engine: Engine = {
   maintenance: {
     okToStop: async () => ({ answer: 'yes', nodes: ['x'], hosts: [], clusters: [], restsOn: [] }),
+    hold: async () => undefined,
     restartPlan: async () => ({ order: [], singlePoints: [] }),
     begin: async () => null,
     end: async () => undefined,

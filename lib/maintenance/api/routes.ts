@@ -69,6 +69,7 @@ const begin = async (body: z.output<typeof MaintenanceDraftSchema>, lang: Lang):
     comment,
     createdBy: createdBy || actor(),
     force,
+    forMs,
     isHeld: body.hold,
     askedAgoMs: body.askedAgoMs,
   });

@@ -24,6 +24,8 @@ export interface MaintenanceRequest extends Pick<
 > {
   readonly selection: NodeSelection;
   readonly force: boolean;
+  /** Replaces `endsAt`, so that the wait for readings doesn't shorten it. */
+  readonly forMs?: Ms | undefined;
   readonly isHeld?: boolean | undefined;
   readonly askedAgoMs?: Ms | undefined;
 }
@@ -129,14 +131,16 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
 
   const begin = async (request: MaintenanceRequest, askedAt: Ms): Promise<StopAnswer | null> => {
     if (isRepeated(request)) return null;
-    const { id, selection, force, isHeld, ...rest } = request;
+    const { id, selection, force, isHeld, forMs, ...rest } = request;
     const maintained = reserved();
     const checked = await advice().okToStop(selection, maintained, clock.mono() - askedAt);
     const answeredAt = clock.mono();
     const { answer, nodes, hosts } = checked;
     if (answer !== 'yes' && !force) return checked;
     const reservation = { selection, nodes, hosts, isHeld, isForced: answer !== 'yes', isReleased: false };
-    const draft = { ...rest, startsAt: clock.wall(), matchers: [matcherOf(selection, nodes)], reservation };
+    const startsAt = clock.wall();
+    const endsAt = forMs === undefined ? rest.endsAt : startsAt + forMs;
+    const draft = { ...rest, startsAt, endsAt, matchers: [matcherOf(selection, nodes)], reservation };
     const checkAgain = (): void => {
       // A planned silence, or a reservation that a slow disk has stored late, may have come in between.
       if (!reserved().isSubsetOf(maintained) || clock.mono() - answeredAt > ANSWER_MS)
@@ -158,7 +162,7 @@ export const createReservations = (options: ReservationsOptions): MaintenanceSer
       holds.renew(found);
     },
     begin: async ({ askedAgoMs = 0, ...request }) => {
-      const askedAt = clock.mono() - askedAgoMs;
+      const askedAt = request.force ? -Infinity : clock.mono() - askedAgoMs;
       // Callers wait for their readings side by side, not in the queue.
       if (!isRepeated(request)) await ask(request.selection, askedAt);
       const mine = queue.then(() => begin(request, askedAt));

@@ -14,7 +14,7 @@ import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { suggestedName } from '#lib/model/targets/suggested-name.ts';
-import { takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -25,6 +25,7 @@ import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
+import { KeepMetricsField } from './keep-metrics-field.tsx';
 import { TargetKind } from './target-kind.tsx';
 
 const TYPING_MS = 400;
@@ -132,6 +133,7 @@ const WatchForm = ({
   const { clusters } = useSnapshot();
   const [chosen, setChosen] = useState(0);
   const [dependsOn, setDependsOn] = useState<string[]>([]);
+  const [keepMetrics, setKeepMetrics] = useState(false);
   const [isAnother, setAnother] = useState(false);
   const finding = report.found[chosen];
   const { kind = '', path = '/', grpcService, dnsName, dnsType } = finding ?? {};
@@ -149,6 +151,7 @@ const WatchForm = ({
         name,
         ...(takesCredentials(kind) ? { credentials } : {}),
         ...(NEEDS_STORE.includes(kind) && dependsOn.length > 0 ? { dependsOn } : {}),
+        ...(keepMetrics && servesMetrics(kind) ? { keepMetrics } : {}),
         ...check,
       },
     });
@@ -183,6 +186,7 @@ const WatchForm = ({
         {!NAME.test(name) && <span className="text-12 text-suspect-ink">{t('ui.watch.name-rule')}</span>}
       </Field>
       <CheckFields kind={kind} value={check} onChange={onChange} />
+      <KeepMetricsField kind={kind} value={keepMetrics} onChange={setKeepMetrics} />
       {NEEDS_STORE.includes(kind) && (
         <DependencyField name={name} value={dependsOn} onChange={setDependsOn} />
       )}
@@ -228,7 +232,7 @@ const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressRepo
               address: seen.report.address,
             })}
           />
-          <span className="font-mono text-12 break-words text-ink-2">{seen.report.error}</span>
+          <pre className="well whitespace-pre-wrap">{seen.report.error}</pre>
           {seen.report.found.length > 0 && <span className="note">{t('ui.watch.maybe-secured')}</span>}
         </>
       )}
@@ -281,6 +285,11 @@ export const WatchAddress = ({
   const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
   const parsed = parseTargetUrl(address);
   const url = parsed.ok ? parsed.url : null;
+  const enter = (next: Credentials): void => {
+    // Once TLS was found at a bare address, its secrets aren't tried in plain text.
+    if (seen.report?.scheme === 'https' && !address.includes('://')) setAddress(`https://${address.trim()}`);
+    setEntered(next);
+  };
   const form = useId();
   const field = useRef<HTMLInputElement>(null);
   useEarlyText(field, address, setAddress);
@@ -303,7 +312,11 @@ export const WatchAddress = ({
       </Field>
       <ProbeStatus seen={seen} isEmpty={found.length === 0} />
       {(entered !== null || seen.report?.missing !== undefined) && (
-        <CredentialFields value={credentials} isTls={url?.scheme === 'https'} onChange={setEntered} />
+        <CredentialFields
+          value={credentials}
+          isTls={(seen.report ?? url)?.scheme === 'https'}
+          onChange={enter}
+        />
       )}
       {seen.report !== undefined && found.length > 0 && (
         <WatchForm

@@ -14,6 +14,7 @@ import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
+import { KeepMetricsField } from './keep-metrics-field.tsx';
 import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
 import { VantageField } from './vantage-field.tsx';
@@ -36,6 +37,7 @@ export const EditTarget = ({
   const [intervalMs, setIntervalMs] = useState(target.intervalMs);
   const [zone, setZone] = useState(target.zone);
   const [dependsOn, setDependsOn] = useState(target.dependsOn);
+  const [keepMetrics, setKeepMetrics] = useState(target.keepMetrics);
   const [vantage, setVantage] = useState<Vantage>({});
   const [sensitivity, setSensitivity] = useState<Sensitivity>({});
   const [write, setWrite] = useState<WriteSettings>({});
@@ -68,6 +70,7 @@ export const EditTarget = ({
         intervalMs,
         zone,
         dependsOn,
+        keepMetrics,
         ...check,
         ...vantage,
         ...sensitivity,
@@ -112,6 +115,7 @@ export const EditTarget = ({
       {!isScraped(target.kind) && (
         <DependencyField name={target.name} value={dependsOn} onChange={setDependsOn} />
       )}
+      <KeepMetricsField kind={target.kind} value={keepMetrics} onChange={setKeepMetrics} />
       <CheckFields
         kind={target.kind}
         value={{ ...target, ...check }}

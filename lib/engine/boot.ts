@@ -37,9 +37,11 @@ import { startWarnings } from '#lib/settings/start-warnings.ts';
 import { configStatusOf } from '#lib/settings/status.ts';
 import { openSites } from '#lib/sites/service/sites.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
+import { live } from '#lib/targets/api/services.ts';
 import { createTargetCommands } from '#lib/targets/commands.ts';
 import { checkConfig } from '#lib/targets/config-check.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
+import { followMembers } from '#lib/targets/follow-members.ts';
 import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 
 import { eraseSample } from './erase-sample.ts';
@@ -283,6 +285,12 @@ export const startEngine = async (
     connector,
     onChange: configure,
     now: systemClock.mono,
+    signal: stopping.signal,
+  });
+  void followMembers({
+    added,
+    probed: () => live().detection.heartbeatTargets(),
+    onChange: configure,
     signal: stopping.signal,
   });
 

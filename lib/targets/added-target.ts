@@ -30,6 +30,7 @@ export const addedTarget = z.object({
   observers: z.array(z.string()).optional(),
   via: z.string().optional(),
   dependsOn: z.array(z.string()).optional(),
+  keepMetrics: z.boolean().optional(),
   isPaused: z.boolean().optional(),
   /** For a Prometheus server: its scrape targets, as last reported. */
   targets: z.array(prometheusTarget).optional(),
@@ -53,6 +54,7 @@ export type TargetEdit = {
       | 'observers'
       | 'via'
       | 'dependsOn'
+      | 'keepMetrics'
       | 'isPaused'
       | keyof typeof checkSettings.shape
       | keyof typeof sensitivitySettings.shape

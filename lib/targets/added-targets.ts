@@ -11,7 +11,8 @@ import type { Objects } from '#lib/storage/objects.ts';
 
 import { addedTarget, hasCredentials } from './added-target.ts';
 import type { AddedTarget, NewTarget, TargetEdit } from './added-target.ts';
-import { asFile, checkOf, vantageOf } from './as-file.ts';
+import { asFile, checkOf, metricsJobOf, vantageOf } from './as-file.ts';
+import type { Members } from './as-file.ts';
 import { mergedCheck } from './check-settings.ts';
 import { targetDependencyProblem, withDependenciesOf } from './dependencies.ts';
 import type { PrometheusTarget } from './prometheus.ts';
@@ -42,9 +43,15 @@ interface OwnConfig {
 }
 
 /** Converts the targets to a configuration. An invalid target doesn't affect the others. */
-const configOf = (targets: readonly AddedTarget[]): OwnConfig => {
+const configOf = (targets: readonly AddedTarget[], members?: Members): OwnConfig => {
   const load = (some: readonly AddedTarget[]) =>
-    loadSettings(asFile(some.filter(({ isPaused }) => isPaused !== true)), SOURCE);
+    loadSettings(
+      asFile(
+        some.filter(({ isPaused }) => isPaused !== true),
+        members,
+      ),
+      SOURCE,
+    );
   const whole = load(targets);
   if (whole.ok) return { config: whole.config, errors: new Map() };
   const errors = new Map<string, string>();
@@ -114,6 +121,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     observers: edit.observers ?? known.observers,
     via: edit.via ?? known.via,
     dependsOn: edit.dependsOn ?? known.dependsOn,
+    keepMetrics: edit.keepMetrics ?? known.keepMetrics,
     isPaused,
   };
 };
@@ -126,10 +134,12 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     idOf: ({ id }) => id,
   });
   objects.importFile('watched.json', z.array(addedTarget), (all) => stored.put(...all));
-  let cached = { of: stored.all(), own: configOf(stored.all()) };
+  const members = new Map<string, readonly string[]>();
+  const convert = () => ({ of: stored.all(), own: configOf(stored.all(), members) });
+  let cached = convert();
   /** Cached, since every request needs it. */
   const own = (): OwnConfig => {
-    if (cached.of !== stored.all()) cached = { of: stored.all(), own: configOf(stored.all()) };
+    if (cached.of !== stored.all()) cached = convert();
     return cached.own;
   };
   const unread = new Set<string>();
@@ -146,6 +156,10 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     const others = among.filter((each) => each.name === target.name);
     if (names.includes(target.name))
       throw new TargetRejected(`the configuration file already has a "${target.name}"; give another name`);
+    if (target.keepMetrics === true && names.includes(metricsJobOf(target)))
+      throw new TargetRejected(
+        `the configuration file already has the job "${metricsJobOf(target)}"; give another name`,
+      );
     if (others.some((each) => each.address === target.address && sameKindAndPlace(target, each)))
       throw new TargetRejected(`${target.address} is already monitored as "${target.name}"`);
     if (others.some((each) => target.kind === 'prometheus' || !sameKindAndPlace(target, each)))
@@ -162,6 +176,13 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         .map((target) => ({ ...target, error: unread.has(target.id) ? UNREAD : errorOf(target, own()) })),
     /** Notes whether a Prometheus server listed its targets when it was last asked. */
     noteReading: (id: string, isRead: boolean): void => void (isRead ? unread.delete(id) : unread.add(id)),
+    /** Notes the addresses of a cluster's members. @returns whether they have changed */
+    noteMembers: (cluster: string, addresses: readonly string[]): boolean => {
+      if (isDeepStrictEqual(members.get(cluster), addresses)) return false;
+      members.set(cluster, addresses);
+      cached = convert();
+      return true;
+    },
     /** @throws TargetRejected if the name is taken, the target is already monitored, or its address is invalid */
     add: objects.transaction((target: NewTarget, to: Config): AddedTarget => {
       const sibling = stored.all().find(({ name }) => name === target.name);
@@ -169,6 +190,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       const added = {
         ...vantageOf(sibling ?? {}),
         ...(sibling?.dependsOn && { dependsOn: sibling.dependsOn }),
+        ...(sibling?.keepMetrics === true && { keepMetrics: true }),
         ...target,
         ...mergedWriteCheck(sibling ?? {}, target),
         ...(detectionOf(sibling ?? {}) === undefined ? {} : mergedSensitivity(sibling ?? {}, target)),
@@ -191,7 +213,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         const before = stored.all().find((target) => target.id === id);
         if (before === undefined) return null;
         const after = edited(before, edit);
-        const { name, credentials, intervalMs, observers, via, dependsOn } = after;
+        const { name, credentials, intervalMs, observers, via, dependsOn, keepMetrics } = after;
         const next = stored.all().map((each) =>
           each === before
             ? after
@@ -203,6 +225,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
                   observers,
                   via,
                   dependsOn,
+                  keepMetrics,
                   ...mergedCheck(each, edit),
                   ...mergedSensitivity(each, edit),
                   ...mergedWriteCheck(each, edit),
@@ -217,6 +240,8 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         // A paused target isn't part of the configuration, which would hide its errors until it is resumed.
         const error = configOf([{ ...after, isPaused: false, targets: [] }]).errors.get(id);
         if (error !== undefined) throw new TargetRejected(error);
+        // Its new credentials aren't meant for the members at its former address.
+        if (after.address !== before.address || name !== before.name) members.delete(before.name);
         save(next, id);
         return { before, after };
       },
@@ -248,6 +273,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
     remove: objects.transaction((id: string): AddedTarget | null => {
       const removed = stored.all().find((target) => target.id === id);
       if (removed === undefined) return null;
+      members.delete(removed.name);
       save(
         stored.all().filter((target) => target !== removed),
         null,

@@ -29,8 +29,14 @@ export const checkOf = (target: NewTarget): object => ({
   ip_version: target.ipVersion ?? undefined,
 });
 
+/** The addresses of members, by cluster. */
+export type Members = ReadonlyMap<string, readonly string[]>;
+
+/** The job that scrapes the members of a cluster. Public dashboards look for the system's name in it. */
+export const metricsJobOf = ({ name, kind }: NewTarget): string => `${name}-${kind}`;
+
 /** The targets in the format of `quorate.yml`. */
-export const asFile = (targets: readonly AddedTarget[]): object => {
+export const asFile = (targets: readonly AddedTarget[], members?: Members): object => {
   const named = (kind: (target: AddedTarget) => boolean) =>
     Object.entries(Object.groupBy(targets.filter(kind), (target) => target.name)).flatMap(([name, list]) => {
       const first = list?.[0];
@@ -73,6 +79,13 @@ export const asFile = (targets: readonly AddedTarget[]): object => {
         metrics_path: first.path,
         scrape_interval: `${first.intervalMs ?? 15_000}ms`,
         static_configs: staticConfigs(name),
+      })),
+      ...named(({ keepMetrics }) => keepMetrics === true).map(({ name, first }) => ({
+        job_name: metricsJobOf(first),
+        scheme: first.scheme,
+        ...settingsOf(first.credentials),
+        scrape_interval: '15s',
+        static_configs: [{ targets: members?.get(name) ?? [], labels: { cluster: name } }],
       })),
       ...targets.flatMap((target) => scrapeConfigs(target.name, target.targets ?? [], target)),
     ],

@@ -1,5 +1,5 @@
 import type { DetectionConfig } from '#lib/detection/monitor-config.ts';
-import { isCheck, isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { isCheck, isScraped, servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
@@ -62,5 +62,9 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
     return 'only checks and metrics endpoints take an interval and a zone';
   if (isScraped(kind) && Object.keys(vantageOf(target)).length > 0)
     return 'observers don’t scrape metrics; only clusters and checks take them';
+  if (target.keepMetrics === true && !servesMetrics(kind))
+    return `a target of the kind ${kind} has no members that serve metrics; add its exporter as a target`;
+  if (target.keepMetrics === true && target.via)
+    return 'observers don’t scrape metrics; remove keepMetrics or via';
   return checkProblem(target) ?? writeCheckProblem(target) ?? sensitivityProblem(target, defaults);
 };

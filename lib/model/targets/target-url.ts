@@ -110,6 +110,7 @@ interface Shown extends UrlSettings {
 /** The scheme in the URL of a target. */
 export const urlSchemeOf = ({ kind, scheme }: Pick<Shown, 'kind' | 'scheme'>): string => {
   if (kind === 'grpc') return scheme === 'https' ? 'grpcs' : 'grpc';
+  if (kind.startsWith('redis')) return scheme === 'https' ? 'rediss' : 'redis';
   return kind === 'dns' || kind === 'tcp' ? kind : scheme;
 };
 

@@ -84,6 +84,8 @@ export const WatchRequestSchema = z.object({
   via: z.string().max(100).optional(),
   /** The names of the clusters and jobs without which it doesn't work. */
   dependsOn: z.array(z.string().min(1).max(200)).max(100).optional(),
+  /** For a cluster: also scrape `/metrics` of its members, with the same credentials. */
+  keepMetrics: z.boolean().optional(),
 });
 export type WatchRequestDto = z.infer<typeof WatchRequestSchema>;
 

@@ -12,6 +12,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { AddedTarget, TargetEdit } from '../added-target.ts';
+import type { AddressReport } from '../address-report.ts';
 import type { Credentials } from '../credentials.ts';
 import { removedTargetAt } from '../past-added-targets.ts';
 import type { AddedTargetsDto, AddressReportDto, ConfigCheckDto, WatchRequestDto } from './schema.ts';
@@ -33,11 +34,26 @@ const clusterAt = async (addresses: readonly string[]): Promise<string | undefin
     ?.job;
 };
 
-/** Detects what is running at an address before monitoring it. */
-export const probeAddress = async (text: string, credentials?: Credentials): Promise<AddressReportDto> => {
+/** Servers answer plain HTTP on a TLS port with 400, or not at all. */
+const isOnlyOpen = ({ found, status, missing }: AddressReport): boolean =>
+  missing === undefined &&
+  (status ?? 400) === 400 &&
+  found.length > 0 &&
+  found.every(({ kind, failure }) => kind === 'tcp' || (kind === 'heartbeat' && failure !== undefined));
+
+/** An address without a scheme is also tried with TLS. */
+const probeWithOrWithoutTls = async (text: string, credentials?: Credentials): Promise<AddressReport> => {
   const parsed = parseTargetUrl(text);
   if (!parsed.ok) throw new Problem('bad-request', `url: ${parsed.error}`, 'url');
-  const seen = await live().targets.probeAddress(parsed.url, credentials);
+  const plain = await live().targets.probeAddress(parsed.url, credentials);
+  if (text.includes('://') || !isOnlyOpen(plain)) return plain;
+  const secured = await live().targets.probeAddress({ ...parsed.url, scheme: 'https' }, credentials);
+  return isOnlyOpen(secured) || secured.found.length === 0 ? plain : secured;
+};
+
+/** Detects what is running at an address before monitoring it. */
+export const probeAddress = async (text: string, credentials?: Credentials): Promise<AddressReportDto> => {
+  const seen = await probeWithOrWithoutTls(text, credentials);
   // A member that serves several clusters, such as a Sentinel, is added once for each name.
   const members = seen.found.find(({ kind, name }) => systemOf(kind) !== null && name === undefined)?.members;
   // The loopback addresses of another host aren't ours.

@@ -1,5 +1,7 @@
+import { SEVERITIES } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { severityOf } from '../rules/severity-label.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
 import { latestDelivery, rangAt } from './notification-log.ts';
@@ -125,9 +127,18 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
   return escalations.reduce((first, each) => (each > at ? Math.min(first, each) : first), regular);
 };
 
-/** Whether a firing alert is the first with its `alertname` in the group. */
-const isNewIn = (group: Group, { endsAt, labels }: RoutedAlert): boolean =>
-  endsAt === null && !group.alerts.values().some((other) => other.labels.alertname === labels.alertname);
+const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
+
+/** Whether a firing alert is the first with its `alertname` in the group, and none that fires there is more severe. */
+const isNewIn = (group: Group, alert: RoutedAlert): boolean =>
+  alert.endsAt === null &&
+  !group.alerts
+    .values()
+    .some(
+      (other) =>
+        other.labels.alertname === alert.labels.alertname ||
+        (other.endsAt === null && rankOf(other) > rankOf(alert)),
+    );
 
 /**
  * Makes a group due earlier if an alert must not wait for the next `group_interval`: a new kind of alert in an incident,

@@ -126,7 +126,12 @@ test('sends the alerts of an incident together, and new kinds of alerts before t
   assert.deepEqual(shown(deliver(dispatcher, 79)), []);
   assert.deepEqual(shown(deliver(dispatcher, 80)), ['n1 n2 n3 kv n4 l']);
   dispatcher.update(of('NodeDown', 'n5', 90, '7'), 90);
-  assert.deepEqual(shown(deliver(dispatcher, 170)), [], 'more of the same waits');
+  dispatcher.update({ ...of('', 'i', 90, '7'), labels: { alertname: 'Slow', severity: 'info' } }, 90);
+  assert.deepEqual(
+    shown(deliver(dispatcher, 170)),
+    [],
+    'more of the same waits, as does what is less severe',
+  );
   assert.equal(deliver(dispatcher, 180).length, 1);
 });
 

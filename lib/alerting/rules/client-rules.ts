@@ -57,6 +57,13 @@ export const CLIENT_RULES: readonly BuiltinRule[] = [
     },
     FAILING,
   ),
+  findingRule(['links'], {
+    name: 'MembersDisconnected',
+    forMs: 30_000,
+    severity: 'warning',
+    summary: 'Members of {{ $labels.cluster }} can’t reach each other.',
+    description: 'Its topology shows the broken links.',
+  }),
   findingRule(
     ['stuck', 'no-connections'],
     {

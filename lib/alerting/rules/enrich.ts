@@ -6,7 +6,7 @@ import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts'
 import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { placeOf } from '#lib/model/clusters/place.ts';
+import { hostNamed, placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -77,8 +77,12 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
           ? conditionCause(node)
           : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
       const impact = clusters.map(({ sentence }) => sentence);
+      const check = clusters.find(({ system, members }) => system === 'heartbeats' && members.length === 1);
       return {
-        summary: joined(summary, ...impact),
+        summary:
+          check !== undefined && hostNamed(node.id) !== node.id
+            ? (summary ?? '').replace(node.id, () => check.name)
+            : joined(summary, ...impact),
         description: joined(...cause, next, description),
         ...summaryAnnotations({ impact, cause, next }, textOf),
       };

@@ -51,7 +51,7 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
   damage: {
     name: 'MonitorDataDamaged',
     severity: 'critical',
-    summary: (file) => `Quorate’s file ${file} was damaged or lost.`,
+    summary: (file) => `Data of Quorate was damaged or lost: ${file}.`,
     advice:
       'Check that your targets, rules and receivers are complete, or restore a backup. Then dismiss the notice on any page.',
   },

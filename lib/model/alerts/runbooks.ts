@@ -9,6 +9,7 @@ export const RUNBOOKS = [
   'WritesFailing',
   'WritesSlow',
   'MemberNotServing',
+  'MembersDisconnected',
   'WriteCheckUnreachable',
   'WriteCheckFailing',
   'ClusterUnknown',

@@ -296,7 +296,7 @@ export class RuleManager {
       if (ours.has(id) && health === 'ok') this.#inheritance?.evaluated(alerts.values());
     const failed = [...made.rules.values()].filter(({ health }) => health === 'err').length;
     this.#noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
-    reportFailedRules(group, made.rules);
+    reportFailedRules({ ...group, rules: group.rules.filter(({ id }) => ours.has(id)) }, made.rules);
     const end = Math.max(clock.wall(), at + 1); // a stale marker with the timestamp of a sample would end nothing
     for (const [id, state] of made.rules)
       if (ours.has(id)) this.#states.set(id, state);

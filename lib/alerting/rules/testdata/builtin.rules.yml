@@ -199,6 +199,14 @@ groups:
         annotations:
           summary: Writes to {{ $labels.cluster }} are slow.
           description: Check the disks of its members, and the network between them.
+      - alert: MembersDisconnected
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"links"})
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: Members of {{ $labels.cluster }} can’t reach each other.
+          description: Its topology shows the broken links.
       - alert: MemberNotServing
         expr: max by (cluster) (quorate_cluster_finding{kind=~"stuck|no-connections"}) unless on (cluster) quorate_cluster_writes_failing == 1
         for: 15s
@@ -270,7 +278,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Quorate’s file {{ $labels.subject }} was damaged or lost.
+          summary: "Data of Quorate was damaged or lost: {{ $labels.subject }}."
           description: "Check that your targets, rules and receivers are complete, or restore a backup. Then dismiss the notice on any page. Details: {{ $labels.reason }}"
       - alert: MonitorThreadCrashing
         expr: quorate_monitor_trouble{kind="thread"} == 1

@@ -5,16 +5,18 @@ import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
+import { saveScreenshot } from './screenshot.ts';
 import { startFleet } from './simulated-fleet.ts';
 import type { Fleet } from './simulated-fleet.ts';
 
-/** 30 clusters with 300 nodes. With `SCREENSHOTS=FOLDER`, each page is also saved there. */
+/** 30 clusters with 300 nodes. */
 
 let fleet: Fleet;
 let product: Product;
@@ -52,6 +54,8 @@ const openIncidents = (count: number, cause: RegExp) => {
   );
 };
 
+const alertNames = async () => (await product.get<AlertsDto>('/api/alerts')).alerts.map(({ rule }) => rule);
+
 /** Runs in the page: the visible text of the first screen, and of each paragraph. */
 const readTexts = (main: Element) => {
   const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
@@ -84,8 +88,7 @@ const checkPage = async (page: Page, name: string, says: readonly RegExp[]): Pro
     await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
     await expect(page.locator('main .skeleton:visible')).toHaveCount(0);
     for (const each of says) await expect.poll(async () => (await texts()).first).toMatch(each);
-    if (process.env.SCREENSHOTS)
-      await page.screenshot({ path: `${process.env.SCREENSHOTS}/${test.info().title} ${name} ${width}.png` });
+    await saveScreenshot(page, `${test.info().title} ${name}`);
     const { long, clipped } = await texts();
     expect
       .soft(
@@ -107,6 +110,7 @@ const checkPages = async (page: Page, cause: RegExp, impact: RegExp, other?: Reg
     incident: `/incidents/${id}`,
   })) {
     await openPage(page, product.url + path);
+    await expect(page.getByTestId('snapshot-age')).toBeAttached();
     await checkPage(page, name, [
       cause,
       impact,
@@ -130,11 +134,15 @@ test('a partition', async ({ page }) => {
   await checkPages(page, /hasn’t been able to talk to/, /can tolerate 1 more failure/);
   await page.getByTestId('summary').getByRole('link').first().click();
   await expect(page.getByTestId('verdict')).toContainText('is running, but cut off');
+  expect(await alertNames()).toContain('MembersDisconnected');
 });
 
 test('a lost host', async ({ page }) => {
   await fleet.kill(({ host }) => host === 'metal-1-2');
   await checkPages(page, /Host metal-1-2: all 4 nodes/, /4 clusters are degraded/);
+  expect(await alertNames()).not.toContain('MembersDisconnected');
+  await page.getByTestId('summary').getByRole('link', { name: 'metal-1-2' }).first().click();
+  await checkPage(page, 'host', [/metal-1-2: 0 of 4 nodes up/, /Safe to stop now/]);
 });
 
 test('a lost zone', async ({ page }) => {

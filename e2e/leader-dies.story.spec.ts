@@ -43,11 +43,11 @@ test('a closed incident can be found by keyboard, and keeps its cause, its owner
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/incidents\/1$/);
   await expect(page.getByTestId('verdict')).toHaveText(/^orders (had an outage|was degraded)/);
-  await expect(page.getByTestId('lede')).toContainText('Resolved. Last status: o-1 has been down');
+  await expect(page.getByTestId('lede')).toContainText('o-1 went down (connection refused) at');
   await expect(page.getByTestId('lede')).toContainText('Everything recovered at');
   await expect(page.getByTestId('owner')).toHaveText('Ann');
   await expect(page.getByTestId('history')).toContainText('o-1 is down');
-  await expect(page.getByRole('button', { name: /Take it|Hand back/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /Assign to me|Unassign/ })).toHaveCount(0);
 });
 
 test.describe('when the leader is killed', () => {
@@ -120,7 +120,7 @@ test.describe('when the leader is killed', () => {
     await expect(consensus.getByTestId('verdict')).toHaveText('kv is degraded but working.');
     const verdict = consensus.getByTestId('lede');
     await expect(verdict).toContainText(/kv-\d is the leader \(term \d+\), recognized by 4 of 5/);
-    await expect(verdict).toContainText(`${old} isn’t responding`);
+    await expect(verdict).toContainText(`${old} has been down since`);
     const { leader } = await sample.kv();
     const lanes = consensus.getByTestId('role-lanes');
     await expect(lanes.locator(`[data-lane="${old}"] [data-claim="leader"]`)).toHaveCount(1);
@@ -194,19 +194,19 @@ test.describe('when the leader is killed', () => {
     const id = page.url().split('/').at(-1) ?? '';
     await expect(page.getByTestId('verdict')).toHaveText('kv is degraded but working.');
     await expect(page.getByTestId('lede')).toContainText(`${old} has been down since`);
-    await expect(page.getByTestId('certainty')).toContainText('process crashed (certain)');
+    await page.getByText('Evidence and other possible causes').click();
     await expect(page.getByTestId('hypothesis').first()).toContainText(`${old}: process crashed`);
     await expect(page.getByTestId('evidence')).toContainText(`${old} refuses connections`);
     await expect(page.getByTestId('incident-alerts')).toContainText('NodeDown');
     expect(await listed('open,ending')).toHaveLength(1);
 
-    await page.getByRole('button', { name: 'Take it' }).click();
+    await page.getByRole('button', { name: 'Assign to me' }).click();
     await page.getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('owner')).toHaveText('Ann');
-    await page.getByRole('button', { name: 'Hand back' }).click();
+    await page.getByRole('button', { name: 'Unassign' }).click();
     await expect(page.getByTestId('owner')).toBeHidden();
-    await page.getByRole('button', { name: 'Take it' }).click();
+    await page.getByRole('button', { name: 'Assign to me' }).click();
     await expect(page.getByTestId('owner')).toHaveText('Ann'); // the name is remembered
 
     await page.getByRole('button', { name: 'Add note' }).click();
@@ -215,15 +215,17 @@ test.describe('when the leader is killed', () => {
     const story = page.getByTestId('history');
     await expect(story).toContainText('Looking at host-b by Ann');
     await expect(story.locator('[data-kind="member.statement"]')).toHaveCount(0);
-    await page.getByRole('button', { name: /^Show all/ }).click();
-    await expect(story.locator('[data-kind="member.statement"]').first()).toBeVisible();
+    await page.getByText(/^All events/).click();
+    await expect(
+      page.getByTestId('all-events').locator('[data-kind="member.statement"]').first(),
+    ).toBeVisible();
     await page.getByRole('button', { name: 'Export' }).click();
     await expect(page.getByTestId('markdown')).toHaveValue(/# Incident \d+[^]*Looking at host-b \(Ann\)/);
     await page.keyboard.press('Escape');
 
     await openPage(alerts, `${sample.url}/alerts`);
     const group = alerts.getByTestId('alerts').locator(`[data-group="${id}"]`);
-    await expect(group.locator('tr.group')).toContainText(`${old} has been down since`);
+    await expect(group.locator('tr.group')).toContainText('kv is degraded but working.');
     await expect(group.locator('tr.group')).toContainText('Ann');
     await expect(group.locator('tr[data-row]', { hasText: 'NodeDown' })).toContainText(old);
   });
@@ -237,7 +239,7 @@ test.describe('when the leader is killed', () => {
     );
     await expect(alertRow(alerts, 'NodeDown')).toHaveCount(0);
     await expect(alerts.getByTestId('bands-table')).toContainText('NodeDown');
-    await expect(overview.getByTestId('lede')).toContainText(`Resolved. Last status: ${old} has been down`);
+    await expect(overview.getByTestId('lede')).toContainText(`${old} went down`);
     await expect(overview.getByTestId('lede')).toContainText('Everything has recovered since');
   });
 });

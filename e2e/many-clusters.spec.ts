@@ -11,7 +11,7 @@ const CLUSTERS = 8;
 
 const isList = (request: Request): boolean => new URL(request.url()).pathname === '/api/incidents';
 
-test('the rows of failing clusters share their requests for incidents', async ({ page }) => {
+test('the parts of the Overview share their requests for incidents', async ({ page }) => {
   await using running = new AsyncDisposableStack();
   const port = await freePort();
   const heartbeats = Array.from({ length: CLUSTERS }, (_, i) => ({
@@ -24,8 +24,8 @@ test('the rows of failing clusters share their requests for incidents', async ({
     async (started) => void (await started.stop()),
   );
   await openPage(page, product.url);
-  await expect(page.locator('tr.has-why').nth(CLUSTERS - 2)).toBeVisible();
-  const incident = await page.locator('table a[href^="/incidents/"]').first().getAttribute('href');
+  await expect(page.locator('[data-check]', { hasText: 'down' })).toHaveCount(CLUSTERS);
+  const incident = await page.locator('main a[href^="/incidents/"]').first().getAttribute('href');
 
   let [open, most] = [0, 0];
   page.on('request', async (request) => {

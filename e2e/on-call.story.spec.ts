@@ -133,6 +133,8 @@ notify:
     await keyboard.press('Enter');
     expect((await closed).status()).toBe(204);
     await expect(close).toHaveCount(0);
+    await tabTo(page, page.locator('main summary').first());
+    await keyboard.press('Enter');
     await expect(page.getByRole('main')).toContainText(texts['incident.closed'].replace('{id}', '1'));
     await shoot('closed');
 

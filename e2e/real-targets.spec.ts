@@ -205,7 +205,7 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
   etcd.kill(member(3));
   await expect(headline).toHaveText(`${ORDERS} can’t tolerate another failure.`);
   await expect(firstRow).toContainText(ORDERS);
-  await expect(page.getByTestId('lede')).toContainText(/has been down since .* Next: /);
+  await expect(page.getByTestId('lede')).toContainText(/has been down since .* Next /);
   for (const part of ['worst-topology', 'change-lanes'])
     await expect.soft(page.getByTestId(part)).toBeInViewport({ ratio: 1 });
   for (const lang of LANGS)
@@ -226,7 +226,11 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
   await open(page, '/', 'en');
   await expect(headline).toHaveText(`${ORDERS} has lost quorum.`);
   await checkPage(page, 'lost', 'en');
-  await page.getByTestId('lede').getByRole('link').click();
+  await page
+    .getByTestId('lede')
+    .getByRole('link', { name: /^Incident/ })
+    .first()
+    .click();
   await expect(page.getByTestId('lasting')).toBeVisible();
   await expect(headline).toHaveText(`${ORDERS} has lost quorum.`);
   await checkPage(page, 'incident', 'en');

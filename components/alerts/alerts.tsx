@@ -87,7 +87,7 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
               t('incidents.one', { id })
             ) : (
               <>
-                <span className="mr-2 font-normal text-ink-3">{id}</span>
+                <span className="mr-2 font-normal text-ink-3">#{id}</span>
                 <Sentences texts={[incident.summary.title]} />
               </>
             )}

@@ -1,6 +1,7 @@
 import { useCallback } from 'react';
 
 import { useSnapshot } from '#components/shell/live.ts';
+import { useNames } from '#components/summary/use-names.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import { sharedPlace } from '#lib/diagnosis/incidents/places.ts';
@@ -30,6 +31,7 @@ export const folded = (alerts: readonly AlertDto[]): Equal[] =>
 export const useWhereOfAll = (): ((alerts: readonly AlertDto[]) => string) => {
   const t = useTranslations();
   const { nodes } = useSnapshot();
+  const short = useNames();
   return useCallback(
     (alerts) => {
       const names = [...new Set(alerts.map(whereOf))];
@@ -37,8 +39,13 @@ export const useWhereOfAll = (): ((alerts: readonly AlertDto[]) => string) => {
       const place = known.length === names.length && names.length > MAX_NAMED ? sharedPlace(known) : null;
       if (place !== null) return t('alerts.place', { place });
       const rest = names.length - MAX_NAMED;
-      return names.slice(0, MAX_NAMED).join(', ') + (rest > 0 ? `, +${rest}` : '');
+      return (
+        names
+          .slice(0, MAX_NAMED)
+          .map((name) => short.get(name) ?? name)
+          .join(', ') + (rest > 0 ? `, +${rest}` : '')
+      );
     },
-    [nodes, t],
+    [nodes, short, t],
   );
 };

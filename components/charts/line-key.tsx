@@ -20,9 +20,7 @@ export const LineKey = ({
             {...(line.dashed ? { strokeDasharray: '4 2' } : {})}
           />
         </svg>
-        <span className="truncate font-mono" title={line.name}>
-          {line.name}
-        </span>
+        <span className="font-mono wrap-anywhere">{line.name}</span>
         <b className="ml-auto whitespace-nowrap">{line.last ?? valueText(line.values.at(-1) ?? null)}</b>
       </li>
     ))}

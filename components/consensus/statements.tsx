@@ -136,7 +136,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
                       )}
                 </td>
               )}
-              <td className="pl-4">
+              <td className="wrap pl-4">
                 <Verdict member={member} />
               </td>
             </tr>,

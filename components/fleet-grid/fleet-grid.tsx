@@ -8,7 +8,9 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { hasNews, worstFirst } from '#components/overview/headline.ts';
+import { hostHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
+import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
@@ -34,7 +36,15 @@ const Loss = ({ kind, name }: { kind: ColumnKind; name: string }) => {
       aria-label={title}
       className="mb-3 min-w-0 rounded-3 border border-line-2 p-3 @5xl:order-last @5xl:w-[364px] @5xl:flex-none"
     >
-      <h2 className="mb-1 font-head wrap-anywhere">{title}</h2>
+      <h2 className="mb-1 font-head wrap-anywhere">
+        {kind === 'host' ? (
+          <Link href={hostHref(name)} className="quiet">
+            {title}
+          </Link>
+        ) : (
+          title
+        )}
+      </h2>
       <StopAnswer current={useStopAnswer({ ...NO_SELECTION, [kind]: [name] })} />
     </section>
   );
@@ -149,7 +159,7 @@ export const FleetGrid = ({
                     )}
                   </th>
                 ))}
-                <th scope="col" className="w-12 pr-1 text-right @xl:w-20">
+                <th scope="col" className="w-12 pr-1 text-right @xl:w-26">
                   {t('grid.can-lose')}
                 </th>
                 {hasWrites && (

@@ -1,4 +1,5 @@
 import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { Sentences } from '#components/summary/sentences.tsx';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
 import type { ClusterAnswerDto, StopAnswerDto } from '#lib/maintenance/api/schema.ts';
 
@@ -26,7 +27,7 @@ export const NoAnswer = ({ error }: { error: string | undefined }) => {
   );
 };
 
-const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
+const Consequence = ({ cluster, isBrief }: { cluster: ClusterAnswerDto; isBrief: boolean }) => {
   const t = useTranslations();
   const text = useText();
   const between = useBetween();
@@ -34,12 +35,12 @@ const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
   const listed = (names: readonly string[], count: number): string =>
     `${names.slice(0, NAMED).join(', ')}${count > NAMED ? `, +${count - NAMED}` : ''}`;
   const notes = [
-    nodes.length === 0 ? [] : t('stop.stops', { names: listed(nodes, nodes.length) }),
+    nodes.length === 0 || isBrief ? [] : t('stop.stops', { names: listed(nodes, nodes.length) }),
     stopsLeader ? t('stop.leader') : [],
     groups !== null && groups.count > 0
       ? t('stop.unwritable', { names: listed(groups.names, groups.count) })
       : [],
-    notCounted.slice(0, NAMED).map(({ why }) => text(why)),
+    notCounted.slice(0, isBrief ? 0 : NAMED).map(({ why }) => text(why)),
     assumption === null ? [] : text(assumption),
   ];
   return (
@@ -51,7 +52,7 @@ const Consequence = ({ cluster }: { cluster: ClusterAnswerDto }) => {
       <div>
         <p>
           {!Object.values(reason.params).includes(id) && <b>{id} </b>}
-          {text(reason)}
+          <Sentences texts={[reason]} />
         </p>
         <p className="text-12 text-ink-2">{notes.flat().join(between)}</p>
       </div>
@@ -79,7 +80,7 @@ export const StopAnswer = ({ current }: { current: Current<StopAnswerDto> | null
       </div>
       <ul>
         {data?.clusters.slice(0, MAX_CLUSTERS).map((cluster) => (
-          <Consequence key={cluster.id} cluster={cluster} />
+          <Consequence key={cluster.id} cluster={cluster} isBrief={others.length > 0} />
         ))}
       </ul>
       {others.length > 0 && (

@@ -6,6 +6,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { DAY_MS } from '#lib/model/time.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
@@ -46,6 +47,17 @@ const Uptime = ({ of, changed }: { of: Subject; changed: unknown }) => {
   ));
 };
 
+/** How long a certificate is still valid. */
+export const Expiry = ({ at }: { at: Ms }) => {
+  const t = useTranslations();
+  const leftMs = at - useTimes().now;
+  return (
+    <span className={leftMs < 0 ? 'text-down-ink' : leftMs < EXPIRES_SOON_MS ? 'text-suspect-ink' : ''}>
+      {t(leftMs < 0 ? 'profile.expired' : 'profile.expires', { spanMs: Math.abs(leftMs) })}
+    </span>
+  );
+};
+
 const Certificates = ({ expr }: { expr: string }) => {
   const t = useTranslations();
   const { now, clock } = useTimes();
@@ -61,12 +73,10 @@ const Certificates = ({ expr }: { expr: string }) => {
   return (['server', 'client'] as const).map((kind) => {
     const seconds = series.find(({ labels }) => labels.certificate === kind)?.points[0]?.value;
     if (seconds === undefined) return null;
-    const leftMs = seconds * 1000 - now;
-    const ink = leftMs < 0 ? 'text-down-ink' : leftMs < EXPIRES_SOON_MS ? 'text-suspect-ink' : '';
     return (
       <Fact key={kind} label={t(`profile.certificate.${kind}`)}>
-        <b className={`block text-18 ${ink}`}>
-          {t(leftMs < 0 ? 'profile.expired' : 'profile.expires', { spanMs: Math.abs(leftMs) })}
+        <b className="block text-18">
+          <Expiry at={seconds * 1000} />
         </b>
         <span className="note">{clock(seconds * 1000)}</span>
       </Fact>

@@ -10,14 +10,17 @@ import { EventList } from '#components/overview/event-list.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { NodeCalls, NodeHost } from '#components/services/node-section.tsx';
 import { Lead } from '#components/shell/headline.tsx';
+import { hostHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTimes } from '#components/shell/use-times.ts';
+import { useGivenName } from '#components/summary/use-names.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { isMaintained } from '#lib/model/clusters/node.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
@@ -58,22 +61,34 @@ const Countdown = ({ node }: { node: NodeDto }) => {
 const Facts = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
   const { now, since } = useTimes();
-  const place = [node.labels.zone, node.labels.host].filter(Boolean).join(', ');
+  const { zone, host } = placeOf(node);
+  const isOfCheck = useGivenName()(node.id) !== node.name;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-3 border-t border-line-2 py-2.5">
-      <Fact label={t('ui.cluster')}>
-        {node.clusters.map((cluster) => (
-          <Link
-            key={cluster.id}
-            href={`/topology?cluster=${encodeURIComponent(cluster.id)}&node=${node.id}`}
-            className="mr-2"
-          >
-            {cluster.id}
-            <span className="text-ink-3">, {t(`ui.role.${cluster.role}`)}</span>
+      {isOfCheck ? (
+        <Fact label={t('ui.watch.address')}>{node.name}</Fact>
+      ) : (
+        <Fact label={t('ui.cluster')}>
+          {node.clusters.map((cluster) => (
+            <Link
+              key={cluster.id}
+              href={`/topology?cluster=${encodeURIComponent(cluster.id)}&node=${node.id}`}
+              className="mr-2"
+            >
+              {cluster.id}
+              <span className="text-ink-3">, {t(`ui.role.${cluster.role}`)}</span>
+            </Link>
+          ))}
+        </Fact>
+      )}
+      {zone !== undefined && <Fact label={t('ui.zone')}>{zone}</Fact>}
+      {host !== undefined && (
+        <Fact label={t('ui.host')}>
+          <Link href={hostHref(host)} className="quiet">
+            {host}
           </Link>
-        ))}
-      </Fact>
-      {place !== '' && <Fact label={t('ui.place')}>{place}</Fact>}
+        </Fact>
+      )}
       <Fact label={t('ui.state')}>
         <StateMark state={shownState(node)} />{' '}
         <span className="text-ink-3">
@@ -110,7 +125,8 @@ const Facts = ({ node }: { node: NodeDto }) => {
 
 const Page = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
-  const sentence = useNodeSentence(node, node);
+  const name = useGivenName()(node.id);
+  const sentence = useNodeSentence({ ...node, name }, node);
   const cutOffFrom = useSnapshot().clusters.find(({ summary }) =>
     summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
   );
@@ -133,7 +149,7 @@ const Page = ({ node }: { node: NodeDto }) => {
             isCutOff
               ? t('ui.node.cut-off', { node: node.name, cluster: cutOffFrom.name })
               : isLong
-                ? t('headline.failing', { name: node.name, state: node.state })
+                ? t('headline.failing', { name, state: node.state })
                 : sentence
           }
           className="flex-1 basis-72"

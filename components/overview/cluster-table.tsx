@@ -221,7 +221,13 @@ const CONSENSUS_COLUMNS = [
 ] as const;
 
 /** One row per cluster, worst first. If none has a quorum or a leader, the names get the room of those columns. */
-export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] }) => {
+export const ClusterTable = ({
+  clusters,
+  inHeadline,
+}: {
+  clusters: readonly ClusterRowDto[];
+  inHeadline: ClusterRowDto | undefined;
+}) => {
   const t = useTranslations();
   const [isWhole, setWhole] = useState(false);
   const log = useLevelLog(clusters);
@@ -237,7 +243,7 @@ export const ClusterTable = ({ clusters }: { clusters: readonly ClusterRowDto[] 
       const { critical, warning } = cluster.summary.firing;
       return isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0;
     })
-    .map((cluster, i) => ({ cluster, names, log, isFirst: i === 0 }));
+    .map((cluster) => ({ cluster, names, log, isFirst: cluster === inHeadline }));
   return (
     <div className="mb-5">
       <div className="max-lg:hidden">

@@ -8,6 +8,7 @@ import type { Level } from '#lib/model/clusters/node.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
 export const SHOWN_STATES = [
@@ -36,35 +37,42 @@ const Line = ({ term, children }: { term: string; children: React.ReactNode }) =
 );
 
 /** How many clusters, nodes and alerts are in each state. Zeros are left out. */
-export const Totals = ({ ofSites }: { ofSites?: SitesDto['counts'] | undefined }) => {
+export const Totals = ({
+  clusters,
+  ofSites,
+}: {
+  clusters: readonly ClusterRowDto[];
+  ofSites?: (SitesDto['counts'] & { nodes: { maintenance?: number } }) | undefined;
+}) => {
   const t = useTranslations();
-  const { clusters, nodes } = useSnapshot();
+  const { nodes } = useSnapshot();
   const alerts = useAlertCounts();
   const byLevel = Object.groupBy(clusters, ({ verdict }) => verdict.level);
   const byState = Object.groupBy(nodes.values(), shownState);
   const inLevel = (level: Level): number => (byLevel[level]?.length ?? 0) + (ofSites?.clusters[level] ?? 0);
   const inState = (state: ShownState): number =>
-    (byState[state]?.length ?? 0) +
-    (state === 'maintenance' || state === 'degraded' ? 0 : (ofSites?.nodes[state] ?? 0));
+    (byState[state]?.length ?? 0) + (state === 'degraded' ? 0 : (ofSites?.nodes[state] ?? 0));
   const alertsOf = (word: (typeof ALERTS)[number]): number =>
     (alerts?.[word] ?? 0) + (ofSites?.alerts[word] ?? 0);
   return (
     <dl className="grid w-84 grid-cols-[auto_1fr] gap-x-4 gap-y-1 pt-1.5 text-12 whitespace-nowrap text-ink-3 max-xl:hidden">
-      <Line term={t('ui.clusters')}>
-        {LEVELS_WORST_FIRST.map(
-          (level) =>
-            inLevel(level) > 0 && (
-              <Total key={level} id={level} word={t(`ui.level.${level}`)}>
-                <Count
-                  glyph={LEVEL_GLYPH[level]}
-                  ink={LEVEL_INK[level]}
-                  word={t(`ui.level.${level}`)}
-                  count={inLevel(level)}
-                />
-              </Total>
-            ),
-        )}
-      </Line>
+      {LEVELS_WORST_FIRST.some((level) => inLevel(level) > 0) && (
+        <Line term={t('ui.clusters')}>
+          {LEVELS_WORST_FIRST.map(
+            (level) =>
+              inLevel(level) > 0 && (
+                <Total key={level} id={level} word={t(`ui.level.${level}`)}>
+                  <Count
+                    glyph={LEVEL_GLYPH[level]}
+                    ink={LEVEL_INK[level]}
+                    word={t(`ui.level.${level}`)}
+                    count={inLevel(level)}
+                  />
+                </Total>
+              ),
+          )}
+        </Line>
+      )}
       <Line term={t('ui.nodes')}>
         {SHOWN_STATES.map(
           (state) =>

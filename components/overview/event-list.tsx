@@ -64,9 +64,7 @@ interface Entry {
 }
 
 /** One line for each long run of similar events, and for each event of a short one. */
-export const foldRuns = <E,>(
-  runs: readonly (readonly E[])[],
-): { readonly event: E; readonly more: number }[] =>
+const foldRuns = <E,>(runs: readonly (readonly E[])[]): { readonly event: E; readonly more: number }[] =>
   runs.flatMap((run) => {
     const [first] = run;
     return first !== undefined && run.length >= FOLD_FROM

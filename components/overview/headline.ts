@@ -1,16 +1,19 @@
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
-/** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with a quorum. */
+const hasPeers = ({ quorum }: ClusterRowDto): boolean => (quorum?.voters ?? 0) > 1;
+
+/** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with several voters. */
 export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
   clusters.toSorted(
     (a, b) =>
       verdictRank(a.verdict) - verdictRank(b.verdict) ||
       Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
+      Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
       Number(a.quorum === null) - Number(b.quorum === null) ||
       compareNaturally(a.name, b.name),
   );
@@ -31,6 +34,10 @@ interface Headline {
 export const sizeOf = ({ summary }: ClusterRowDto): number =>
   Object.values(summary.nodes).reduce((sum, count) => sum + count, 0);
 
+/** Whether it is a check of one address, rather than a cluster or a group of nodes. */
+export const isCheck = (cluster: ClusterRowDto): boolean =>
+  cluster.system === 'heartbeats' && sizeOf(cluster) === 1;
+
 const isLargeGroup = (cluster: ClusterRowDto): boolean =>
   cluster.protocol === 'none' && isFleet(sizeOf(cluster));
 
@@ -40,9 +47,16 @@ export const largestFleet = (clusters: readonly ClusterRowDto[]): ClusterRowDto 
     .filter(isLargeGroup)
     .toSorted((a, b) => sizeOf(b) - sizeOf(a) || a.name.localeCompare(b.name))[0] ?? null;
 
-/** One sentence about all clusters: that of the worst one, or that all are healthy. */
-export const useHeadline = (clusters: readonly ClusterRowDto[]): Headline | null => {
+/**
+ * One sentence about all clusters: that of the worst one, or that all are healthy.
+ * @param ofHosts those of them that stand for hosts
+ */
+export const useHeadline = (
+  clusters: readonly ClusterRowDto[],
+  ofHosts: readonly ClusterRowDto[] = [],
+): Headline | null => {
   const t = useTranslations();
+  const lang = useLang();
   const write = useText();
   const between = useBetween();
   const [worst] = worstFirst(clusters);
@@ -51,10 +65,23 @@ export const useHeadline = (clusters: readonly ClusterRowDto[]): Headline | null
   const said = { level, sentence: write(summary.title), cause: summary.cause.map(write).join(between) };
   if (clusters.length === 1 && isLargeGroup(worst)) return { ...said, lede: t('fleet.no-quorum') };
   if (hasNews(worst)) return { ...said, lede: '' };
+  const checks = clusters.filter((each) => isCheck(each) && !ofHosts.includes(each)).length;
+  const counts = {
+    cluster: clusters.length - checks - ofHosts.length,
+    check: checks,
+    host: ofHosts.reduce((sum, job) => sum + sizeOf(job), 0),
+  };
+  const things = new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(
+    Object.entries(counts).flatMap(([kind, count]) =>
+      count === 0 ? [] : t('ui.heading.count', { kind, count }),
+    ),
+  );
   const all =
     clusters.length === 1
       ? t('ui.heading.one-well', { name: worst.name })
-      : t('ui.heading.all-agree', { count: clusters.length });
+      : counts.cluster === clusters.length
+        ? t('ui.heading.all-agree', { count: clusters.length })
+        : t('ui.heading.all-well', { things });
   const weakest = clusters
     .flatMap(({ name, quorum }) => (quorum === null ? [] : [{ name, margin: quorum.margin.pessimistic }]))
     .toSorted((a, b) => a.margin - b.margin)[0];

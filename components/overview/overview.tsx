@@ -24,6 +24,7 @@ import { Totals } from './counts.tsx';
 import { EventList } from './event-list.tsx';
 import { largestFleet, sizeOf, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
+import { useKinds } from './use-kinds.ts';
 import { Verdict } from './verdict.tsx';
 
 // Most installations need only one of the two. With a `loading` fallback, the server would stream them after the
@@ -32,6 +33,7 @@ const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-
 const ClusterPicture = dynamic(
   async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
 );
+const CheckTable = dynamic(async () => (await import('./check-table.tsx')).CheckTable);
 const FleetGrid = dynamic(async () => (await import('#components/fleet-grid/fleet-grid.tsx')).FleetGrid);
 
 /** Of the fleet map. */
@@ -61,7 +63,7 @@ const Timeline = () => {
   const { spanMs, text } = useRange();
   return (
     <section className="mb-3">
-      <SectionHead title={t('ui.what-changed')} note={`${text} · ${t('ui.all-clusters')}`} />
+      <SectionHead title={t('ui.what-changed')} note={text} />
       <ChangeLanes spanMs={spanMs} />
     </section>
   );
@@ -122,20 +124,26 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const router = useRouter();
   const { clusters, status } = useSnapshot();
   const services = useWorst(firstServices);
-  const sorted = worstFirst(clusters);
+  const kinds = useKinds(services);
+  const sorted = worstFirst(kinds.clusters);
   const [worst] = sorted;
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
-  const fleet = isDrawn ? largestFleet(clusters) : (worst ?? null);
+  const fleet = isDrawn || worst === undefined ? largestFleet(clusters) : worst;
   const isFleetAlone = fleet?.protocol === 'none' && clusters.length === 1;
-  const affected = clusters.filter(
+  const affected = sorted.filter(
     ({ verdict }) => verdict.level !== 'healthy' && verdict.level !== 'unknown',
   ).length;
-  const table =
-    affected > 1 ? (
-      <FleetGrid clusters={clusters} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
-    ) : (
-      !isFleetAlone && clusters.length > 0 && <ClusterTable clusters={sorted} />
-    );
+  const table = (
+    <>
+      {affected > 1 ? (
+        <FleetGrid clusters={sorted} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
+      ) : (
+        !isFleetAlone &&
+        sorted.length > 0 && <ClusterTable clusters={sorted} inHeadline={worstFirst(clusters)[0]} />
+      )}
+      {kinds.checks.length > 0 && <CheckTable checks={kinds.checks} />}
+    </>
+  );
   const isHub = status?.isHub === true;
   const configured = isHub || (status?.configured ?? true);
   // The sample cluster was stopped, or the configuration is now empty. The first start has its own page.
@@ -158,7 +166,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         <>
           <div className="mt-1.5 mb-5 flex items-start gap-x-6">
             <Verdict clusters={clusters} services={services} />
-            {!isFleetAlone && clusters.length > 0 && <Totals />}
+            {!isFleetAlone && clusters.length > 0 && <Totals clusters={sorted} />}
             <span className="wide">
               <EmbedButton panel="overview" />
             </span>

@@ -12,6 +12,7 @@ import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { hasNews, useHeadline, worstFirst } from './headline.ts';
+import { useKinds } from './use-kinds.ts';
 
 /** The page's summary sentence. Problems with services come first if no cluster has failed. */
 export const Verdict = ({
@@ -25,7 +26,7 @@ export const Verdict = ({
   more?: string;
 }) => {
   const t = useTranslations();
-  const headline = useHeadline(clusters);
+  const headline = useHeadline(clusters, useKinds(services).hosts);
   const { at } = useSnapshot();
   const troubleText = useTroubleText();
   const [worst] = worstFirst(clusters);

@@ -1,8 +1,11 @@
 import { Table } from '#components/marks/table.tsx';
-import { nodeHref } from '#components/shell/hrefs.ts';
+import { hostHref, nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useGivenName } from '#components/summary/use-names.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { HostDto } from '#lib/infrastructure/api/schema.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import { percentText } from '#lib/view/format/number.ts';
 
 /** From here on, a resource is nearly exhausted. */
@@ -29,6 +32,22 @@ export const Utilization = ({ share }: { share: number | null }) => {
   );
 };
 
+const HostName = ({ name, node: id }: Pick<HostDto, 'name' | 'node'>) => {
+  const node = useSnapshot().nodes.get(id ?? '');
+  const givenName = useGivenName();
+  if (id === null) return <b>{name}</b>;
+  const host = node && placeOf(node).host;
+  const given = givenName(id) === id ? name : givenName(id);
+  return (
+    <>
+      <Link href={host === undefined ? nodeHref(id) : hostHref(host)} className="font-strong">
+        {given}
+      </Link>
+      {given !== name && <span className="note"> {name}</span>}
+    </>
+  );
+};
+
 /** Machines with a node exporter, the busiest first. */
 export const HostTable = ({ hosts }: { hosts: readonly HostDto[] }) => {
   const t = useTranslations();
@@ -41,13 +60,7 @@ export const HostTable = ({ hosts }: { hosts: readonly HostDto[] }) => {
       {hosts.map(({ name, instance, node, cpuShare, memoryShare, disk }) => (
         <tr key={instance} data-host={name}>
           <td className="wrap">
-            {node === null ? (
-              <b>{name}</b>
-            ) : (
-              <Link href={nodeHref(node)} className="font-strong">
-                {name}
-              </Link>
-            )}
+            <HostName name={name} node={node} />
           </td>
           {cpuShare === null && memoryShare === null && disk === null ? (
             <td colSpan={3} className="num text-ink-3">

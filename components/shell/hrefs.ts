@@ -1,5 +1,6 @@
 /** The pages of what is monitored. */
 export const nodeHref = (id: string): string => `/nodes/${encodeURIComponent(id)}`;
+export const hostHref = (name: string): string => `/hosts/${encodeURIComponent(name)}`;
 export const clusterHref = (id: string): string => `/clusters/${encodeURIComponent(id)}`;
 export const topologyHref = (cluster: string): string => `/topology?cluster=${encodeURIComponent(cluster)}`;
 export const incidentHref = (id: string): string => `/incidents/${encodeURIComponent(id)}`;

@@ -92,7 +92,10 @@ export const HubOverview = ({ children, ...own }: Own & { children: React.ReactN
         {!isPast &&
           (isLoading ? <div className="skeleton h-16 grow" /> : <HubVerdict data={data} {...own} />)}
         {(isPast || data !== undefined) && (
-          <Totals ofSites={data && { ...data.counts, nodes: shownCounts(data.counts).nodes }} />
+          <Totals
+            clusters={own.clusters}
+            ofSites={data && { ...data.counts, nodes: shownCounts(data.counts).nodes }}
+          />
         )}
         {own.clusters.length > 0 && (
           <span className="wide">

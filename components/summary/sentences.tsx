@@ -1,7 +1,5 @@
-import { Fragment } from 'react';
-
 import { ShortName } from '#components/marks/short-name.tsx';
-import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { hostHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
@@ -29,7 +27,7 @@ const NAMED: Readonly<Record<string, 'cluster' | 'node'>> = {
   to: 'node',
 };
 /** Stands for a name while its sentence is translated. Searching for the name would also find words such as "a". */
-const PLACEHOLDER = /⟦(\d+)⟧/;
+const PLACEHOLDER = /⟦(\d+⟧[,.，。]?)/;
 
 export const SubjectName = ({
   subject: { kind, id, name },
@@ -41,7 +39,10 @@ export const SubjectName = ({
   const names = useNames();
   const short = <ShortName name={visible(name)} among={names} />;
   return isLink ? (
-    <Link href={kind === 'node' ? nodeHref(id) : topologyHref(id)} className="quiet inline-block max-w-full">
+    <Link
+      href={kind === 'node' ? nodeHref(id) : kind === 'host' ? hostHref(id) : topologyHref(id)}
+      className="quiet inline-block max-w-full"
+    >
       {short}
     </Link>
   ) : (
@@ -81,6 +82,9 @@ export const Sentences = ({
   };
   const marked = ({ code, params, text = '' }: Sentence): string => {
     const entries = Object.entries(params).map(([param, value]) => {
+      const host = subjects.find(({ kind, name }) => kind === 'host' && value === `host ${name}`);
+      if (host !== undefined && onMore !== undefined)
+        return [param, `host ⟦${pieces.push(<SubjectName subject={host} isLink />) - 1}⟧`];
       const kind = NAMED[param];
       if (kind === undefined || typeof value !== 'string') return [param, value];
       const parts = value.split(/(, | → )/).map((part) => {
@@ -95,7 +99,15 @@ export const Sentences = ({
     .map(marked)
     .join(between)
     .split(PLACEHOLDER)
-    .map((part, i) =>
-      i % 2 === 0 ? part : <Fragment key={i}>{pieces[Number(part)] ?? `⟦${part}⟧`}</Fragment>,
-    );
+    .map((part, i) => {
+      if (i % 2 === 0) return part;
+      // Punctuation after a name must not begin a line.
+      const [index, punctuation] = part.split('⟧');
+      return (
+        <span key={i} className="inline-block max-w-full">
+          {pieces[Number(index)] ?? `⟦${index}⟧`}
+          {punctuation}
+        </span>
+      );
+    });
 };

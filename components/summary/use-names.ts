@@ -1,4 +1,6 @@
+import { isCheck } from '#components/overview/headline.ts';
 import { useSnapshot } from '#components/shell/live.ts';
+import { hostNamed } from '#lib/model/clusters/place.ts';
 import { shortNames } from '#lib/view/format/short-names.ts';
 
 const MAX_CHARS = 24;
@@ -26,4 +28,15 @@ const namesOf = (
 export const useNames = (): ReadonlyMap<string, string> => {
   const { nodes, clusters } = useSnapshot();
   return namesOf(nodes, clusters);
+};
+
+/** Returns a function that names a node as its user did: the only address of a check has the name of that check. */
+export const useGivenName = (): ((node: string) => string) => {
+  const { nodes, clusters } = useSnapshot();
+  return (id) => {
+    const job = hostNamed(id) === id ? undefined : nodes.get(id)?.clusters[0]?.id;
+    return (
+      clusters.find((cluster) => cluster.id === job && isCheck(cluster))?.name ?? nodes.get(id)?.name ?? id
+    );
+  };
 };

@@ -195,5 +195,5 @@ says(
   new Evidence()
     .say('peer', 'down', ['n1', 'n2'], ['n3', 'n4', 'n5'])
     .say('peer', 'down', ['n3', 'n4', 'n5'], ['n1', 'n2']),
-  'kv-1, kv-2 haven’t been able to talk to kv-3, kv-4, kv-5 since 06:06:43. kv still works; it can tolerate 1 more failure. Next: check the logs of kv-1, kv-2 and kv-3, kv-4, kv-5. The network, a password or a certificate may be the cause.',
+  'kv-1, kv-2 haven’t been able to talk to kv-3, kv-4, kv-5 since 06:06:43. kv still works; it can tolerate 1 more failure. Next: check the logs of kv-1, kv-2 and of the other side. The network, a password or a certificate may be the cause.',
 );

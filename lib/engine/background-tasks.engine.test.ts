@@ -80,7 +80,7 @@ test('servers that keep failing reach a person, and a cluster without members is
   const { clusters } = await read(ClustersSchema, 'GET /api/clusters');
   assert.partialDeepStrictEqual(
     clusters.find(({ id }) => id === 'kv'),
-    { level: 'unknown', quorum: null },
+    { verdict: { level: 'unknown' }, quorum: null },
   );
 });
 

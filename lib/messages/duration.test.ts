@@ -71,8 +71,8 @@ test('a time has its day in the language of the reader, and only if that is anot
   assert.deepEqual(
     LANGS.map((lang) => days.map((today) => writeInstant(at, lang, today))),
     [
-      ['00:05:09', '00:05:09', 'Sun 1, 00:05:09', 'Sun 1, 00:05:09'],
-      ['00:05:09', '00:05:09', '1日周日 00:05:09', '1日周日 00:05:09'],
+      ['00:05:09', '00:05:09', 'Sun 1, 00:05:09', '1 Mar 2026, 00:05:09'],
+      ['00:05:09', '00:05:09', '1日周日 00:05:09', '2026年3月1日 00:05:09'],
     ],
   );
 });

@@ -35,7 +35,7 @@ const shown = (value: TextParam): string | number =>
 const CHINESE_UNIT = /(\d\u00a0(?:\u5929|\u5c0f\u65f6|\u5206\u949f|\u79d2)) (?=[\u3400-\u9fff])/g; // 天, 小时, 分钟, 秒
 
 /** As in "Next: restart", with the letter after it. */
-const LABEL = /^[^:：]*[:：] ?(.)/u;
+const LABEL = /^[^:\uff1a]*[:\uff1a] ?(.)/u;
 
 /** Not every system numbers its leaders' terms. */
 const NO_TERM = '\uE000';

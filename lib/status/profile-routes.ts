@@ -1,7 +1,7 @@
 import 'server-only';
 
 import type { NodeStatus } from '#lib/events/projection.ts';
-import { uptimeOf } from '#lib/events/uptime.ts';
+import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, LANG } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';

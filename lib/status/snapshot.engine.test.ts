@@ -33,12 +33,15 @@ const MEASURED = new Set([
   'stallSeconds',
   'description', // of an alert: stored when it fires, while live it follows the diagnosis
 ]);
+/** The same is true of these annotations. */
+const withoutCause = ({ cause: _cause, next_step: _next, ...others }: Record<string, string>) => others;
 const SUSPECT_PHI = 3;
 const recorded = (shown: unknown): unknown =>
   JSON.parse(
-    JSON.stringify(shown, (key, value: unknown) =>
-      MEASURED.has(key) ? undefined : key === 'phi' ? Number(value) >= SUSPECT_PHI : value,
-    ),
+    JSON.stringify(shown, (key, value) => {
+      if (key === 'annotations') return withoutCause(value);
+      return MEASURED.has(key) ? undefined : key === 'phi' ? Number(value) >= SUSPECT_PHI : value;
+    }),
   );
 
 const SILENCE = { id: null, expected: null, actor: 'ann' };

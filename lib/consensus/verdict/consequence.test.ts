@@ -24,7 +24,7 @@ test('a reason that the consequence leaves out stands below it, and a short verd
   });
   assert.equal(renderText(consequenceOf(refuses), 'en'), 'orders can’t accept writes.');
   assert.equal(detailOf(refuses), refuses);
-  assert.equal(detailOf(message('verdict.nodes-none', { name: 'web' })), null);
+  assert.equal(detailOf(message('verdict.nodes-none', { size: 'many', name: 'web' })), null);
 });
 
 test('below the consequence of a partition stand only its numbers', () => {

@@ -53,7 +53,8 @@ const dependencyLost: Wording = (facts, finding) =>
 const OF_IMPACT: Readonly<Record<ImpactKind, Wording>> = {
   unreadable,
   split: ({ name }, { subjects = [] }) => message('verdict.split', { name, parts: subjects.length }),
-  'all-down': ({ name }) => message('verdict.nodes-none', { name }),
+  'all-down': ({ name, nodes }) =>
+    message('verdict.nodes-none', { name, size: nodes.length === 1 ? 'one' : 'many' }),
   'no-primary': ({ name }) => message('verdict.no-primary', { name }),
   'quorum-lost': reported(quorumLostSentence),
   'no-leader': reported(noLeaderSentence),

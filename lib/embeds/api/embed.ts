@@ -1,7 +1,7 @@
 import 'server-only';
 
 import { readAlerts } from '#lib/alerting/api/alerts.ts';
-import { uptimeOf } from '#lib/events/uptime.ts';
+import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem, problemOf } from '#lib/http/problem.ts';
 import { langOf, queryOf } from '#lib/http/request.ts';

@@ -10,7 +10,7 @@ import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { createEventLog } from './event-log.ts';
 
 test('a change is stored even if the disk has no room for the checkpoint that follows it', async (t) => {
-  const reported = t.mock.method(console, 'error', () => undefined);
+  const reported = t.mock.method(console, 'warn', () => undefined);
   const folder = mkdtempSync(path.join(tmpdir(), 'event-log-'));
   const writer = await openStateWriter(folder);
   const reader = openStateReader(folder);

@@ -47,7 +47,7 @@ export const IncidentsSchema = z.object({
 export type IncidentsDto = z.infer<typeof IncidentsSchema>;
 
 /** A possible cause of an incident. Decibels are ten times the decimal logarithm of a likelihood ratio. */
-export const HypothesisSchema = z.object({
+const HypothesisSchema = z.object({
   cause: TextSchema,
   /** How rare this cause is: 0 or less. */
   priorDb: z.number(),
@@ -60,7 +60,6 @@ export const HypothesisSchema = z.object({
   /** Its probability among all causes considered, from 0 to 1. */
   share: z.number(),
 });
-export type HypothesisDto = z.infer<typeof HypothesisSchema>;
 
 export const ExplanationSchema = z.object({
   /** When the diagnosis was made. */

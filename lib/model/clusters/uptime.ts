@@ -1,6 +1,4 @@
-import type { Ms } from '#lib/model/time.ts';
-
-import type { Segment } from './lane.ts';
+import type { Ms } from '../time.ts';
 
 /** How much of a range a cluster was available, as far as it was observed. */
 export interface Uptime {
@@ -17,9 +15,12 @@ export interface Uptime {
  * of the time is unavailable.
  */
 export const uptimeOf = (
-  segments: readonly (Pick<Segment, 'from' | 'to' | 'value'> & {
+  segments: readonly {
+    readonly from: Ms;
+    readonly to: Ms;
+    readonly value: string;
     readonly detail?: Readonly<Record<string, unknown>>;
-  })[],
+  }[],
 ): Uptime => {
   let observedMs = 0;
   let lostMs = 0;

@@ -1,0 +1,96 @@
+'use client';
+
+import { useRights } from '#components/accounts/rights.tsx';
+import { StopAnswer } from '#components/maintenance/answer.tsx';
+import { MaintenanceButton } from '#components/maintenance/begin.tsx';
+import { useStopAnswer } from '#components/maintenance/use-current.ts';
+import { SectionHead } from '#components/marks/section-head.tsx';
+import { StateMark } from '#components/marks/state.tsx';
+import { Table } from '#components/marks/table.tsx';
+import { SHOWN_STATES } from '#components/overview/counts.tsx';
+import { NodeHost } from '#components/services/node-section.tsx';
+import { Lead } from '#components/shell/headline.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { SubjectName } from '#components/summary/sentences.tsx';
+import { useTranslations } from '#components/translations.tsx';
+import { placeOf } from '#lib/model/clusters/place.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
+import { NO_SELECTION } from '#lib/view/selection.ts';
+
+const rankOf = (node: NodeRowDto): number => SHOWN_STATES.indexOf(shownState(node));
+
+const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
+  const t = useTranslations();
+  return (
+    <Table columns={['ui.state', 'ui.node', 'hosts.part-of']} testId="host-nodes">
+      {nodes.map((node) => (
+        <tr key={node.id}>
+          <td>
+            <StateMark state={shownState(node)} />
+          </td>
+          <td className="wrap">
+            <SubjectName subject={{ kind: 'node', id: node.id, name: node.name }} isLink />
+          </td>
+          <td className="wrap">
+            {node.clusters.map(({ id, role }) => (
+              <p key={id}>
+                <SubjectName subject={{ kind: 'cluster', id, name: id }} isLink />{' '}
+                {role !== 'peer' && role !== 'unknown' && (
+                  <span className="note">{t(`ui.role.${role}`)}</span>
+                )}
+              </p>
+            ))}
+          </td>
+        </tr>
+      ))}
+    </Table>
+  );
+};
+
+/** Everything that runs on a host, and whether it may stop. */
+export const HostPage = ({ host }: { host: string }) => {
+  const t = useTranslations();
+  const { isPast } = useInstant();
+  const { mayChange } = useRights();
+  const { at, nodes: all } = useSnapshot();
+  const selection = { ...NO_SELECTION, host: [host] };
+  const answer = useStopAnswer(isPast ? NO_SELECTION : selection);
+  // The server also knows the host under its other names.
+  const nodes = [...all.values()]
+    .filter((node) => placeOf(node).host === host || answer?.data?.nodes.includes(node.id) === true)
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || compareNaturally(a.name, b.name));
+  const [worst] = nodes;
+  if (worst === undefined)
+    return at === null || (answer !== null && (answer.data ?? answer.error) === undefined) ? (
+      <div className="skeleton h-56" />
+    ) : (
+      <Lead glyph="unknown" headline={t('hosts.unknown', { host })} />
+    );
+  const { zone, rack } = placeOf(worst);
+  const up = nodes.filter(({ state }) => state === 'up').length;
+  return (
+    <>
+      <Lead glyph={shownState(worst)} headline={t('hosts.headline', { host, up, count: nodes.length })}>
+        <p className="lede col-start-2 mt-1">{[zone, rack].filter(Boolean).join(', ')}</p>
+      </Lead>
+      <div className="mt-5 grid gap-x-10 gap-y-6 *:min-w-0 lg:grid-cols-[minmax(0,1fr)_400px]">
+        <div className="grid grid-cols-1 content-start gap-6">
+          <NodeTable nodes={nodes} />
+          <NodeHost node={worst.id} />
+        </div>
+        {!isPast && (
+          <section className="grid grid-cols-1 content-start justify-items-start gap-2">
+            <SectionHead title={t('stop.title')} />
+            <StopAnswer current={answer} />
+            {mayChange(nodes.flatMap(({ clusters }) => clusters.map(({ id }) => id))) && (
+              <MaintenanceButton among={nodes.map(({ id }) => id)} initial={selection} />
+            )}
+          </section>
+        )}
+      </div>
+    </>
+  );
+};

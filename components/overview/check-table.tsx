@@ -1,0 +1,105 @@
+import { useState } from 'react';
+
+import { useValues } from '#components/explore/use-answers.ts';
+import { Button } from '#components/marks/button.tsx';
+import { SectionHead } from '#components/marks/section-head.tsx';
+import { StateMark } from '#components/marks/state.tsx';
+import { Expiry } from '#components/node/availability.tsx';
+import { nodeHref } from '#components/shell/hrefs.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { Link } from '#components/shell/link.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useRange } from '#components/shell/time-range.ts';
+import { useNow } from '#components/shell/use-now.ts';
+import { useLang, useTranslations } from '#components/translations.tsx';
+import { uptimeOf } from '#lib/model/clusters/uptime.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { spanOrUnknown } from '#lib/view/format/time.ts';
+
+import { hasNews, worstFirst } from './headline.ts';
+import { LevelHistory, useLevelLog } from './level-history.tsx';
+
+const SHOWN = 8;
+const OF_CHECKS =
+  'and on (node) (quorate_member_info and on (cluster) count by (cluster) (quorate_member_info) == 1)';
+const QUERIES = [
+  `max by (node) (quorate_probe_duration_seconds and quorate_probe_success == 1) ${OF_CHECKS}`,
+  `min by (node) (${CERTIFICATE_METRIC}{certificate="server"} > 0) ${OF_CHECKS}`,
+];
+
+/** The response times and the ends of the certificates, by node and in milliseconds. */
+const useReadings = (): Map<string | undefined, number>[] =>
+  (useValues(QUERIES, useNow(), useInstant().isPast).data ?? []).map(
+    (each) =>
+      new Map(
+        ('answer' in each ? each.answer.series : []).flatMap(({ labels, points }) =>
+          points.map(({ value }) => [labels.node, 1000 * value] as const),
+        ),
+      ),
+  );
+
+/** Checks of one address each, worst first: their uptime, response time and certificate. */
+export const CheckTable = ({ checks }: { checks: readonly ClusterRowDto[] }) => {
+  const t = useTranslations();
+  const lang = useLang();
+  const [isWhole, setWhole] = useState(false);
+  const log = useLevelLog(checks);
+  const [responses, expiries] = useReadings();
+  const nodes = new Map(
+    useSnapshot()
+      .nodes.values()
+      .flatMap((node) => node.clusters.map(({ id }) => [id, node] as const)),
+  );
+  const shown = worstFirst(checks).filter((check, i) => isWhole || i < SHOWN || hasNews(check));
+  const uptimeText = (id: string): string => {
+    const segments = log?.timeline.lanes.find(({ subject }) => subject === id)?.segments ?? [];
+    const { share } = uptimeOf(
+      segments.map((each) => ({ ...each, from: Date.parse(each.from), to: Date.parse(each.to) })),
+    );
+    return share === null ? '?' : t('embed.uptime.share', { percent: Math.floor(share * 10_000) / 100 });
+  };
+  return (
+    <section className="mb-5" data-testid="checks">
+      <SectionHead title={t('ui.checks')} note={useRange().text} />
+      <ul>
+        {shown.map(({ id, name }) => {
+          const node = nodes.get(id);
+          const responseMs = node?.state === 'down' ? undefined : responses?.get(node?.id);
+          const expiresAt = expiries?.get(node?.id);
+          return (
+            <li
+              key={id}
+              data-check={id}
+              className="flex flex-wrap items-center gap-x-4 gap-y-1 border-t border-line py-1.5"
+            >
+              <span className="w-23">{node && <StateMark state={shownState(node)} />}</span>
+              <span className="min-w-0 grow basis-48 wrap-anywhere">
+                <Link href={nodeHref(node?.id ?? id)} className="mr-1 font-head">
+                  {name}
+                </Link>{' '}
+                <span className="note">{node?.failure?.error ?? (node?.name !== name && node?.name)}</span>
+              </span>
+              {expiresAt !== undefined && (
+                <span className="text-12 text-ink-2 max-sm:order-last">
+                  {t('profile.certificate.server')} <Expiry at={expiresAt} />
+                </span>
+              )}
+              <span className="w-14 text-right" title={t('chart.response-time')}>
+                {responseMs === undefined ? '–' : spanOrUnknown(Math.ceil(responseMs), lang)}
+              </span>
+              <LevelHistory log={log} cluster={id} width={180} />
+              <span className="w-16 text-right">{uptimeText(id)}</span>
+            </li>
+          );
+        })}
+      </ul>
+      {shown.length < checks.length && (
+        <Button className="ghost" onClick={() => setWhole(true)}>
+          {t('ui.more-checks', { count: checks.length - shown.length })}
+        </Button>
+      )}
+    </section>
+  );
+};

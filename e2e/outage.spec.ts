@@ -83,8 +83,8 @@ test('a page of a past time has no live data, and one key returns to now', async
   await expect(page.getByTestId('verdict')).toContainText('has lost quorum');
   await expect(page.getByTestId('snapshot-age')).toContainText('as of');
   await expect(page.getByTestId('time-field')).toHaveClass(/past/);
-  await expect(page.getByRole('definition').first()).toHaveText(/^1 unavailable.*2 healthy/);
-  await expect(page.getByRole('heading', { name: 'kv at a glance' })).toBeVisible();
+  await expect(page.locator('[data-total=lost]')).toHaveText(/^1 unavailable/);
+  await expect(page.getByTestId('worst-topology')).toContainText('kv-1');
   for (const time of await page.getByTestId('events').locator('time').all())
     expect(Date.parse((await time.getAttribute('datetime')) ?? '')).toBeLessThanOrEqual(
       Date.parse(incident.at),

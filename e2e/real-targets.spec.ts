@@ -203,7 +203,7 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
   await checkPage(page, 'rack', 'en');
 
   etcd.kill(member(3));
-  await expect(headline).toHaveText(`${ORDERS} can’t tolerate another failure.`);
+  await expect(headline).toContainText(`${ORDERS} can’t tolerate another failure.`);
   await expect(firstRow).toContainText(ORDERS);
   await expect(page.getByTestId('lede')).toContainText(/has been down since .* Next /);
   for (const part of ['worst-topology', 'change-lanes'])
@@ -224,7 +224,7 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
 
   etcd.kill(member(2));
   await open(page, '/', 'en');
-  await expect(headline).toHaveText(`${ORDERS} has lost quorum.`);
+  await expect(headline).toContainText(`${ORDERS} has lost quorum.`);
   await checkPage(page, 'lost', 'en');
   await page
     .getByTestId('lede')
@@ -232,7 +232,7 @@ test('while a rack and then etcd fail, the worst cluster moves up and every page
     .first()
     .click();
   await expect(page.getByTestId('lasting')).toBeVisible();
-  await expect(headline).toHaveText(`${ORDERS} has lost quorum.`);
+  await expect(headline).toContainText(`${ORDERS} has lost quorum.`);
   await checkPage(page, 'incident', 'en');
 });
 

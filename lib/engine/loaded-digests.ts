@@ -32,6 +32,7 @@ export const configDigests = (
     scrape_configs: config.scrapes,
     'self.scrape_targets_as_nodes': config.self.areTargetsNodes,
     watchdogs: config.watchdogs,
+    rule_overrides: config.ruleOverrides,
     objectives: config.objectives,
     otlp: config.otlp,
     read_from: [config.metricStore, config.readFrom],

@@ -39,7 +39,10 @@ export const createVersionedRepository = <Draft>(
     next: ({ id, change, draft, expected, actor }, at) => {
       const known = newest.get(id);
       const current = known?.version ?? deleted.get(id) ?? (builtin.has(id) ? 1 : 0);
-      const isGone = known === undefined && (expected !== null || (deleted.has(id) && change !== 'created'));
+      const isGone =
+        known === undefined &&
+        !builtin.has(id) &&
+        (expected !== null || (deleted.has(id) && change !== 'created'));
       if (isGone && change !== 'restored') throw refusal('not-found', `this ${what} is not there any more`);
       if (expected !== null && current !== expected)
         throw refusal(

@@ -114,7 +114,9 @@ export const audited = async (
   /** A busy or dead thread must not hold up a change. */
   const stateOf = (of: string): Promise<unknown> => promptOr(find(of), null);
   const keys = keysOf([...own.bodies(`${collection}/${id ?? 'x'}`), ...own.bodies(collection)]);
-  const known = keys.length > 0 ? keys : keysOf(route.body === undefined ? [] : [route.body]);
+  // A PUT may set a part that the resource's own body doesn't have, such as the overrides of a rule.
+  const isOwnKnown = route.body !== undefined && (keys.length === 0 || route.method === 'put');
+  const known = [...keys, ...keysOf(isOwnKnown ? [route.body] : [])];
   const textOf = (state: unknown): string | null => {
     if (!isObject(state)) return null;
     const shown = Object.entries(state).filter(([key]) => known.length === 0 || known.includes(key));

@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { KeyedWatchdog } from '#lib/model/alerts/watchdog.ts';
 
 import type { Objective } from '../objectives/objective.ts';
+import type { FileOverride } from '../rules/overrides/overrides.ts';
 import { alertingConfig } from './alerting-keys.ts';
 import type { AlertingConfig } from './alerting-keys.ts';
 import type { alertKeys } from './keys.ts';
@@ -16,6 +17,7 @@ import { watchdogsOf } from './watchdogs.ts';
 export interface AlertBlocks {
   /** Patterns of rule files, relative to the file's folder. */
   readonly ruleFiles: readonly string[];
+  readonly ruleOverrides: readonly FileOverride[];
   readonly objectives: readonly Objective[];
   readonly alerting: AlertingConfig;
   /** Null if the file configures no notifications. */
@@ -29,6 +31,7 @@ export const readAlertBlocks = (
   reading: Reading,
 ): AlertBlocks => ({
   ruleFiles: root.rule_files ?? [],
+  ruleOverrides: root.rule_overrides ?? [],
   objectives: root.objectives ?? [],
   alerting: alertingConfig(root.alerting, reading),
   notify: notifyOf(root, alertmanagerFile, reading),

@@ -8,6 +8,7 @@ import type { Task } from '#lib/model/task.ts';
 import { advanceBy } from './holding.ts';
 import type { Reading } from './holding.ts';
 import { overlay, withoutName } from './labelset.ts';
+import type { Variants } from './overrides/variants.ts';
 import type { Alert, Rule } from './rule.ts';
 
 /** After a longer outage, pending alerts aren't restored (Prometheus's `--rules.alert.for-outage-tolerance`). */
@@ -67,7 +68,11 @@ export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | null>;
 
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 
-function* activeOf(rule: Rule, sample: TemplateData, at: Ms, templates: Templates): Task<Active> {
+/** A rule whose overrides may make it differ from series to series. */
+type VariedRule = Rule & { readonly variants?: Variants | null };
+
+function* activeOf(varied: VariedRule, sample: TemplateData, at: Ms, templates: Templates): Task<Active> {
+  const rule = varied.variants?.of(sample.labels) ?? varied;
   const data = { labels: sample.labels, value: sample.value };
   function* expand(texts: Labels): Task<Labels> {
     const expanded: [string, string][] = [];
@@ -160,15 +165,16 @@ function* markUnknown(read: Map<string, Read>, open: readonly Alert[], doubt: Do
 
 /** Advances an alert by one evaluation. */
 const stepAlert = (
-  rule: Rule,
+  rule: VariedRule,
   before: Alert | null,
   [reading, active]: Read,
   at: Ms,
   missingData: MissingDataPolicy,
 ): Alert | null => {
-  const holding = advanceBy(before, reading, at, rule, missingData);
   const status = active ?? before;
-  if (holding === null || status === null) return null;
+  if (status === null) return null;
+  const holding = advanceBy(before, reading, at, rule.variants?.of(status.labels) ?? rule, missingData);
+  if (holding === null) return null;
   const { state, activeAt, firedAt, resolvedAt, keptSince, held } = holding;
   const { id, labels, annotations, value } = status;
   const alert = {
@@ -206,7 +212,7 @@ const transition = (before: Alert | null, after: Alert | null): AlertTransition[
  * @param observed null: the rule has neither a resolve condition nor a policy for missing data
  */
 export function* evaluateAlerts(
-  rule: Rule,
+  rule: VariedRule,
   vector: readonly VectorSample[],
   before: ReadonlyMap<string, Alert>,
   at: Ms,

@@ -277,10 +277,13 @@ const systemRules = [...Map.groupBy(SYSTEMS, ({ rules }) => rules)].flatMap(([ru
   return rules === undefined ? [] : { ids, group: groupOf(ids[0] ?? '', rules, SYSTEM_MS, UNREAD_MS) };
 });
 
-/** The ids of all built-in rules, also of those for systems that aren't monitored. */
-export const BUILTIN_IDS: ReadonlySet<string> = new Set(
-  [builtinRules, ...systemRules.map(({ group }) => group)].flatMap(({ rules }) => rules.map(({ id }) => id)),
+/** All built-in rules by name, also those for systems that aren't monitored. */
+export const BUILTIN_RULES: ReadonlyMap<string, Rule> = new Map(
+  [builtinRules, ...systemRules.map(({ group }) => group)].flatMap(({ rules }) =>
+    rules.map((rule) => [rule.name, rule]),
+  ),
 );
+export const BUILTIN_IDS: ReadonlySet<string> = new Set(BUILTIN_RULES.values().map(({ id }) => id));
 
 /** The rules for all clusters, and those for the given systems. */
 export const builtinGroups = (systems: ReadonlySet<string>): RuleGroup[] => [

@@ -10,7 +10,7 @@ export const CERTIFICATE_RULES = [
       forMs: 300_000,
       severity: 'warning',
       summary:
-        'The {{ $labels.certificate }} certificate for {{ $labels.target }} has less than 14 days left.',
+        'The {{ $labels.certificate }} certificate for {{ $labels.target }} {{ if lt $value 0.0 }}has expired{{ else }}expires soon{{ end }}.',
       description: 'Renew it. Once it has expired, new connections to {{ $labels.target }} fail.',
     },
     {

@@ -6,6 +6,7 @@ import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts'
 import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import { hostNamed, placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
@@ -50,6 +51,15 @@ const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
         : message('verdict.unreadable', { name: node, error });
     })
     .slice(0, 1);
+
+/** The subject and the value of an alert whose rule has no summary. */
+const plainSummary = ({ labels, value }: Alert): string => {
+  const { alertname, severity: _severity, [RECEIVER_LABEL]: _receiver, ...others } = labels;
+  const subject =
+    others.node ?? others.instance ?? others.service ?? others.cluster ?? Object.values(others).join(', ');
+  const shown = Number.isInteger(value) ? value : Number(value.toPrecision(4));
+  return `${alertname}${subject === '' ? '' : ` on ${subject}`}: the value is ${shown}.`;
+};
 
 /**
  * Notes the clusters of an alert's node when it begins to fire. Built-in alerts also get what the headline knows, and their
@@ -122,6 +132,8 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
     const placed = clusters.length === 0 || alert.state === 'pending' ? alert : { ...alert, clusters };
     // An alert that its rule no longer returns keeps its last annotations, which are complete.
     const isExpanded = alert.annotations !== before?.annotations;
+    if (alert.ruleId.startsWith('ui-') && !alert.annotations.summary)
+      return { ...placed, annotations: { ...alert.annotations, summary: plainSummary(alert) } };
     return isExpanded && BUILTIN_IDS.has(alert.ruleId)
       ? { ...placed, annotations: annotationsOf(alert) }
       : placed;

@@ -60,7 +60,7 @@ const compute = (op: Binary['op'], left: number, right: number): number | null =
 };
 
 /** The value of an expression that consists only of numbers; null for any other. */
-const numberOf = (expr: Expr): number | null => {
+export const numberOf = (expr: Expr): number | null => {
   if (expr.kind === 'number') return expr.value;
   if (expr.kind === 'paren') return numberOf(expr.expr);
   if (expr.kind === 'unary') {
@@ -77,14 +77,20 @@ const numberOf = (expr: Expr): number | null => {
   return number;
 };
 
+/** The part of an expression that its values come from: `a` in `a and b unless c`. */
+export const filteredPart = (whole: Expr): Expr => {
+  let expr = whole;
+  while (expr.kind === 'paren' || (expr.kind === 'binary' && (expr.op === 'and' || expr.op === 'unless')))
+    expr = expr.kind === 'paren' ? expr.expr : expr.left;
+  return expr;
+};
+
 /**
  * Finds the outermost comparison of an expression with a number. In `a > 1 and b` that is `a > 1`, because the
  * result has its values. Returns null if there is none, or if it has the modifier `bool` and so doesn't filter.
  */
 export const splitComparison = (whole: Expr): Comparison | null => {
-  let expr = whole;
-  while (expr.kind === 'paren' || (expr.kind === 'binary' && (expr.op === 'and' || expr.op === 'unless')))
-    expr = expr.kind === 'paren' ? expr.expr : expr.left;
+  const expr = filteredPart(whole);
   if (expr.kind !== 'binary') return null;
   if (!isComparison(expr.op) || expr.bool) return null;
   const right = numberOf(expr.right);

@@ -10,6 +10,8 @@ import { conditionsOf, withoutConditions } from './conditions.ts';
 import { withoutName } from './labelset.ts';
 import { SampleCheck } from './missing-samples.ts';
 import type { Inheritance } from './missing-samples.ts';
+import { evaluateVariants } from './overrides/variants.ts';
+import type { Variants } from './overrides/variants.ts';
 import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
@@ -38,6 +40,8 @@ export interface GroupSurroundings {
   readonly mono: () => Ms;
   readonly templates: Templates;
   readonly enrich?: Enrich | undefined;
+  /** Absent: no rule has overrides. */
+  readonly variantsOf?: ((rule: Rule) => Variants | null) | undefined;
   /** When Quorate started, or continued after a long pause; absent: long ago. */
   readonly runsSince?: Ms;
   /** Absent: there are no other replicas. */
@@ -139,8 +143,12 @@ function* make(
   around: GroupSurroundings,
 ): Task<Made> {
   const { query, templates, enrich, runsSince = -Infinity } = around;
+  function* evaluate(expr: string): Task<readonly VectorSample[]> {
+    return vectorOf(yield* query(expr, at - group.queryOffsetMs));
+  }
   try {
-    const vector = vectorOf(yield* query(rule.expr, at - group.queryOffsetMs));
+    const variants = around.variantsOf?.(rule) ?? null;
+    const vector = yield* variants === null ? evaluate(rule.expr) : evaluateVariants(variants, evaluate);
     const limit = group.limit === 0 ? MAX_SERIES : group.limit;
     if (rule.kind === 'record')
       return {
@@ -157,7 +165,7 @@ function* make(
       query,
       at - runsSince < WARM_UP_MS,
     );
-    const plain = { ...rule, annotations: withoutConditions(rule.annotations) };
+    const plain = { ...rule, variants, annotations: withoutConditions(rule.annotations) };
     const made = yield* evaluateAlerts(
       plain,
       vector,

@@ -1,3 +1,4 @@
+import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
@@ -37,6 +38,13 @@ export interface RuleDraft {
   readonly tests?: string;
   /** Its place in an imported group. Rules without one follow, by name. */
   readonly position?: number;
+  /** Of a built-in rule: those that were made in the UI or the API. */
+  readonly overrides?: readonly RuleOverride[];
+}
+
+/** An override that comes from the configuration file, or follows from one of `NodeDown`. */
+export interface GivenOverride extends RuleOverride {
+  readonly from: 'file' | 'NodeDown';
 }
 
 export interface Rule extends RuleDraft {
@@ -47,6 +55,8 @@ export interface Rule extends RuleDraft {
   readonly file: string | null;
   /** Starts at 1 and increases with every edit. Rules from files stay at 1. */
   readonly version: number;
+  /** They apply before its own `overrides`. */
+  readonly givenOverrides?: readonly GivenOverride[];
 }
 
 /**

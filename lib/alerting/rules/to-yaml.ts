@@ -73,3 +73,13 @@ export const namespacesToYaml = (groups: readonly RuleGroup[], defaultMs: Ms): s
       ]),
     ),
   );
+
+/** The overrides of a built-in rule as a comment, in the form of the configuration file. */
+export const overridesToYaml = ({ name, overrides = [] }: RuleDraft): string => {
+  const items = overrides.map(({ forMs, ...others }) => ({
+    alert: name,
+    ...others,
+    ...(forMs === undefined ? {} : { for: formatDuration(forMs) }),
+  }));
+  return items.length === 0 ? '' : write({ rule_overrides: items }).replaceAll(/^(?=.)/gm, '# ');
+};

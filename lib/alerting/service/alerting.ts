@@ -42,6 +42,7 @@ import type { PushKeys } from '../receivers/service/push-keys.ts';
 import { createReceiverService } from '../receivers/service/receiver-service.ts';
 import { createRotations } from '../receivers/service/rotations.ts';
 import type { RotationsService } from '../receivers/service/rotations.ts';
+import { variantsOf } from '../rules/overrides/variants.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
@@ -201,6 +202,7 @@ const createSources = (
     clock,
     scheduler,
     duty,
+    variantsOf: (rule) => variantsOf(rule, projection),
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name
@@ -227,11 +229,13 @@ const createRuleServices = (
     repositories,
     manager,
     files,
+    receiverNames,
   }: {
     readonly config: () => AlertsConfig;
     readonly repositories: Repositories;
     readonly manager: RuleManager;
     readonly files: RuleFiles;
+    readonly receiverNames: () => ReadonlySet<string>;
   },
 ) => {
   const { clock, log, queryable, runner } = options;
@@ -243,6 +247,7 @@ const createRuleServices = (
     manager,
     rules,
     groups,
+    receiverNames,
     problems: () => files.problems(),
     defaults: () => ({
       intervalMs: config().evaluationIntervalMs,
@@ -253,7 +258,13 @@ const createRuleServices = (
       runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) =>
         query.querySource === 'remote'
           ? remotePreview(query, options.remote(), clock, { ...bounds, signal })
-          : preview(query, queryable, clock, bounds),
+          : preview(
+              query,
+              queryable,
+              clock,
+              bounds,
+              query.tuned && variantsOf(query.tuned, options.projection),
+            ),
       ),
   });
   return { service: { ...service, ...objectives.service }, followFile: objectives.followFile };
@@ -296,6 +307,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       edited: rules.all(),
       settings: groups.all(),
       objectives: repositories.objectives.all(),
+      overrides: config.ruleOverrides,
     }),
     query: (expr, at, group) =>
       group?.querySource === 'remote'
@@ -314,7 +326,13 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   });
   let firstRead: Promise<unknown> = Promise.resolve();
   const fileGroups = () => Promise.allSettled([firstRead]).then(() => files.groups());
-  const ruleServices = createRuleServices(options, { ...settings, repositories, manager, files });
+  const ruleServices = createRuleServices(options, {
+    ...settings,
+    repositories,
+    manager,
+    files,
+    receiverNames: () => new Set(receivers.service.list().map(({ draft }) => draft.name)),
+  });
   const heartbeat = createHeartbeat({ ...options, ...settings });
   const watchdogs = createWatchdogs({ ...options, ...settings, versions: repositories.watchdogs });
   const alertmanagers = createAlertmanagers({ ...options, ...settings, rules: manager });
@@ -400,7 +418,9 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       configuring = configuring
         .catch(() => undefined)
         .then(() => Promise.all([files.configure(next), ruleServices.followFile(), receivers.followFile()]))
-        .then(() => undefined);
+        .then(() =>
+          isDeepStrictEqual(before.ruleOverrides, next.ruleOverrides) ? undefined : manager.regroup(),
+        );
       return configuring;
     },
     rejectedRuleFiles: () =>

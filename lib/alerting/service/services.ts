@@ -3,6 +3,7 @@ import type { Band } from '#lib/alerting/rules/backtest.ts';
 import type { Alert, GroupSettings, Rule, RuleDraft, RuleGroup } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version, VersionChange } from '#lib/storage/state/state-store.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
@@ -50,6 +51,8 @@ export interface RuleEdit {
   readonly id: string | null;
   readonly change: VersionChange;
   readonly draft: RuleDraft;
+  /** It changes only the overrides of a built-in rule. */
+  readonly isOfOverrides?: boolean;
   readonly expected: number | null;
   readonly actor: string | null;
 }
@@ -117,6 +120,8 @@ export interface PreviewQuery {
   /** The evaluation interval of the rule; absent: `stepMs`. */
   readonly intervalMs?: Ms;
   readonly querySource?: QuerySource | undefined;
+  /** A built-in rule whose overrides for some clusters apply. */
+  readonly tuned?: Rule;
 }
 
 /** The current result of a draft, and what it would have done over a time range. */
@@ -161,6 +166,8 @@ export interface RulesService {
    * @returns the ids of the rules, in the order of their edits
    */
   edit(edits: readonly RuleEdit[], groups?: readonly GroupEdit[]): Promise<string[]>;
+  /** The rules whose overrides can't act, and why. */
+  overrideWarnings(): { readonly id: string; readonly warnings: readonly Text[] }[];
   preview(query: PreviewQuery, signal: AbortSignal): Promise<PreviewView>;
 }
 

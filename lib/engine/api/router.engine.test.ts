@@ -75,6 +75,7 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/rules': { body: ruleDraft },
   'put /api/rules/{rule}': { body: ruleDraft },
   'post /api/rules/{rule}/enabled': { body: { enabled: false } },
+  'put /api/rules/{rule}/overrides': { body: { overrides: [] } },
   'post /api/rules/{rule}/restore': { body: { version: 1 } },
   'put /api/rules/groups/{group}': { body: { intervalMs: 5000 } },
   'post /api/rules/groups/{group}/restore': { body: { version: 1 } },

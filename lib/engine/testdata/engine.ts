@@ -512,6 +512,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     revoke: async () => true,
   },
   rules: {
+    overrideWarnings: async () => [],
     list: async () => rules,
     listAt: async () => rules,
     group: async () => ({ version: 1, settings }),

@@ -1,7 +1,7 @@
 import 'server-only';
 
 import { scopeOfRule, scopeOfRuleVersion } from '#lib/alerting/api/cluster-scopes.ts';
-import { AT, instant, text } from '#lib/http/query.ts';
+import { AT, instant, LANG, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 
@@ -9,10 +9,12 @@ import { changeRules, exportRules } from './rule-bulk.ts';
 import { editRuleGroup, readRuleGroup, readRuleGroupVersions, restoreRuleGroup } from './rule-groups.ts';
 import { importRules, previewImport } from './rule-import.ts';
 import { runRuleTests } from './rule-tests.ts';
+import { readRuleWarnings } from './rule-warnings.ts';
 import {
   createRule,
   deleteRule,
   editRule,
+  overrideRule,
   previewRule,
   readRule,
   readRules,
@@ -34,6 +36,7 @@ import {
   RuleIdsSchema,
   RuleImportPreviewSchema,
   RuleImportSchema,
+  RuleOverridesSchema,
   RuleRestoreSchema,
   RuleSchema,
   RulesImportedSchema,
@@ -42,6 +45,7 @@ import {
   RuleTestSchema,
   RuleTestsSchema,
   RuleVersionsSchema,
+  RuleWarningsSchema,
   RuleYamlSchema,
 } from './schema.ts';
 
@@ -62,6 +66,12 @@ export const ruleRoutes = [
     status: 201,
     clusterScope: ({ body }) => ruleScope(body),
     handle: ({ body }) => createRule(body),
+  }),
+  route('get /api/rules/warnings', {
+    summary: 'Rules that lack their series, and overrides that can’t act',
+    query: LANG,
+    answer: RuleWarningsSchema,
+    handle: ({ lang }) => readRuleWarnings(lang),
   }),
   route('get /api/rules/{rule}', {
     summary: 'One rule',
@@ -89,6 +99,14 @@ export const ruleRoutes = [
     answer: RuleSchema,
     clusterScope: ({ params }) => scopeOfRule(params.rule),
     handle: ({ params, body }) => switchRule(params.rule, body.enabled),
+  }),
+  route('put /api/rules/{rule}/overrides', {
+    summary:
+      'Tune a built-in rule, or reset it with an empty list; If-Match carries the version that was read',
+    versioned: true,
+    body: RuleOverridesSchema,
+    answer: RuleSchema,
+    handle: ({ params, body, version }) => overrideRule(params.rule, body.overrides, version),
   }),
   route('get /api/rules/{rule}/versions', {
     summary: 'What a rule was before',
@@ -187,6 +205,6 @@ export const ruleRoutes = [
     access: 'read',
     body: PreviewRequestSchema,
     answer: PreviewSchema,
-    handle: ({ body, request }) => previewRule(body, request.signal),
+    handle: ({ body, request, lang }) => previewRule(body, request.signal, lang),
   }),
 ];

@@ -1,7 +1,11 @@
 import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
 import { isoOrNull, visibleOrNull } from '#lib/http/dto.ts';
+import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 
-import type { RuleDraft } from '../rule.ts';
+import { BUILTIN_RULES } from '../builtin-rules.ts';
+import { isPerCluster } from '../overrides/overrides.ts';
+import { thresholdOf } from '../overrides/threshold.ts';
+import type { Rule, RuleDraft } from '../rule.ts';
 import { settingsDto } from './rule-groups.ts';
 import type { RuleDraftDto, RuleDto } from './schema.ts';
 
@@ -23,7 +27,32 @@ export const draftDto = (draft: RuleDraft): RuleDraftDto => ({
 export const storedDraft = (rule: RuleDraft): RuleDraft => ({
   ...draftDto(rule),
   ...(rule.position === undefined ? {} : { position: rule.position }),
+  ...(rule.overrides === undefined ? {} : { overrides: rule.overrides }),
 });
+
+const overrideDto = <T extends RuleOverride>(override: T) => ({
+  ...override,
+  clusters: override.clusters && [...override.clusters],
+});
+
+const overridesDto = ({
+  name,
+  source,
+  overrides = [],
+  givenOverrides = [],
+}: Rule): Pick<RuleDto, 'overrides' | 'builtin'> => {
+  const builtin = source === 'builtin' ? BUILTIN_RULES.get(name) : undefined;
+  if (builtin === undefined) return {};
+  return {
+    overrides: overrides.map(overrideDto),
+    builtin: {
+      forMs: builtin.forMs,
+      threshold: thresholdOf(builtin.expr)?.value ?? null,
+      isPerCluster: isPerCluster(builtin),
+      given: givenOverrides.map(overrideDto),
+    },
+  };
+};
 
 export const ruleDto = (
   group: RuleGroupView,
@@ -45,4 +74,5 @@ export const ruleDto = (
   changedAt: isoOrNull(changedAt),
   actor: view.actor,
   settings: settingsDto(group),
+  ...overridesDto(rule),
 });

@@ -6,23 +6,28 @@ import { live } from '#lib/alerting/api/services.ts';
 import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
-import { iso, isoOrNull } from '#lib/http/dto.ts';
+import { iso, isoOrNull, textDto } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { ReadTimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
+import type { Lang } from '#lib/messages/lang.ts';
+import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
+import { BUILTIN_RULES } from '../builtin-rules.ts';
 import { conditionsOf } from '../conditions.ts';
+import { overrideProblem, tuned } from '../overrides/overrides.ts';
 import { groupKey } from '../rule.ts';
-import type { GroupSettings, RuleDraft } from '../rule.ts';
+import type { GroupSettings, Rule, RuleDraft } from '../rule.ts';
 import { groupWith } from '../service/rule-groups.ts';
-import { ruleToYaml, toYaml } from '../to-yaml.ts';
+import { overridesToYaml, ruleToYaml, toYaml } from '../to-yaml.ts';
 import { assertFolder } from './rule-changes.ts';
 import { draftDto, ruleDto, storedDraft } from './rule-dto.ts';
 import { settingsDto, settingsFor, versionsUntil } from './rule-groups.ts';
+import { missingSeriesOf } from './rule-warnings.ts';
 import type {
   PreviewDto,
   PreviewRequestDto,
@@ -147,12 +152,38 @@ export const switchRule = async (id: string, enabled: boolean): Promise<RuleDto>
   return readRule(id);
 };
 
+/** A built-in rule as it would be with these overrides. @throws Problem if one of them couldn't act */
+const withOverrides = async (id: string, overrides: readonly RuleOverride[]): Promise<Rule> => {
+  const { name, source, enabled, givenOverrides = [] } = (await find(live(), id)).view.rule;
+  const builtin = source === 'builtin' ? BUILTIN_RULES.get(name) : undefined;
+  if (builtin === undefined)
+    throw new Problem('bad-request', `${name} isn’t built in; edit the rule itself`, 'overrides');
+  for (const [index, override] of overrides.entries()) {
+    const problem = overrideProblem(name, override);
+    if (problem !== null) throw new Problem('bad-request', `overrides.${index}: ${problem}`, 'overrides');
+  }
+  return tuned({ ...builtin, enabled }, givenOverrides, overrides);
+};
+
+export const overrideRule = async (
+  id: string,
+  overrides: readonly RuleOverride[],
+  expected: number | null,
+): Promise<RuleDto> => {
+  const draft = storedDraft(await withOverrides(id, overrides));
+  await live().rules.edit([{ id, change: 'edited', draft, isOfOverrides: true, expected, actor: actor() }]);
+  return readRule(id);
+};
+
 /** Returns all versions of a rule, up to a past time if given. */
 export const readRuleVersions = async (id: string, until: Ms | null): Promise<RuleVersionsDto> => {
   const engine = live();
   const versions = await engine.rules.versions(id);
   if (versions.length === 0) await find(engine, id, until); // rules that were never edited here have no versions
-  const show = (draft: RuleDraft) => ({ rule: draftDto(draft), yaml: ruleToYaml(draft) });
+  const show = (draft: RuleDraft) => ({
+    rule: draftDto(draft),
+    yaml: ruleToYaml(draft) + overridesToYaml(draft),
+  });
   return { versions: versionsUntil(versions, until, show) };
 };
 
@@ -182,15 +213,21 @@ export const renderRule = async (draft: RuleDraftDto): Promise<{ yaml: string }>
 
 const SpanSchema = z.object({ from: ReadTimeSchema, to: ReadTimeSchema });
 
-export const previewRule = async (request: PreviewRequestDto, signal: AbortSignal): Promise<PreviewDto> => {
+export const previewRule = async (
+  request: PreviewRequestDto,
+  signal: AbortSignal,
+  lang: Lang,
+): Promise<PreviewDto> => {
   assertExpr(request.expr);
   assertConditions(request);
   const engine = live();
-  const { from, to, intervalMs, ...query } = request;
+  const { from, to, intervalMs, overrides, ...query } = request;
+  const rule = overrides && (await withOverrides(BUILTIN_RULES.get(query.name)?.id ?? query.name, overrides));
   const view = await engine.rules
     .preview(
       {
         ...query,
+        ...(rule && { expr: rule.expr, forMs: rule.forMs, tuned: rule }),
         ...(intervalMs === undefined ? {} : { intervalMs }),
         ...parsed(SpanSchema, { from, to }, 'body'),
       },
@@ -202,7 +239,10 @@ export const previewRule = async (request: PreviewRequestDto, signal: AbortSigna
         throw new Problem('bad-request', cause.message, 'expr');
       throw cause;
     });
+  const missing =
+    view.now.length > 0 || rule !== undefined ? [] : await missingSeriesOf(query.expr, query.querySource);
   return {
+    missing: missing.map((text) => textDto(text, lang)),
     at: iso(view.at),
     evaluatedEveryMs: view.evaluatedEveryMs,
     elapsedMs: view.elapsedMs,

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
+import { MAX_OVERRIDES, RuleOverrideSchema } from '#lib/model/alerts/rule-override.ts';
 import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
 import { RULE_SOURCES, tooManyTexts } from '../rule.ts';
@@ -57,6 +58,17 @@ export const RuleGroupSchema = GroupSettingsSchema.extend({
 });
 export type RuleGroupDto = z.infer<typeof RuleGroupSchema>;
 
+const overrides = z.array(RuleOverrideSchema).max(MAX_OVERRIDES);
+
+/** `PUT /api/rules/<id>/overrides`, with If-Match. An empty list resets the rule. */
+export const RuleOverridesSchema = z.object({ overrides });
+
+/** `GET /api/rules/warnings`. */
+export const RuleWarningsSchema = z.object({
+  rules: z.array(z.object({ id: z.string(), warnings: z.array(TextSchema) })),
+});
+export type RuleWarningsDto = z.infer<typeof RuleWarningsSchema>;
+
 export const RuleSchema = RuleDraftSchema.extend({
   id: z.string(),
   source: z.enum(RULE_SOURCES),
@@ -73,6 +85,18 @@ export const RuleSchema = RuleDraftSchema.extend({
   actor: z.string().nullable(),
   /** The settings of its group. */
   settings: GroupSettingsSchema,
+  /** Only built-in rules have these two. The fields above already follow the overrides for all clusters. */
+  overrides: overrides.optional(),
+  builtin: z
+    .object({
+      forMs: z.number(),
+      /** Null: it has none. */
+      threshold: z.number().nullable(),
+      isPerCluster: z.boolean(),
+      /** Overrides from the configuration file, and those that follow from `NodeDown`. */
+      given: z.array(RuleOverrideSchema.extend({ from: z.enum(['file', 'NodeDown']) })),
+    })
+    .optional(),
 });
 export type RuleDto = z.infer<typeof RuleSchema>;
 
@@ -219,6 +243,8 @@ export const PreviewRequestSchema = z.object({
   /** The evaluation interval of the rule; absent: `stepMs`. */
   intervalMs: z.number().int().min(1000).optional(),
   querySource,
+  /** Tests the built-in rule of this name with these overrides, in place of `expr` and `forMs`. */
+  overrides: overrides.optional(),
 });
 export type PreviewRequestDto = z.infer<typeof PreviewRequestSchema>;
 
@@ -254,5 +280,7 @@ export const PreviewSchema = z.object({
   /** How often it would have started firing. */
   fired: z.number(),
   warnings: z.array(z.string()),
+  /** Why it returns nothing, if series that it needs don't exist. */
+  missing: z.array(TextSchema),
 });
 export type PreviewDto = z.infer<typeof PreviewSchema>;

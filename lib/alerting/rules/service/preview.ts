@@ -11,10 +11,12 @@ import type { EvalOptions, MatrixSeries, Queryable, QueryResult } from '#lib/que
 import type { RemoteRuleQueries } from '#lib/query/remote-store/service/rule-queries.ts';
 
 import { backtest } from '../backtest.ts';
-import type { Band, ObservedRange, Steps } from '../backtest.ts';
+import type { Backtest, Band, ObservedRange, Steps } from '../backtest.ts';
 import { conditionsOf } from '../conditions.ts';
 import { splitComparison } from '../expr.ts';
 import { overlay, withoutName } from '../labelset.ts';
+import { evaluateVariants } from '../overrides/variants.ts';
+import type { Variants } from '../overrides/variants.ts';
 
 const MAX_SERIES = 12;
 /** More than a user looks at. Thousands would be copied between threads and sent. */
@@ -133,22 +135,42 @@ function* observe(span: PreviewQuery, steps: Steps, evaluate: Evaluate): Task<Ob
   };
 }
 
-/**
- * Simulates an alerting rule.
- */
+/** The back-tests of a rule's variants as one. */
+function* backtestVariants(
+  variants: Variants,
+  series: readonly MatrixSeries[],
+  steps: Steps,
+  labels: Labels,
+): Task<Backtest> {
+  const parts: Backtest[] = [];
+  for (const [variant, own] of Map.groupBy(series, (each) => variants.of(each.labels)))
+    parts.push(yield* backtest(own, steps, variant, labels));
+  return {
+    bands: parts.flatMap(({ bands }) => bands),
+    active: new Set(parts.flatMap(({ active }) => [...active])),
+    fired: parts.reduce((sum, { fired }) => sum + fired, 0),
+  };
+}
+
+/** Simulates an alerting rule. */
 function* alerted(
   span: PreviewQuery,
   comparison: ReturnType<typeof splitComparison>,
   result: Pick<QueryResult, 'value' | 'alongside'>,
   evaluate: Evaluate,
+  variants: Variants | null = null,
 ): Task<PreviewResult> {
   const drawnConditions = seriesOf(result.value);
   const drawn = comparison === null ? drawnConditions : result.alongside;
   const steps = evaluationOf(span, Math.max(drawn.length, drawnConditions.length));
-  const conditions =
-    steps.stepMs === span.stepMs ? drawnConditions : seriesOf((yield* evaluate(span.expr, steps)).value);
-  const observed = yield* observe(span, steps, evaluate);
-  const { bands, active, fired } = yield* backtest(conditions, steps, span, span.labels, observed);
+  function* holding(expr: string): Task<readonly MatrixSeries[]> {
+    const isDrawn = expr === span.expr && steps.stepMs === span.stepMs;
+    return isDrawn ? drawnConditions : seriesOf((yield* evaluate(expr, steps)).value);
+  }
+  const conditions = yield* variants === null ? holding(span.expr) : evaluateVariants(variants, holding);
+  const { bands, active, fired } = yield* variants === null
+    ? backtest(conditions, steps, span, span.labels, yield* observe(span, steps, evaluate))
+    : backtestVariants(variants, conditions, steps, span.labels);
   return {
     evaluatedEveryMs: steps.stepMs,
     now: yield* nowOf(active, conditions, drawn, span.labels, span.to),
@@ -198,6 +220,7 @@ export function* preview(
   queryable: Queryable,
   clock: Clock,
   options: Partial<EvalOptions>,
+  variants: Variants | null = null,
 ): Task<PreviewView> {
   const began = clock.mono();
   assertSpan(query);
@@ -212,8 +235,13 @@ export function* preview(
   const result =
     query.kind === 'record'
       ? recorded(span, answer)
-      : yield* alerted(span, comparison, answer, (text, steps) =>
-          rangeQuery(parsePromql(text), queryable, steps.from, steps.to, steps.stepMs, options),
+      : yield* alerted(
+          span,
+          comparison,
+          answer,
+          (text, steps) =>
+            rangeQuery(parsePromql(text), queryable, steps.from, steps.to, steps.stepMs, options),
+          variants,
         );
   return {
     ...result,

@@ -34,7 +34,7 @@ const event = (code: string, name: string, detail: EventDraft['detail']): EventD
 /** Applies user edits of rules and group settings. A call applies all of its edits or none. */
 export const createRuleEdits = ({ log, manager, rules, groups }: RuleEditsOptions) => {
   /** Rejects edits of unknown and read-only rules. */
-  const assertEditable = ({ id, change }: RuleEdit): void => {
+  const assertEditable = ({ id, change, isOfOverrides = false }: RuleEdit): void => {
     if (id === null || change === 'restored') return;
     const rule = manager.ruleOf(id);
     if (rule === undefined) throw refusal('not-found', `no rule has the id "${id}"`);
@@ -43,8 +43,11 @@ export const createRuleEdits = ({ log, manager, rules, groups }: RuleEditsOption
       throw refusal('read-only', `rule ${rule.name} stands in ${rule.file ?? 'a file'}; change it there`);
     if (rule.source === 'objective')
       throw refusal('read-only', `rule ${rule.name} belongs to the objective ${rule.group}; change that`);
-    if (rule.source === 'builtin' && !isSwitch)
-      throw refusal('read-only', `rule ${rule.name} is built in; it can be disabled, or copied and edited`);
+    if (rule.source === 'builtin' && !isSwitch && !isOfOverrides)
+      throw refusal(
+        'read-only',
+        `rule ${rule.name} is built in; it can be disabled, given overrides, or copied and edited`,
+      );
   };
 
   const assertRoom = (edits: readonly RuleEdit[]): void => {

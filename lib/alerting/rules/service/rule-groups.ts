@@ -4,7 +4,9 @@ import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
-import { BUILTIN_IDS } from '../builtin-rules.ts';
+import { BUILTIN_IDS, BUILTIN_RULES } from '../builtin-rules.ts';
+import { givenOverridesOf, tuned } from '../overrides/overrides.ts';
+import type { FileOverride } from '../overrides/overrides.ts';
 import { groupKey } from '../rule.ts';
 import type { GroupSettings, Rule, RuleDraft, RuleGroup } from '../rule.ts';
 
@@ -74,37 +76,49 @@ export const groupWith = (
   };
 };
 
-/** Built-in groups, with the rules that users enabled or disabled. */
-const switchedGroups = (
+/** Built-in groups with their overrides, and with the rules that users enabled or disabled. */
+const tunedGroups = (
   builtin: readonly RuleGroup[],
-  switches: (id: string) => Version<RuleDraft> | undefined,
-): RuleGroup[] =>
-  builtin.map((group) => ({
+  edited: ReadonlyMap<string, Version<RuleDraft>>,
+  file: readonly FileOverride[],
+): RuleGroup[] => {
+  const overridesOf = (name: string) => edited.get(BUILTIN_RULES.get(name)?.id ?? '')?.draft.overrides ?? [];
+  return builtin.map((group) => ({
     ...group,
     rules: group.rules.map((rule) => {
-      const known = switches(rule.id);
-      return known === undefined ? rule : { ...rule, enabled: known.draft.enabled, version: known.version };
+      const known = edited.get(rule.id);
+      const switched =
+        known === undefined ? rule : { ...rule, enabled: known.draft.enabled, version: known.version };
+      return tuned(switched, givenOverridesOf(rule, file, overridesOf), overridesOf(rule.name));
     }),
   }));
+};
 
 /** The sources of all rules at some point in time. */
 export interface RuleParts {
   readonly builtin: readonly RuleGroup[];
   readonly files: readonly RuleGroup[];
-  /** Rules from the UI, and built-in rules that users enabled or disabled. */
+  /** Rules from the UI, and built-in rules that users changed. */
   readonly edited: readonly Version<RuleDraft>[];
   /** The settings of UI groups, by `groupKey`. */
   readonly settings: readonly Version<GroupSettings>[];
   readonly objectives?: readonly Version<Objective>[];
+  readonly overrides?: readonly FileOverride[];
 }
 
 /** All rule groups: built-in ones, those from files, from the UI, and of objectives. */
-export const allGroups = ({ builtin, files, edited, settings, objectives = [] }: RuleParts): RuleGroup[] => {
+export const allGroups = ({
+  builtin,
+  files,
+  edited,
+  settings,
+  objectives = [],
+  overrides = [],
+}: RuleParts): RuleGroup[] => {
   const byId = new Map(edited.map((version) => [version.id, version]));
-  const switched = switchedGroups(builtin, (id) => byId.get(id));
   const own = edited.filter(({ id }) => !BUILTIN_IDS.has(id));
   return [
-    ...switched,
+    ...tunedGroups(builtin, byId, overrides),
     ...files,
     ...uiGroups(own, settings),
     ...objectives.map(({ draft }) => objectiveGroup(draft)),

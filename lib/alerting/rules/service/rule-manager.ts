@@ -12,7 +12,7 @@ import { createWakeable } from '#lib/runtime/wakeable.ts';
 import { restoreAlert } from '../alerting.ts';
 import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
 import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
-import type { QueryFunc, RuleState } from '../group.ts';
+import type { GroupSurroundings, QueryFunc, RuleState } from '../group.ts';
 import { advanceBy } from '../holding.ts';
 import { createInheritance } from '../inheritance.ts';
 import { sourcesIn } from '../rule.ts';
@@ -37,6 +37,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly scheduler: Scheduler;
   readonly templates: () => Templates;
   readonly enrich?: Enrich;
+  readonly variantsOf?: GroupSurroundings['variantsOf'];
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
@@ -274,6 +275,7 @@ export class RuleManager {
         mono: () => clock.mono(),
         templates: this.#options.templates(),
         enrich: this.#options.enrich,
+        variantsOf: this.#options.variantsOf,
         inheritance: this.#inheritance,
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),
@@ -303,7 +305,7 @@ export class RuleManager {
       else write([], endedSeries(state.series, this.#states.get(id)?.series ?? new Map()), end);
     await this.#store(
       made.transitions.filter(({ alert }) => ours.has(alert.ruleId)),
-      (id) => this.#rules.get(id) ?? null,
+      (id, labels) => this.#variantOf(id, labels),
       made.touched.filter(({ ruleId }) => ours.has(ruleId)),
       extraEvents,
     ).catch((cause: unknown) => {
@@ -318,12 +320,21 @@ export class RuleManager {
     if (next !== null) await scheduler.run('rules', next, () => signal.throwIfAborted());
   }
 
+  /** A rule as it acts on one of its alerts. */
+  #variantOf(id: string, labels: Labels): Rule | null {
+    const rule = this.#rules.get(id);
+    return rule === undefined ? null : (this.#options.variantsOf?.(rule)?.of(labels) ?? rule);
+  }
+
   /** Lets `for` and `keep_firing_for` end on time instead of at the next interval. */
   #requestAtEndOfWaits(group: RuleGroup, at: Ms): void {
     const groupId = groupIdOf(group);
-    for (const { id, forMs, keepFiringForMs } of group.rules)
-      for (const { state, activeAt, keptSince } of this.stateOf(id).alerts.values()) {
-        const end = state === 'pending' ? activeAt + forMs : (keptSince ?? -Infinity) + keepFiringForMs;
+    for (const { id, keepFiringForMs } of group.rules)
+      for (const { state, activeAt, keptSince, labels } of this.stateOf(id).alerts.values()) {
+        const end =
+          state === 'pending'
+            ? activeAt + (this.#variantOf(id, labels)?.forMs ?? 0)
+            : (keptSince ?? -Infinity) + keepFiringForMs;
         if (end > at && end < at + group.intervalMs) this.#schedule.request(groupId, end);
       }
   }

@@ -1,11 +1,13 @@
 import type { RulesService, RuleView } from '#lib/alerting/service/services.ts';
 import { projectionFromJson } from '#lib/events/projection.ts';
+import type { Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import type { SelectSeries } from '#lib/metrics/service/samples.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { VersionedRepository } from '#lib/storage/versioned-repository.ts';
 
+import { overrideWarnings } from '../overrides/warnings.ts';
 import { groupKey } from '../rule.ts';
 import type { GroupSettings, Rule, RuleDraft } from '../rule.ts';
 import { groupView, rulesAt } from './past-rules.ts';
@@ -22,6 +24,8 @@ export interface RulesServiceOptions extends Pick<RulesService, 'defaults' | 'ed
   readonly problems: () => readonly string[];
   readonly history: () => HistoryReads;
   readonly select: SelectSeries;
+  readonly projection: () => Projection;
+  readonly receiverNames: () => ReadonlySet<string>;
 }
 
 export const createRulesService = (options: RulesServiceOptions): RulesService => {
@@ -66,6 +70,17 @@ export const createRulesService = (options: RulesServiceOptions): RulesService =
     group: (name) => ({ version: versionOf(name), settings: groups.get(name)?.draft ?? UI_SETTINGS }),
     versions: (id) => history().versions('rules', id),
     groupVersions: (name) => history().versions('ruleGroups', name),
+    overrideWarnings: () => {
+      const receivers = options.receiverNames();
+      return manager
+        .groups()
+        .flatMap((group) => group.rules)
+        .map((rule) => ({
+          id: rule.id,
+          warnings: overrideWarnings(rule, options.projection().clusters, receivers),
+        }))
+        .filter(({ warnings }) => warnings.length > 0);
+    },
     defaults: options.defaults,
     edit: options.edit,
     preview: options.preview,

@@ -139,7 +139,7 @@ export const createTransitionStore =
   ({ log, notifications, incidentOf, ...options }: TransitionStoreOptions) =>
   async (
     transitions: readonly AlertTransition[],
-    ruleOf: (id: string) => Rule | null,
+    ruleOf: (id: string, labels: Alert['labels']) => Rule | null,
     /** Alerts that need no notification, but whose row changes. */
     touched: readonly Alert[] = [],
     extraEvents: readonly EventDraft[] = [],
@@ -152,7 +152,7 @@ export const createTransitionStore =
         ...notifications.changeFor(inPlace, touched.map(placed), at),
         events: [
           ...inPlace.flatMap((transition) =>
-            alertEvents(transition, ruleOf(transition.alert.ruleId), options, at),
+            alertEvents(transition, ruleOf(transition.alert.ruleId, transition.alert.labels), options, at),
           ),
           ...extraEvents,
         ].map((draft) => event(draft)),

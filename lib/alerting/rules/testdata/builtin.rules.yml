@@ -335,7 +335,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} has less than 14 days left.
+          summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} {{ if lt $value 0.0 }}has expired{{ else }}expires soon{{ end }}.
           description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
       - alert: SiteSilent
         expr: quorate_site_silent == 1

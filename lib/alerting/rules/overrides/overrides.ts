@@ -1,0 +1,91 @@
+import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
+import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
+import { formatDuration } from '#lib/model/time.ts';
+
+import { BUILTIN_RULES } from '../builtin-rules.ts';
+import type { GivenOverride, Rule } from '../rule.ts';
+import { thresholdOf, withThreshold } from './threshold.ts';
+
+/** An item of `rule_overrides`. */
+export interface FileOverride extends RuleOverride {
+  readonly alert: string;
+}
+
+/** Whoever tolerates a short outage of a node doesn't want these warnings about the same outage. */
+const FOLLOWING_NODE_DOWN = new Set(['NodeSuspect', 'QuorumAtRisk']);
+/** How descriptions state the duration of their rule. */
+const STATED_DURATION = /for \d+(?: s\b| minutes?|[a-z]\w*)/;
+
+/** Whether the alerts of a built-in rule name a cluster or one of its nodes. */
+export const isPerCluster = ({ annotations }: Rule): boolean =>
+  /\$labels\.(?:cluster|node|instance|target)\b/.test(Object.values(annotations).join());
+
+/** Why an override of the built-in rule with this name couldn't act; null: it can. */
+export const overrideProblem = (name: string, { clusters, ...changes }: RuleOverride): string | null => {
+  const rule = BUILTIN_RULES.get(name);
+  if (rule === undefined) return `no built-in alert is called "${name}"; see docs/reference/alerts.md`;
+  if (Object.values(changes).every((value) => value === undefined))
+    return 'this override changes nothing; give a duration, threshold, severity or receiver';
+  if (changes.threshold !== undefined && thresholdOf(rule.expr) === null)
+    return `${name} has no threshold; remove it`;
+  return clusters === undefined || isPerCluster(rule)
+    ? null
+    : `${name} isn’t about a cluster; remove clusters`;
+};
+
+/** Labels are templates, so a name with braces is quoted. */
+const literal = (text: string): string => (text.includes('{{') ? `{{ ${JSON.stringify(text)} }}` : text);
+
+/** A rule with the changes of an override, whichever clusters that names. Its unit tests no longer apply. */
+export const overridden = (rule: Rule, { forMs, threshold, severity, receiver }: RuleOverride): Rule => ({
+  ...rule,
+  forMs: forMs ?? rule.forMs,
+  expr: threshold === undefined ? rule.expr : withThreshold(rule.expr, threshold),
+  labels: {
+    ...rule.labels,
+    ...(severity === undefined ? {} : { severity }),
+    ...(receiver === undefined ? {} : { [RECEIVER_LABEL]: literal(receiver) }),
+  },
+  annotations:
+    forMs === undefined
+      ? rule.annotations
+      : {
+          ...rule.annotations,
+          description: (rule.annotations.description ?? '').replace(
+            STATED_DURATION,
+            `for ${formatDuration(forMs)}`,
+          ),
+        },
+  tests: '',
+});
+
+/** The overrides of a built-in rule that aren't edited on its own page. @param edited those that are, by rule */
+export const givenOverridesOf = (
+  { name, forMs: usualMs }: Rule,
+  file: readonly FileOverride[],
+  edited: (name: string) => readonly RuleOverride[],
+): GivenOverride[] => {
+  const inFile = (of: string): GivenOverride[] =>
+    file.flatMap(({ alert, ...override }) => (alert === of ? { ...override, from: 'file' } : []));
+  const hasOwnDuration = [...inFile(name), ...edited(name)].some(
+    ({ clusters, forMs }) => clusters === undefined && forMs !== undefined,
+  );
+  const followed =
+    FOLLOWING_NODE_DOWN.has(name) && !hasOwnDuration ? [...inFile('NodeDown'), ...edited('NodeDown')] : [];
+  return [
+    ...followed.flatMap(({ clusters, forMs }): GivenOverride[] =>
+      forMs === undefined ? [] : [{ clusters, forMs: Math.max(usualMs, forMs), from: 'NodeDown' }],
+    ),
+    ...inFile(name),
+  ];
+};
+
+/** A built-in rule as it acts on clusters without overrides of their own. */
+export const tuned = (
+  builtin: Rule,
+  givenOverrides: readonly GivenOverride[],
+  overrides: readonly RuleOverride[],
+): Rule =>
+  [...givenOverrides, ...overrides]
+    .filter(({ clusters }) => clusters === undefined)
+    .reduce(overridden, { ...builtin, givenOverrides, overrides });

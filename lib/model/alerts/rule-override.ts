@@ -1,0 +1,22 @@
+import { z } from 'zod';
+
+import type { Frozen } from '../frozen.ts';
+
+export const MAX_OVERRIDES = 100;
+
+/** Changes to a built-in rule. What is absent follows the rule, also when an upgrade changes that. */
+export const RuleOverrideSchema = z.strictObject({
+  /** The clusters or jobs that it applies to. Absent: all. */
+  clusters: z
+    .array(z.string().min(1).max(200))
+    .min(1, 'name a cluster, or leave this out')
+    .max(1000)
+    .optional(),
+  forMs: z.int().min(0).optional(),
+  /** In the unit of the rule's expression. */
+  threshold: z.number().optional(),
+  severity: z.enum(['critical', 'warning', 'info']).optional(),
+  receiver: z.string().min(1).max(200).optional(),
+});
+export type RuleOverrideDto = z.infer<typeof RuleOverrideSchema>;
+export type RuleOverride = Frozen<RuleOverrideDto>;

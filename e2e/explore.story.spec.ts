@@ -31,9 +31,9 @@ test('by keyboard, a metric is found and charted, its values are read at a time,
   await series.getByRole('button', { name: 'node="kv-1"' }).press('Enter');
   await expect(chart).toHaveAccessibleName(/^1 series/);
 
-  await page.getByRole('link', { name: 'Create a rule' }).press('Enter');
+  await page.getByRole('link', { name: 'Create alert' }).press('Enter');
   await expect(page).toHaveURL(/\/rules\/new/);
-  await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText('quorate_node_suspicion_phi');
+  await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText('quorate_node_suspicion_phi >');
 });
 
 test('several expressions share one chart; an invalid one is reported at its place, and the others stay', async ({

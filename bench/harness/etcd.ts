@@ -12,6 +12,7 @@ import type { EtcdPlace } from './etcd-command.ts';
 import { startProgram } from './program.ts';
 import type { Program } from './program.ts';
 import { freePort } from './ports.ts';
+import { startRelay } from './relay.ts';
 
 /** Why real etcd can't run here, or null if it can. */
 export const noEtcd = existsSync(ETCD) ? null : `${ETCD} is not there: apt-get install etcd-server`;
@@ -67,6 +68,8 @@ export interface EtcdCluster {
   freeze(name: string): void;
   thaw(name: string): void;
   restart(name: string): void;
+  /** Cuts a member off from its peers. It needs `isRelayed`. */
+  isolate(name: string): void;
   /** Adds a learner `n4` that isn't running yet. Null if the members reject it for now. */
   announce(): Promise<Joining | null>;
   stop(): Promise<void>;
@@ -82,7 +85,7 @@ const flags = (values: Readonly<Record<string, string>>): string[] =>
 
 /** Starts real etcd processes, one for each name, each with its own folder and free loopback ports. */
 export const startEtcd = async (
-  options: { readonly tls?: boolean; readonly names?: readonly string[] } = {},
+  options: { readonly tls?: boolean; readonly names?: readonly string[]; readonly isRelayed?: boolean } = {},
 ): Promise<EtcdCluster> => {
   const { names: first = ['n1', 'n2', 'n3'] } = options;
   const size = first.length;
@@ -98,10 +101,17 @@ export const startEtcd = async (
     client: `${scheme}://127.0.0.1:${ports[i]}`,
     peer: peerOf(i),
   });
+  const relays = await Promise.all(
+    (options.isRelayed === true ? ports.slice(names.length) : []).map(async (advertised) => {
+      const port = await freePort();
+      return { ...(await startRelay(advertised, port)), url: `http://127.0.0.1:${port}` };
+    }),
+  );
   const spawnMember = (name: string, i: number): Program =>
     startProgram([
       ...etcdCommand(placeOf(name, i), names.slice(0, Math.max(size, i + 1)).map(placeOf)),
       ...flags({
+        'listen-peer-urls': relays[i]?.url ?? peerOf(i),
         logger: 'zap',
         'log-level': 'error',
         'initial-cluster-state': i < size ? 'new' : 'existing',
@@ -189,7 +199,12 @@ export const startEtcd = async (
     restart: (name) => {
       memberOf(name).process = spawnMember(name, names.indexOf(name));
     },
+    isolate: (name) => {
+      // Requests between members name the peer URLs of both.
+      for (const relay of relays) relay.block(new URL(peerOf(names.indexOf(name))).host);
+    },
     stop: async () => {
+      for (const relay of relays) relay.stop();
       agent?.destroy();
       await Promise.all(members.map((member) => member.process.stop()));
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });

@@ -3,6 +3,7 @@ import { Popover } from 'radix-ui';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { csvOf } from '#lib/dashboards/csv.ts';
@@ -77,6 +78,7 @@ const Tools = ({
               {t('explore.title')}
             </Link>
           )}
+          <CreateAlert query={expressions[0]} className="btn ghost" />
           <ForEditors>
             {expressions.length > 0 && <EmbedButton panel="chart" query={expressions[0] ?? null} />}
             <Popover.Close className="btn ghost" onClick={actions.edit}>

@@ -4,16 +4,15 @@ import { Plus } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 
-import { useRights } from '#components/accounts/rights.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import { AddPanelButton } from '#components/dashboards/add-panel.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Segments } from '#components/marks/segments.tsx';
+import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
-import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
@@ -150,7 +149,6 @@ const PastQueries = ({ choose, onClose }: { choose: (expr: string) => void; onCl
 export const Explore = () => {
   const t = useTranslations();
   const now = useNow();
-  const { isAnyEditor } = useRights();
   const { isPast } = useInstant();
   const { spanMs } = useRange();
   const { expressions, view, drawing: wanted, source, run, show, draw, readFrom } = useExplore();
@@ -225,11 +223,7 @@ export const Explore = () => {
             textOf={(each) => t(`explore.drawing.${each}`)}
           />
         )}
-        {first !== undefined && !isPast && isAnyEditor && (
-          <Link href={`/rules/new?expr=${encodeURIComponent(first)}`} className="btn">
-            {t('explore.make-rule')}
-          </Link>
-        )}
+        <CreateAlert query={first} className="btn" />
         {first !== undefined && !isPast && (
           <AddPanelButton expressions={expressions} kind={view !== 'graph' ? 'table' : drawing} />
         )}

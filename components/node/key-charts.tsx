@@ -3,6 +3,7 @@ import { chartLines } from '#components/explore/chart-lines.ts';
 import type { ChartLine } from '#components/explore/chart-lines.ts';
 import { useRanges } from '#components/explore/use-answers.ts';
 import { ValueChart } from '#components/explore/value-chart.tsx';
+import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -109,6 +110,10 @@ export const KeyCharts = ({ of }: { of: Subject }) => {
               {chart.windowMs !== null && (
                 <span className="note">{t('profile.window', { spanMs: chart.windowMs })}</span>
               )}
+              <CreateAlert
+                query={chart.queries[0]?.expr}
+                className="note ml-auto inline-flex min-h-6 items-center"
+              />
             </div>
             <Lines chart={chart} />
           </section>

@@ -11,6 +11,8 @@ import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import { formatDuration, parseDuration } from '#lib/model/time.ts';
 
 import { fromLines, toLines } from './label-text.ts';
+import { hasWrongDuration, overrideFormOf } from './overrides/override-form.ts';
+import type { OverrideForm } from './overrides/override-form.ts';
 
 /** A rule as shown in the form. Durations and label sets stay text until they are validated. */
 export interface RuleForm {
@@ -35,6 +37,8 @@ export interface RuleForm {
   readonly enabled: boolean;
   /** The content of a unit test file. */
   readonly tests: string;
+  /** All that can be changed of a built-in rule. */
+  readonly overrides: readonly OverrideForm[];
 }
 
 export const EMPTY_FORM: RuleForm = {
@@ -56,9 +60,10 @@ export const EMPTY_FORM: RuleForm = {
   annotations: '',
   enabled: true,
   tests: '',
+  overrides: [],
 };
 
-export const formOf = (rule: RuleDto | RuleDraftDto): RuleForm => ({
+export const formOf = (rule: RuleDto): RuleForm => ({
   folder: rule.folder,
   group: rule.group,
   kind: rule.kind,
@@ -78,6 +83,7 @@ export const formOf = (rule: RuleDto | RuleDraftDto): RuleForm => ({
   annotations: toLines(rule.annotations, ['summary', 'runbook_url', RESOLVE_WHEN, MISSING_DATA]),
   enabled: rule.enabled,
   tests: rule.tests,
+  overrides: rule.overrides?.map(overrideFormOf) ?? [],
 });
 
 /** The metric names that every version of Prometheus accepts. */
@@ -94,6 +100,7 @@ const isRunbook = (text: string): boolean => text === '' || text.startsWith('{{'
 const alertErrors = (form: RuleForm): Partial<Record<keyof RuleForm, MessageCode>> => ({
   ...(parseDuration(form.forText.trim()) === null ? { forText: 'ui.rules.span-wrong' } : {}),
   ...(parseDuration(form.keepText.trim()) === null ? { keepText: 'ui.rules.span-wrong' } : {}),
+  ...(form.overrides.some(hasWrongDuration) ? { overrides: 'ui.rules.span-wrong' } : {}),
   ...(isRunbook(form.runbook.trim()) ? {} : { runbook: 'ui.rules.runbook-wrong' }),
   ...(fromLines(form.annotations) === null ? { annotations: 'ui.rules.label-wrong' } : {}),
 });

@@ -13,14 +13,14 @@ const PromqlField = dynamic(() => import('#components/promql/promql-field.tsx'),
 /** The rule's expression, with its error below. */
 export const Expression = ({
   form,
-  discards,
+  rewrites,
   fault,
   readOnly,
   change,
 }: {
   form: RuleForm;
-  /** How often the user discarded changes. The editor keeps its own text, so each time it is created again. */
-  discards: number;
+  /** How often the expression was replaced. The editor keeps its own text, so each time it is created again. */
+  rewrites: number;
   fault: ExprFault | null;
   readOnly: boolean;
   change: (part: Partial<RuleForm>) => void;
@@ -29,7 +29,7 @@ export const Expression = ({
   return (
     <>
       <PromqlField
-        key={discards}
+        key={rewrites}
         initial={form.expr}
         onChange={(expr) => change({ expr })}
         fault={fault}

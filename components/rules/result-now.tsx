@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useText, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { valueText } from '#lib/view/format/number.ts';
 
@@ -101,6 +101,7 @@ export const ResultNow = ({
   action: React.ReactNode;
 }) => {
   const t = useTranslations();
+  const write = useText();
   const isAlert = kind === 'alert';
   const [shown, setShown] = useState(SHOWN);
   const quiet = preview.now.filter((row) => row.state === 'quiet');
@@ -121,7 +122,16 @@ export const ResultNow = ({
       </SectionHead>
       {preview.now.length === 0 ? (
         <p className="text-ink-2" data-testid="result-quiet">
-          {t(isAlert ? 'ui.rules.nothing' : 'ui.rules.nothing-recorded')}
+          {preview.missing.length > 0 && (
+            <b className="block wrap-anywhere text-suspect-ink">{preview.missing.map(write).join(' ')}</b>
+          )}
+          {t(
+            isAlert
+              ? preview.missing.length > 0
+                ? 'ui.rules.never'
+                : 'ui.rules.nothing'
+              : 'ui.rules.nothing-recorded',
+          )}
         </p>
       ) : (
         <table className="grid-table" data-testid="result-now">

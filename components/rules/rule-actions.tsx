@@ -6,7 +6,6 @@ import { Button } from '#components/marks/button.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { OBJECTIVES_HREF, ruleHref } from '#components/shell/hrefs.ts';
 import { Link, useHref } from '#components/shell/link.tsx';
-import { mayLeave } from '#components/shell/unsaved.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -55,7 +54,6 @@ export const RuleActions = ({
   const switchOf = (one: RuleDto): React.ReactNode => (
     <Button
       onClick={() => {
-        if (!mayLeave()) return; // the page shows the stored version afterwards
         act(
           request('post /api/rules/{rule}/enabled', { rule: one.id, body: { enabled: !one.enabled } }),
           onChanged,
@@ -69,41 +67,39 @@ export const RuleActions = ({
   const runbook = rule !== null && rule.annotations.runbook_url?.includes('{{') === false && (
     <Runbook annotations={rule.annotations} />
   );
-  if (rule !== null && rule.source !== 'ui')
-    return (
-      <div className="flex flex-wrap gap-2">
-        {runbook}
-        {rule.source === 'objective' && (
-          <Link className="btn" href={OBJECTIVES_HREF}>
-            {t('objectives.title')}
-          </Link>
-        )}
-        {rule.source === 'builtin' && switchOf(rule)}
-        <Link className="btn" href={`/rules/new?from=${encodeURIComponent(rule.id)}`}>
-          {t('ui.rules.copy-own')}
-        </Link>
-      </div>
-    );
+  const isEditable = rule === null || rule.source === 'ui' || rule.source === 'builtin';
   return (
     <div className="flex flex-wrap gap-2">
       {runbook}
+      {rule?.source === 'objective' && (
+        <Link className="btn" href={OBJECTIVES_HREF}>
+          {t('objectives.title')}
+        </Link>
+      )}
+      {rule?.source === 'ui' && (
+        <Button className="ghost" onClick={() => remove(rule)}>
+          {t('ui.rules.delete')}
+        </Button>
+      )}
+      {rule !== null && isEditable && switchOf(rule)}
       {rule !== null && (
+        <Link className="btn" href={`/rules/new?from=${encodeURIComponent(rule.id)}`}>
+          {t('ui.rules.copy-own')}
+        </Link>
+      )}
+      {isEditable && (
         <>
-          <Button className="ghost" onClick={() => remove(rule)}>
-            {t('ui.rules.delete')}
+          <Button disabled={!isDirty} onClick={onDiscard}>
+            {t('ui.rules.discard')}
           </Button>
-          {switchOf(rule)}
+          <Button className="primary" aria-keyshortcuts="Control+S" disabled={!canSave} onClick={onSave}>
+            {t(rule?.source === 'ui' ? 'ui.rules.review' : 'ui.rules.save')}{' '}
+            <span aria-hidden="true" className="kbd border-transparent bg-transparent text-inherit">
+              Ctrl S
+            </span>
+          </Button>
         </>
       )}
-      <Button disabled={!isDirty} onClick={onDiscard}>
-        {t('ui.rules.discard')}
-      </Button>
-      <Button className="primary" aria-keyshortcuts="Control+S" disabled={!canSave} onClick={onSave}>
-        {t(rule === null ? 'ui.rules.save' : 'ui.rules.review')}{' '}
-        <span aria-hidden="true" className="kbd border-transparent bg-transparent text-inherit">
-          Ctrl S
-        </span>
-      </Button>
     </div>
   );
 };

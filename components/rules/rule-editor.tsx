@@ -6,20 +6,24 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { ruleHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
-import { useHref } from '#components/shell/link.tsx';
+import { Link, useHref } from '#components/shell/link.tsx';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
-import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 import { request } from '#lib/view/client/http.ts';
+import { conditionOf } from '#lib/view/rule-builder/condition.ts';
 
 import { Backtest } from './backtest.tsx';
+import { RuleBuilder } from './builder/rule-builder.tsx';
 import { draftOf, errorsOf } from './draft.ts';
 import { Expression } from './expression.tsx';
 import { GroupLine } from './group-settings.tsx';
 import { NotifyField } from './notify-field.tsx';
+import { overridesOf } from './overrides/override-form.ts';
+import { Overrides } from './overrides/overrides.tsx';
 import { RuleActions } from './rule-actions.tsx';
 import { RuleFields } from './rule-fields.tsx';
 import { RuleHealth } from './rule-health.tsx';
@@ -66,19 +70,16 @@ export const RuleEditor = ({
   template,
   expr,
   receiverForms,
-  whileEmpty,
   onChanged,
   onEdited,
 }: {
   /** Null for a new rule. */
   rule: RuleDto | null;
   /** What a new rule is copied from. */
-  template: RuleDto | RuleDraftDto | null;
+  template: RuleDto | null;
   /** The expression that a new rule begins with. */
   expr: string;
   receiverForms: readonly ReceiverFormDto[];
-  /** Shown in place of the result while there is no expression. */
-  whileEmpty: React.ReactNode;
   onChanged: () => void;
   /** Called with whether there are unsaved changes. */
   onEdited: (isEdited: boolean) => void;
@@ -91,33 +92,51 @@ export const RuleEditor = ({
   const { mayChange, isAnyEditor } = useRights();
   const isLocked = isPast || !(rule === null ? isAnyEditor : mayChange(ruleScope(rule)));
   const readOnly = isLocked || (rule !== null && rule.source !== 'ui');
-  const { form, isDirty, change, discard, discards } = useRuleForm(rule, template, expr, readOnly, onEdited);
+  const { form, isDirty, change, rewrite, discard, forget, rewrites } = useRuleForm(
+    rule,
+    template,
+    expr,
+    isLocked,
+    onEdited,
+  );
   const [tab, setTab] = useState<Tab>('rule');
   const { spanMs } = useRange();
   const [reviewing, setReviewing] = useState(false);
   const draft = draftOf(form);
   const group = useGroup(draft.folder, draft.group, readOnly ? rule : null);
-  const previewed = usePreview(draft, group.settings, spanMs, now);
+  const overrides = rule?.builtin && overridesOf(form.overrides);
+  const isComplete = form.expr.trim() !== '' && conditionOf(form.expr)?.threshold !== '';
+  const previewed = usePreview(isComplete ? { ...draft, overrides } : null, group.settings, spanMs, now);
   const savedDraft = rule !== null && isDirty && rule.kind === 'alert' ? rule : null;
   const before = usePreview(savedDraft, group.settings, spanMs, now);
   const tested = useTests(draft, rule?.id ?? null, group.settings);
   const errors = errorsOf(form);
   const canSave =
-    !readOnly &&
+    !isLocked &&
     isDirty &&
     Object.keys(errors).length === 0 &&
-    form.expr.trim() !== '' &&
+    isComplete &&
     previewed.fault === null &&
     tested.fault === null;
   const saved = (next: RuleDto): void => {
     toast(t('ui.rules.saved', { name: next.name }));
+    forget();
     setReviewing(false);
     if (rule === null) router.push(href(ruleHref(next.id)));
     else onChanged();
   };
-  const creation = useSubmit(async () => saved(await request('post /api/rules', { body: draft })));
-  // A new rule has no changes to review.
-  const save = rule === null ? creation.submit : () => setReviewing(true);
+  const direct = useSubmit(async () =>
+    saved(
+      await (rule === null || overrides === undefined
+        ? request('post /api/rules', { body: draft })
+        : request('put /api/rules/{rule}/overrides', {
+            rule: rule.id,
+            body: { overrides },
+            version: rule.version,
+          })),
+    ),
+  );
+  const save = rule?.source === 'ui' ? () => setReviewing(true) : direct.submit;
   useSaveKey((event) => canSave && save(event));
   return (
     <>
@@ -139,19 +158,24 @@ export const RuleEditor = ({
             />
           )}
           {rule !== null && <RuleHealth rule={rule} />}
+          {template?.source === 'builtin' && (
+            <Link href={ruleHref(template.id)} className="quiet text-suspect-ink">
+              {t('overrides.copy', { name: template.name })}
+            </Link>
+          )}
         </RuleHead>
         {!isLocked && (
           <RuleActions
             rule={rule}
             isDirty={isDirty}
-            canSave={canSave && !creation.isBusy}
+            canSave={canSave && !direct.isBusy}
             onDiscard={discard}
             onSave={save}
             onChanged={onChanged}
           />
         )}
       </div>
-      <Failure message={creation.error} className="mb-3" />
+      <Failure message={direct.error} className="mb-3" />
       <div className="grid gap-8 border-b border-line-2 pb-4 xl:grid-cols-2">
         <section className="min-w-0" aria-label={t('ui.rules.tab.rule')}>
           <RuleTabs
@@ -163,39 +187,53 @@ export const RuleEditor = ({
           <div role="tabpanel" id="rule-panel" aria-labelledby={`tab-${tab}`}>
             {tab === 'rule' && (
               <>
+                {!readOnly && form.kind === 'alert' && <RuleBuilder form={form} change={rewrite} />}
+                {rule?.builtin && (
+                  <Overrides
+                    builtin={rule.builtin}
+                    forms={form.overrides}
+                    onChange={isLocked ? null : (next) => change({ overrides: next })}
+                  />
+                )}
                 <Expression
                   form={form}
-                  discards={discards}
+                  rewrites={rewrites}
                   fault={previewed.fault}
                   readOnly={readOnly}
                   change={change}
                 />
-                <RuleFields
-                  form={form}
-                  errors={errors}
-                  readOnly={readOnly}
-                  change={change}
-                  notify={
-                    !isPast && (
-                      <NotifyField
-                        chosen={form.receiver}
-                        labels={{ ...group.settings.labels, ...draft.labels, alertname: draft.name }}
-                        preview={previewed.preview}
-                        forms={receiverForms}
-                        readOnly={readOnly}
-                        choose={(receiver) => change({ receiver })}
-                      />
-                    )
-                  }
-                >
-                  <GroupLine
-                    name={draft.group}
-                    group={group}
-                    onSaved={() => {
-                      if (!isDirty) onChanged(); // it would replace what the user is typing
-                    }}
-                  />
-                </RuleFields>
+                {rule?.builtin ? (
+                  <p className="note mt-2">
+                    {t('overrides.note', { name: rule.name, severity: form.severity })}
+                  </p>
+                ) : (
+                  <RuleFields
+                    form={form}
+                    errors={errors}
+                    readOnly={readOnly}
+                    change={change}
+                    notify={
+                      !isPast && (
+                        <NotifyField
+                          chosen={form.receiver}
+                          labels={{ ...group.settings.labels, ...draft.labels, alertname: draft.name }}
+                          preview={previewed.preview}
+                          forms={receiverForms}
+                          readOnly={readOnly}
+                          choose={(receiver) => change({ receiver })}
+                        />
+                      )
+                    }
+                  >
+                    <GroupLine
+                      name={draft.group}
+                      group={group}
+                      onSaved={() => {
+                        if (!isDirty) onChanged(); // it would replace what the user is typing
+                      }}
+                    />
+                  </RuleFields>
+                )}
               </>
             )}
             {tab === 'tests' && <RuleTests form={form} tested={tested} readOnly={readOnly} change={change} />}
@@ -206,7 +244,7 @@ export const RuleEditor = ({
           </div>
         </section>
         <section className="min-w-0" aria-label={t('ui.rules.result')}>
-          {form.expr.trim() === '' && whileEmpty}
+          {!isComplete && <p className="text-ink-2">{t('builder.hint')}</p>}
           <RuleResult
             kind={form.kind}
             severity={draft.labels.severity ?? ''}

@@ -42,7 +42,10 @@ export const RuleFields = ({
 }) => {
   const t = useTranslations();
   const isAlert = form.kind === 'alert';
-  const textField = (field: Exclude<keyof RuleForm, 'enabled' | 'kind' | 'tests'>, code: MessageCode) => {
+  const textField = (
+    field: Exclude<keyof RuleForm, 'enabled' | 'kind' | 'tests' | 'overrides'>,
+    code: MessageCode,
+  ) => {
     const error = errors[field];
     return {
       label: t(code),

@@ -62,9 +62,9 @@ export const RuleHead = ({
         )}
         {isReadOnly && form.kind === 'record' && <span className="tag">{t('ui.rules.kind.record')}</span>}
         {rule !== null && <span className="tag">{t(`ui.rules.source.${rule.source}`)}</span>}
-        {isReadOnly && <span className="tag">{t('ui.rules.read-only')}</span>}
+        {isReadOnly && rule?.source !== 'builtin' && <span className="tag">{t('ui.rules.read-only')}</span>}
         {rule !== null && <span className="tag">{t('ui.rules.version', { version: rule.version })}</span>}
-        {rule !== null && isDirty && !isReadOnly && <span className="tag">{t('ui.rules.unsaved')}</span>}
+        {rule !== null && isDirty && <span className="tag">{t('ui.rules.unsaved')}</span>}
         {!form.enabled && <span className="tag">{t('ui.rules.state.off')}</span>}
       </div>
       {/* Its line is reserved, so that the editor below doesn't move. */}

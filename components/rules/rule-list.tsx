@@ -33,8 +33,10 @@ import { groupTitle } from './label-text.ts';
 import { RulesNav } from './rules-nav.tsx';
 import { BULK_ACTIONS, useBulk } from './use-bulk.ts';
 import type { Bulk } from './use-bulk.ts';
+import { useWarnings } from './use-warnings.ts';
 
-type Group = RulesDto['groups'][number];
+type Listed = RuleDto & { readonly warning: string | undefined };
+type Group = Omit<RulesDto['groups'][number], 'rules'> & { readonly rules: Listed[] };
 
 interface State {
   readonly glyph: GlyphName;
@@ -43,7 +45,7 @@ interface State {
 }
 
 /** The most severe current state of a rule. */
-const stateOf = (rule: RuleDto): State => {
+const stateOf = (rule: Listed): State => {
   if (!rule.enabled) return { glyph: 'suppressed', code: 'ui.rules.state.off', ink: 'text-ink-3' };
   if (rule.health === 'err')
     return { glyph: 'critical', code: 'ui.rules.state.failed', ink: 'text-down-ink' };
@@ -53,6 +55,8 @@ const stateOf = (rule: RuleDto): State => {
       : { glyph: 'warning', code: 'ui.rules.state.firing', ink: 'text-suspect-ink' };
   if (rule.alerts.pending > 0)
     return { glyph: 'pending', code: 'ui.rules.state.pending', ink: 'text-suspect-ink' };
+  if (rule.warning !== undefined && rule.source !== 'builtin')
+    return { glyph: 'unknown', code: 'ui.rules.state.no-data', ink: 'text-suspect-ink' };
   if (rule.kind === 'record' && rule.health === 'ok')
     return { glyph: 'up', code: 'ui.rules.state.recorded', ink: 'text-ok-ink' };
   return rule.health === 'ok'
@@ -78,15 +82,17 @@ const Select = ({ name, rules, bulk }: { name: string; rules: readonly RuleDto[]
   );
 };
 
-const Row = ({ rule, bulk }: { rule: RuleDto; bulk: Bulk }) => {
+const Row = ({ rule, bulk }: { rule: Listed; bulk: Bulk }) => {
   const t = useTranslations();
   const { now, since } = useTimes();
   const { glyph, code, ink } = stateOf(rule);
   const { severity = '–', owner = '–' } = { ...rule.settings.labels, ...rule.labels };
   const count = rule.alerts.firing + rule.alerts.pending;
+  const why = rule.error ?? rule.warning;
+  const isTuned = [...(rule.overrides ?? []), ...(rule.builtin?.given ?? [])].length > 0;
   return (
     <Fragment>
-      <tr className={`relative ${rule.error === null ? '' : 'has-why'}`} data-rule={rule.name}>
+      <tr className={`relative ${why === undefined ? '' : 'has-why'}`} data-rule={rule.name}>
         <td>
           <span className="flex items-center">
             <Select name={rule.name} rules={[rule]} bulk={bulk} />
@@ -103,6 +109,7 @@ const Row = ({ rule, bulk }: { rule: RuleDto; bulk: Bulk }) => {
           >
             {rule.name}
           </Link>
+          {isTuned && <span className="tag ml-2">{t('overrides.tuned')}</span>}
           {rule.kind === 'record' && <span className="tag ml-2">{t('ui.rules.kind.record')}</span>}
         </td>
         <td
@@ -118,10 +125,14 @@ const Row = ({ rule, bulk }: { rule: RuleDto; bulk: Bulk }) => {
           {rule.evaluatedAt === null || now === 0 ? '–' : since(rule.evaluatedAt)}
         </td>
       </tr>
-      {rule.error !== null && (
+      {why !== undefined && (
         <tr className="why">
           <td colSpan={7}>
-            <span className="font-mono break-words text-down-ink">{rule.error}</span>
+            <span
+              className={`wrap-anywhere ${rule.error === null ? 'text-suspect-ink' : 'font-mono text-down-ink'}`}
+            >
+              {why}
+            </span>
           </td>
         </tr>
       )}
@@ -200,7 +211,7 @@ const RANK = { ui: 0, file: 1, builtin: 2, objective: 3 } as const;
 /** Matches rules against the search, including their translated state and their labels in PromQL notation. */
 const useFound = (search: string) => {
   const t = useTranslations();
-  return (rule: RuleDto): boolean => {
+  return (rule: Listed): boolean => {
     const labels = { ...rule.settings.labels, ...rule.labels };
     return matchesAll(search, [
       rule.name,
@@ -217,6 +228,7 @@ export const RuleList = () => {
   const t = useTranslations();
   const { data, error, refresh } = useRead(address('/api/rules'), 5000);
   const [word, setWord] = useState('');
+  const warnings = useWarnings();
   const isFound = useFound(word);
   const field = useRef<HTMLInputElement>(null);
   const router = useRouter();
@@ -229,7 +241,10 @@ export const RuleList = () => {
   const errors = rules.filter((rule) => rule.health === 'err').length;
   const firing = rules.filter((rule) => rule.alerts.firing > 0).length;
   const groups = (data?.groups ?? [])
-    .map((group) => ({ ...group, rules: group.rules.filter(isFound) }))
+    .map((group) => ({
+      ...group,
+      rules: group.rules.map((rule) => ({ ...rule, warning: warnings.get(rule.id) })).filter(isFound),
+    }))
     .filter((group) => group.rules.length > 0)
     .toSorted(
       (a, b) =>

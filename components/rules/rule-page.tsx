@@ -9,11 +9,10 @@ import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
-import type { RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
+import { alertExprFor } from '#lib/view/rule-builder/condition.ts';
 
 import { RuleEditor } from './rule-editor.tsx';
-import { RuleTemplates } from './rule-templates.tsx';
 
 const REFRESH_MS = 5000;
 
@@ -43,8 +42,6 @@ export const RulePage = ({
   const from = options.get('from');
   const isNew = id === 'new';
   const wanted = isNew ? from : id;
-  /** The template of a new rule. */
-  const [chosen, setChosen] = useState<RuleDraftDto | null>(null);
   const [isEdited, setEdited] = useState(false);
   const { data, error, refresh } = useRead(
     wanted === null ? null : address('/api/rules/{rule}', { rule: wanted }),
@@ -57,17 +54,17 @@ export const RulePage = ({
   if (error !== undefined && (isPast || data === undefined)) return <Failed error={error} />;
   if (wanted !== null && data?.id !== wanted) return <div className="skeleton h-64" />;
   const rule = isNew ? null : (data ?? null);
-  const expr = options.get('expr') ?? '';
+  const query = options.get('query')?.trim();
+  const expr = query ? alertExprFor(query) : (options.get('expr') ?? '');
   return (
     <RuleEditor
-      key={rule === null ? `new ${JSON.stringify(chosen)}` : `${rule.id} ${rule.version} ${text ?? ''}`}
+      key={rule === null ? `new ${from ?? expr}` : `${rule.id} ${rule.version} ${text ?? ''}`}
       rule={rule}
-      template={isNew ? (data ?? chosen) : null}
+      template={isNew && from !== null ? (data ?? null) : null}
       expr={expr}
       onChanged={refresh}
       onEdited={setEdited}
       receiverForms={receiverForms}
-      whileEmpty={isNew && <RuleTemplates isDisabled={isEdited} onChoose={setChosen} />}
     />
   );
 };

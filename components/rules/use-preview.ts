@@ -15,6 +15,8 @@ const REFRESH_MS = 10_000;
 const POINTS = 600;
 const MIN_STEP_MS = 5000;
 
+type Draft = RuleDraftDto & Pick<PreviewRequestDto, 'overrides'>;
+
 export interface Previewed {
   readonly preview: PreviewDto | undefined;
   readonly fault: ExprFault | null;
@@ -30,7 +32,7 @@ const faultOf = (error: unknown): ExprFault | null => {
 
 /** Creates a preview request. The caller rounds `end`, so that the request doesn't change every second. */
 const requestOf = (
-  draft: RuleDraftDto,
+  draft: Draft,
   group: GroupSettingsDto,
   spanMs: number,
   end: number,
@@ -49,6 +51,7 @@ const requestOf = (
   stepMs: Math.max(MIN_STEP_MS, Math.ceil(spanMs / POINTS / 1000) * 1000),
   intervalMs: Math.max(1000, group.intervalMs),
   querySource: group.querySource,
+  overrides: draft.overrides,
 });
 
 /**
@@ -58,7 +61,7 @@ const requestOf = (
  * @param now the page's time; 0 if it is not known yet
  */
 export const usePreview = (
-  draft: RuleDraftDto | null,
+  draft: Draft | null,
   group: GroupSettingsDto,
   spanMs: number,
   now: number,

@@ -1,15 +1,27 @@
 import { useEffect, useState } from 'react';
 
 import { useUnsaved } from '#components/shell/unsaved.ts';
+import { useDraft } from '#components/shell/use-draft.ts';
 import { useTranslations } from '#components/translations.tsx';
-import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
-import { alertNameFor } from '#lib/view/query/parts.ts';
+import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 import { EMPTY_FORM, formOf } from './draft.ts';
 import type { RuleForm } from './draft.ts';
+import { withExpr } from './suggestions.ts';
+
+const copyOf = (rule: RuleDto): RuleForm => {
+  const name = `${rule.name}${rule.kind === 'alert' ? 'Copy' : '_copy'}`;
+  return {
+    ...formOf(rule),
+    name,
+    group: rule.source === 'ui' ? rule.group : EMPTY_FORM.group,
+    tests: rule.tests.replaceAll(/[\w:]+/g, (word) => (word === rule.name ? name : word)),
+    overrides: [],
+  };
+};
 
 /**
- * The form of a rule while it is edited. Warns before the user leaves the page with unsaved changes.
+ * The form of a rule while it is edited.
  * @param rule null for a new rule
  * @param template what a new rule is copied from
  * @param expr the expression of a new rule without a template
@@ -17,41 +29,38 @@ import type { RuleForm } from './draft.ts';
  */
 export const useRuleForm = (
   rule: RuleDto | null,
-  template: RuleDto | RuleDraftDto | null,
+  template: RuleDto | null,
   expr: string,
-  readOnly: boolean,
+  isLocked: boolean,
   onEdited: (isEdited: boolean) => void,
 ) => {
   const t = useTranslations();
-  const start =
-    rule === null
-      ? template === null
-        ? { ...EMPTY_FORM, expr, name: alertNameFor(expr) }
-        : { ...formOf(template), group: 'own' }
-      : formOf(rule);
-  const [form, setForm] = useState(start);
-  const [discards, setDiscards] = useState(0);
-  const isDirty = rule === null || JSON.stringify(form) !== JSON.stringify(formOf(rule));
-  const isChanged = JSON.stringify(form) !== JSON.stringify(start);
-  const isUnsaved = isChanged && isDirty && !readOnly;
+  const fresh = template === null ? withExpr(EMPTY_FORM, expr, true) : copyOf(template);
+  const start = rule === null ? fresh : formOf(rule);
+  const { form, set, forget, isRestored } = useDraft(
+    isLocked ? null : `rule ${rule?.id ?? `new ${template?.id ?? expr}`}`,
+    start,
+  );
+  const [rewrites, setRewrites] = useState(0);
+  const isUnsaved = JSON.stringify(form) !== JSON.stringify(start);
   useUnsaved(isUnsaved ? t('ui.rules.leave') : null);
   useEffect(() => onEdited(isUnsaved), [onEdited, isUnsaved]);
+  const change = (part: Partial<RuleForm>): void =>
+    set({ ...(part.expr === undefined ? form : withExpr(form, part.expr, rule === null)), ...part });
+  const rewrite = (part: Partial<RuleForm>): void => {
+    change(part);
+    setRewrites(rewrites + 1);
+  };
   return {
     form,
     /** Whether the form differs from the saved rule. */
-    isDirty,
-    change: (part: Partial<RuleForm>): void =>
-      setForm((before) => {
-        // A new alert is named after its metric until the user names it.
-        const isUnnamed =
-          rule === null && before.kind === 'alert' && before.name === alertNameFor(before.expr);
-        return { ...before, ...(isUnnamed ? { name: alertNameFor(part.expr ?? before.expr) } : {}), ...part };
-      }),
-    discard: (): void => {
-      setForm(start);
-      setDiscards(discards + 1);
-    },
-    /** How often the user discarded changes. */
-    discards,
+    isDirty: rule === null || isUnsaved,
+    change,
+    /** Like `change`, for an expression that wasn't typed into the editor. */
+    rewrite,
+    discard: (): void => rewrite(start),
+    forget,
+    /** How often the expression was replaced. */
+    rewrites: rewrites + Number(isRestored),
   };
 };

@@ -199,14 +199,17 @@ export const readMetrics = async (source?: Source): Promise<Metric[]> => {
   });
 };
 
-/** The values of a label, of the local series that a selector finds; of all if it is empty. */
-export const labelValues = async (label: string, selector: string): Promise<readonly string[]> => {
+const readTexts = async (path: string, selector: string): Promise<readonly string[]> => {
   const query = new URLSearchParams({ source: 'local', ...(selector !== '' && { 'match[]': selector }) });
-  const { data } = await successOf<string[]>(
-    await fetch(withBasePath(`/api/v1/label/${encodeURIComponent(label)}/values?${query}`)),
-  );
-  return data;
+  return (await successOf<string[]>(await fetch(withBasePath(`/api/v1/${path}?${query}`)))).data;
 };
+
+/** The values of a label, of the local series that a selector finds; of all if it is empty. */
+export const labelValues = (label: string, selector: string): Promise<readonly string[]> =>
+  readTexts(`label/${encodeURIComponent(label)}/values`, selector);
+
+/** The names of their labels. */
+export const labelNames = (selector: string): Promise<readonly string[]> => readTexts('labels', selector);
 
 /** A measured value with the trace in which it was measured. */
 export interface Exemplar {

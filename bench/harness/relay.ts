@@ -1,0 +1,29 @@
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import type { Socket } from 'node:net';
+
+/** Forwards one loopback port to another, so that connections can be cut without root. */
+export const startRelay = async (port: number, toPort: number) => {
+  const open = new Map<Socket, string>();
+  let blocked: string | null = null;
+  const server = createServer((client) => {
+    client.on('error', () => undefined); // it closes
+    client.once('data', (first) => {
+      if (blocked !== null && first.includes(blocked)) return void client.destroy();
+      const upstream = connect(toPort, '127.0.0.1').on('error', () => client.destroy());
+      open.set(client, first.toString());
+      client.once('close', () => open.delete(client) && upstream.destroy());
+      upstream.write(first);
+      client.pipe(upstream).pipe(client);
+    });
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  return {
+    /** Cuts the connections whose first bytes contain a text, now and later. */
+    block: (text: string): void => {
+      blocked = text;
+      for (const [socket, first] of open) if (first.includes(text)) socket.destroy();
+    },
+    stop: (): void => void server.close(),
+  };
+};

@@ -1,0 +1,44 @@
+import type { RuleOverrideDto } from '#lib/model/alerts/rule-override.ts';
+import { formatDuration, parseDuration } from '#lib/model/time.ts';
+
+/** An override as it is typed. Empty fields follow the rule. */
+export interface OverrideForm {
+  /** Null: all. */
+  readonly clusters: readonly string[] | null;
+  readonly forText: string;
+  readonly threshold: string;
+  readonly severity: NonNullable<RuleOverrideDto['severity']> | '';
+  readonly receiver: string;
+}
+
+export const overrideFormOf = ({
+  clusters,
+  forMs,
+  threshold,
+  severity,
+  receiver,
+}: RuleOverrideDto): OverrideForm => ({
+  clusters: clusters ?? null,
+  forText: forMs === undefined ? '' : formatDuration(forMs),
+  threshold: String(threshold ?? ''),
+  severity: severity ?? '',
+  receiver: receiver ?? '',
+});
+
+export const hasWrongDuration = ({ forText }: OverrideForm): boolean =>
+  forText.trim() !== '' && parseDuration(forText.trim()) === null;
+
+/** Leaves out those that change nothing. */
+export const overridesOf = (forms: readonly OverrideForm[]): RuleOverrideDto[] =>
+  forms.flatMap(({ clusters, forText, threshold, severity, receiver }) => {
+    const forMs = parseDuration(forText.trim());
+    const changes = {
+      ...(forMs !== null && { forMs }),
+      ...(threshold !== '' && { threshold: Number(threshold) }),
+      ...(severity !== '' && { severity }),
+      ...(receiver !== '' && { receiver }),
+    };
+    return Object.keys(changes).length === 0
+      ? []
+      : { ...(clusters && { clusters: [...clusters] }), ...changes };
+  });

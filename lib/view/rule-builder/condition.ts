@@ -1,0 +1,104 @@
+import type { Matcher } from '#lib/model/series/matcher.ts';
+
+import { comparedPart } from '../query/parts.ts';
+import { SIGNAL_IDS, SIGNALS } from './signals.ts';
+import type { SignalId } from './signals.ts';
+
+export const COMPARISONS = ['>', '>=', '<', '<=', '==', '!='] as const;
+export const MATCH_OPS = ['=', '!=', '=~', '!~'] as const;
+
+export interface SignalSubject {
+  readonly kind: 'signal';
+  readonly signal: SignalId;
+  /** One cluster, host or service; empty: all. */
+  readonly scope: string;
+}
+export interface MetricSubject {
+  readonly kind: 'metric';
+  readonly metric: string;
+  readonly filters: readonly Matcher[];
+  /** The window of its rate, such as `5m`; empty: its own value. */
+  readonly window: string;
+}
+export type Subject = SignalSubject | MetricSubject | { readonly kind: 'query'; readonly query: string };
+
+/** What the builder edits. Only its expression is stored, so the two can't drift apart. */
+export interface Condition {
+  readonly subject: Subject;
+  readonly op: (typeof COMPARISONS)[number];
+  /** A number, or empty until it is typed. */
+  readonly threshold: string;
+}
+
+const STRING = String.raw`"(?:[^"\\\p{Cc}]|\\["\\bfnrt]|\\u[\da-f]{4})*"`;
+const FILTER = new RegExp(String.raw`(\w+|${STRING})\s*(=~|!~|!=|=)\s*(${STRING})`, 'gu');
+const SELECTOR = new RegExp(String.raw`^(?:([a-zA-Z_:][\w:]*)(?:\{(.*)\})?|\{(${STRING})(.*)\})$`, 'su');
+
+const unquoted = (text: string): string => (text.startsWith('"') ? String(JSON.parse(text)) : text);
+const filterText = ({ name, op, value }: Matcher): string =>
+  `${/^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name)}${op}${JSON.stringify(value)}`;
+
+/** The selector of a metric. Filters without a label are left out. */
+export const selectorOf = (metric: string, filters: readonly Matcher[] = []): string => {
+  const texts = filters.filter(({ name }) => name !== '').map(filterText);
+  if (!/^[a-z_:][\w:]*$/i.test(metric)) return `{${[JSON.stringify(metric), ...texts].join(', ')}}`;
+  return texts.length === 0 ? metric : `${metric}{${texts.join(', ')}}`;
+};
+
+const queryOf = (subject: Subject): string => {
+  if (subject.kind === 'query') return subject.query;
+  if (subject.kind === 'signal') {
+    const { query, scope } = SIGNALS[subject.signal];
+    return query(subject.scope === '' ? '' : filterText({ name: scope, op: '=', value: subject.scope }));
+  }
+  if (subject.metric === '') return '';
+  const selector = selectorOf(subject.metric, subject.filters);
+  return subject.window === '' ? selector : `rate(${selector}[${subject.window}])`;
+};
+
+/** The PromQL of a condition; empty until it has a metric. */
+export const exprOf = ({ subject, op, threshold }: Condition): string =>
+  queryOf(subject) === '' ? '' : `${queryOf(subject)} ${op} ${threshold}`;
+
+const filtersIn = (text: string): Matcher[] =>
+  [...text.matchAll(FILTER)].map(([, name = '', op, value = '']) => ({
+    name: unquoted(name),
+    op: MATCH_OPS.find((each) => each === op) ?? '=',
+    value: unquoted(value),
+  }));
+
+const metricSubjectOf = (query: string): MetricSubject | null => {
+  const [, selector = query, window = ''] = /^rate\((.*)\[(\w+)\]\)$/s.exec(query) ?? [];
+  const [, plain, inBraces = '', metric = plain, filters = inBraces] = SELECTOR.exec(selector) ?? [];
+  return metric === undefined || /[^\s,]/.test(filters.replaceAll(FILTER, ''))
+    ? null
+    : { kind: 'metric', metric: unquoted(metric), filters: filtersIn(filters), window };
+};
+
+const subjectOf = (query: string): Subject => {
+  const filters = filtersIn(query);
+  const signals = SIGNAL_IDS.map((signal): SignalSubject => ({
+    kind: 'signal',
+    signal,
+    scope: filters.find(({ name }) => name === SIGNALS[signal].scope)?.value ?? '',
+  }));
+  return (
+    signals.find((each) => queryOf(each) === query) ?? metricSubjectOf(query) ?? { kind: 'query', query }
+  );
+};
+
+const canBeCompared = (query: string): boolean => comparedPart(`${query} > 0`) === query;
+
+/** The condition that an expression states; null: it isn't one comparison with a number. */
+export const conditionOf = (expr: string): Condition | null => {
+  const [, left = '', written, threshold = ''] =
+    /^(.*?)([<>]=?|[=!]=)\s*(-?[\d.]+(?:e[-+]?\d+)?)?$/is.exec(expr.trim()) ?? [];
+  const op = COMPARISONS.find((each) => each === written);
+  return op !== undefined && canBeCompared(left.trim())
+    ? { subject: subjectOf(left.trim()), op, threshold }
+    : null;
+};
+
+/** The start of an alert on the query of a chart. Unless it compares already, its threshold is left to the user. */
+export const alertExprFor = (query: string): string =>
+  comparedPart(query) === query ? `${canBeCompared(query) ? query : `(${query})`} > ` : query;

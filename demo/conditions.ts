@@ -13,6 +13,7 @@ export const conditionsBody = z.object({
   lossPercent: z.number(),
   clockAheadMs: z.number(),
   isDiskFull: z.boolean(),
+  isDiskStalled: z.boolean(),
 });
 export type Conditions = z.infer<typeof conditionsBody>;
 
@@ -22,6 +23,7 @@ export const GOOD_CONDITIONS: Conditions = {
   lossPercent: 0,
   clockAheadMs: 0,
   isDiskFull: false,
+  isDiskStalled: false,
 };
 
 /** Decides at random whether a message is lost. */

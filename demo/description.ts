@@ -14,6 +14,7 @@ export interface DemoMember {
   readonly node: string;
   readonly pid: number | null;
   readonly address: string;
+  readonly zone: string;
   readonly alive: boolean;
 }
 

@@ -51,6 +51,8 @@ let unwritten: {
   readonly trace: TraceContext | null;
   readonly error: string;
 } | null = null;
+/** When the disk stalled; null: it works. */
+let stalledAt: number | null = null;
 let beats = 0;
 let requests = 0;
 const waiting = new Map<string, (answer: Effects['answers'][number]) => void>();
@@ -182,7 +184,9 @@ const onWrite = async (key: string, request: IncomingMessage, response: ServerRe
     waiting.delete(id);
   }, WRITE_WAIT_MS);
   const began = now();
-  step(() => machine.propose(id, { key, value }, now()), span);
+  // A write waits behind the stalled sync until its time is up. Heartbeats need no disk, so the leader stays.
+  if (stalledAt === null || machine.status(began).state !== 'leader')
+    step(() => machine.propose(id, { key, value }, now()), span);
   const answer = await answered;
   clearTimeout(late);
   // A client that learns of another leader only has to ask there.
@@ -214,6 +218,7 @@ const onConditions = async (request: IncomingMessage, response: ServerResponse):
   if (request.headers['x-demo-token'] !== process.env.QUORATE_DEMO_TOKEN)
     return json(response, 403, { error: 'the token is wrong' });
   conditions = conditionsBody.parse(JSON.parse(await bodyOf(request)));
+  stalledAt = conditions.isDiskStalled ? (stalledAt ?? now()) : null;
   response.writeHead(204).end();
 };
 
@@ -241,6 +246,7 @@ const serve = async (request: IncomingMessage, response: ServerResponse): Promis
       ...statusOf(life, identity.group, machine, now()),
       machineUptimeMs: Math.round(uptime() * 1000),
       longestPauseMs: Math.round(pauses.longestMs(now())),
+      syncMs: stalledAt === null ? 0 : Math.round(now() - stalledAt),
       storageError: unwritten?.error ?? null,
     });
   if (at === '/metrics') {

@@ -149,9 +149,9 @@ class Supervisor implements SampleCluster {
 
   describe(): DemoDescription {
     const members = (group: Seat['group']): DemoMember[] =>
-      nodesOf(group).map(({ node }) => {
+      nodesOf(group).map(({ node, zone }) => {
         const child = this.#child(node);
-        return { node, pid: child.pid, address: this.#address(node), alive: child.alive };
+        return { node, zone, pid: child.pid, address: this.#address(node), alive: child.alive };
       });
     return {
       groups: [
@@ -238,6 +238,7 @@ class Supervisor implements SampleCluster {
       case 'partition':
         this.#faults.push(fault);
         return this.#tellAll();
+      case 'disk-stall':
       case 'disk-full':
         if (ROSTER.some((seat) => seat.node === fault.node && seat.group === 'services'))
           throw refusal('bad-request', `node: ${fault.node} writes nothing to its disk`);
@@ -247,7 +248,7 @@ class Supervisor implements SampleCluster {
       case 'skew':
         this.#forget(fault.node, [kind]);
         this.#faults.push(fault);
-        return this.#tell(fault.node);
+        return kind === 'disk-stall' ? this.#tellAll() : this.#tell(fault.node);
     }
   }
 

@@ -14,6 +14,7 @@ import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
+import { Outages } from './outages.tsx';
 import { StopSample } from './stop-sample.tsx';
 
 type Member = DemoDto['services'][number];
@@ -212,6 +213,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
           ))}
         </ul>
       )}
+      {demo !== undefined && <Outages demo={demo} act={act} />}
       <table className="grid-table mb-2">
         <TableHead columns={['ui.node', 'ui.state']} action="ui.faults" />
         <tbody>

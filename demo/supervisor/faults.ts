@@ -16,6 +16,7 @@ export const FAULT_KINDS = [
   'drop',
   'skew',
   'disk-full',
+  'disk-stall',
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -90,5 +91,9 @@ export const conditionsOf = (
     lossPercent: own('drop')?.value ?? 0,
     clockAheadMs: own('skew')?.value ?? 0,
     isDiskFull: own('disk-full') !== undefined,
+    // The members of a group share their storage.
+    isDiskStalled: faults.some(
+      (fault) => fault.kind === 'disk-stall' && [fault.node, ...othersOf(fault.node)].includes(node),
+    ),
   };
 };

@@ -1,5 +1,6 @@
 /**
  * A node of the sample cluster. Hosts run several nodes: if one refuses a probe, another shows that the host is up.
+ * Two zones have two hosts, since the loss of a zone with one host looks like the loss of that host.
  */
 export interface Seat {
   readonly node: string;
@@ -17,15 +18,15 @@ const seat = (node: string, group: Seat['group'], zone: string, host: string): S
 
 export const ROSTER: readonly Seat[] = [
   seat('kv-1', 'kv', 'a', 'host-a'),
-  seat('kv-2', 'kv', 'a', 'host-a'),
+  seat('kv-2', 'kv', 'a', 'host-a2'),
   seat('kv-3', 'kv', 'b', 'host-b'),
-  seat('kv-4', 'kv', 'b', 'host-b'),
+  seat('kv-4', 'kv', 'b', 'host-b2'),
   seat('kv-5', 'kv', 'c', 'host-c'),
   seat('px-1', 'px', 'a', 'host-a'),
   seat('px-2', 'px', 'b', 'host-b'),
   seat('px-3', 'px', 'c', 'host-c'),
-  seat('web-1', 'services', 'a', 'host-a'),
-  seat('web-2', 'services', 'b', 'host-b'),
+  seat('web-1', 'services', 'a', 'host-a2'),
+  seat('web-2', 'services', 'b', 'host-b2'),
 ];
 
 export const PROTOCOLS = { kv: 'raft', px: 'paxos' } as const;

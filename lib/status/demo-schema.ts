@@ -12,6 +12,7 @@ const FAULT_KINDS = [
   'drop',
   'skew',
   'disk-full',
+  'disk-stall',
 ] as const;
 export const FaultRequestSchema = z.object({
   kind: z.enum(FAULT_KINDS),
@@ -28,6 +29,7 @@ const demoMember = z.object({
   node: z.string(),
   pid: z.number().nullable(),
   address: z.string(),
+  zone: z.string(),
   alive: z.boolean(),
 });
 export const DemoSchema = z.object({

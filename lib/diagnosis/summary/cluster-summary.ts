@@ -58,6 +58,9 @@ export const clusterCause = (
   const [only, second] = down;
   const steps = [
     dependencyStep(cluster),
+    first?.kind === 'slow-disk'
+      ? message('next.slow-disk', { nodes: first.subjects.map((id) => nodeOf(id)?.name ?? id).join(', ') })
+      : null,
     refusal === null || failed.length > 0 ? diagnosis?.next : null,
     refusal && message('next.refusal', { reason: refusal.reason }),
     only !== undefined && second === undefined ? nodeCause(only, []).next : null,

@@ -32,6 +32,7 @@ const statusRules = (termPath: string, textPath: string): Rules => ({
   startedAt: { json: 'startedAt' },
   machineUptimeMs: { json: 'machineUptimeMs' },
   longestPauseMs: { json: 'longestPauseMs' },
+  syncMs: { json: 'syncMs' },
   storageError: { json: 'storageError' },
   peers: {
     peers: { json: 'peers[*]' },

@@ -271,6 +271,10 @@ series:
   quorate_site_up: 1 while its state is known.
   quorate_site_silent: 1 once it hasn’t reported its state for 30 s, or for 10 minutes after it was added.
   quorate_site_duplicated: 1 while several instances report with its token.
+  quorate_service_requests_per_second: Requests and new TCP connections to a `service`, over five minutes.
+  quorate_service_error_ratio: The share of the calls to a `service` that fail, from 0 to 1.
+  quorate_service_caused_error_ratio: The highest error ratio among the services whose errors start at this `service`.
+  quorate_service_latency_seconds: The `quantile` 0.5 and 0.99 of the requests to a `service`, over five minutes.
   quorate_watchdog_state: 1 for the current `state` of a `watchdog`, else 0.
   quorate_watchdog_last_ping_timestamp_seconds: When a `watchdog` got its last ping.
   quorate_ceph_health_status: Ceph’s health; 0 is OK, 1 a warning, 2 an error.

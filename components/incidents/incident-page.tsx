@@ -1,5 +1,7 @@
 'use client';
 
+import dynamic from 'next/dynamic';
+
 import { useRights } from '#components/accounts/rights.tsx';
 import { AcknowledgeButton } from '#components/alerts/acknowledge.tsx';
 import { SilenceButton } from '#components/alerts/silence-button.tsx';
@@ -29,6 +31,11 @@ import { Owner } from './owner.tsx';
 import { AllEvents, IncidentHistory } from './incident-history.tsx';
 import { Replay } from './replay.tsx';
 import { useIncidentNews } from './use-incidents.ts';
+
+const ServiceIncidentSection = dynamic(
+  async () => (await import('#components/services/incident-section.tsx')).ServiceIncidentSection,
+  { loading: () => <div className="skeleton h-48" /> },
+);
 
 const REFRESH_MS = 2000;
 /** The first requests fail before the incident is noticed. */
@@ -141,6 +148,9 @@ export const IncidentPage = ({ id }: { id: string }) => {
         <Status incident={incident} />
       </SummaryLead>
       <Actions incident={incident} refresh={refresh} />
+      {incident.service !== undefined && state !== 'closed' && (
+        <ServiceIncidentSection id={incident.service} summary={summary} />
+      )}
       {clusters.length > 0 && <Replay key={id} incident={incident} />}
       <div className="grid gap-x-10 gap-y-4 border-t border-line-2 pt-3 pb-4 *:min-w-0 lg:grid-cols-2">
         <IncidentHistory incident={incident} refresh={refresh} />

@@ -58,6 +58,7 @@ export const useIncidentOf = (
             endedAt: incident.endedAt === null ? null : Date.parse(incident.endedAt),
             clusters: incident.clusters.map(({ id }) => id),
             nodes: incident.nodes,
+            service: incident.service,
           },
           { ...event, at: Date.parse(event.at) },
           (id) => known.has(id),

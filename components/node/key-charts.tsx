@@ -27,7 +27,8 @@ const NEAR_LIMIT = 4;
 
 const peakOf = ({ values }: ChartLine): number => Math.max(...values.map((value) => value ?? -Infinity));
 
-const Lines = ({ chart: { queries, unit } }: { chart: KeyChartDto }) => {
+/** One chart over the page's range, with its key. */
+export const Lines = ({ chart: { queries, unit } }: { chart: Pick<KeyChartDto, 'queries' | 'unit'> }) => {
   const t = useTranslations();
   const lang = useLang();
   const { nodes } = useSnapshot();

@@ -2,6 +2,7 @@ import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { isOfService, ServiceIncidentLead } from '#components/services/incident-lead.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
 import { Headline, Lead } from '#components/shell/headline.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -32,6 +33,12 @@ export const Verdict = ({
   const [worst] = worstFirst(clusters);
   const open = (useIncidents() ?? []).filter(({ state }) => state === 'open');
   const incident = openIncidentOf(open, worst?.id);
+  if (open.some(isOfService) && (worst === undefined || !hasNews(worst) || isPlanned(worst.verdict)))
+    return (
+      <ServiceIncidentLead incidents={open}>
+        {headline?.sentence} {more}
+      </ServiceIncidentLead>
+    );
   if (headline === null)
     return at === null ? (
       <div className="skeleton h-14 grow basis-110" />

@@ -1,3 +1,6 @@
+import { useMemo } from 'react';
+
+import { textWidth } from '#components/charts/text-width.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
@@ -7,81 +10,104 @@ import { useTranslations } from '#components/translations.tsx';
 import type { CallDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { layoutCalls } from '#lib/view/topology/call-layout.ts';
+import type { PlacedCall } from '#lib/view/topology/call-layout.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { Replicas } from './replicas.tsx';
 
 /** More lines couldn't be followed. */
-const MAX_CALLS = 30;
-/** The last part of each line is straight, below its label. */
-const STRAIGHT = 62;
+const MAX_CALLS = 40;
+const NAME_CHARS = 32;
+/** Of a box, in pixels: its least width, and what its glyph and padding take. */
+const BOX = { least: 120, around: 48 };
+const ARROW = 7;
 
-/** Services as boxes, and their calls as arrows from left to right. The table has the same calls. */
+const Arrow = ({ placed: { points, label }, call }: { placed: PlacedCall; call: CallDto }) => {
+  const t = useTranslations();
+  const { isFailing, isTcp, isTransferring, currentErrorShare, requestsPerSecond } = call;
+  const tip = points.at(-1) ?? label;
+  const back = tip.x > label.x ? -ARROW : ARROW;
+  const path = points.with(-1, { x: tip.x + back, y: tip.y }).map(({ x, y }, i) => {
+    const before = points[i - 1];
+    if (before === undefined) return `M${x} ${y}`;
+    const middle = (before.x + x) / 2;
+    return `C${middle} ${before.y} ${middle} ${y} ${x} ${y}`;
+  });
+  const color = isFailing ? 'var(--st-suspect)' : 'var(--role-follower)';
+  const rate =
+    requestsPerSecond === null
+      ? '?'
+      : isTcp
+        ? 'TCP'
+        : t('services.per-second', { rate: valueText(requestsPerSecond) });
+  return (
+    <g>
+      <path
+        d={path.join('')}
+        stroke={color}
+        fill="none"
+        strokeWidth={isFailing ? 2 : 1}
+        strokeDasharray={isTransferring || (requestsPerSecond ?? 0) > 0 ? undefined : '3 3'}
+      />
+      <path d={`M${tip.x} ${tip.y}l${back} -3.5v7z`} fill={color} />
+      <text
+        x={label.x}
+        y={label.y - 4}
+        textAnchor="middle"
+        className={`text-11 ${isFailing ? 'fill-suspect-ink font-strong' : 'fill-ink-3'}`}
+      >
+        {isFailing ? t('services.share-failing', { share: percentText(currentErrorShare ?? 1) }) : rate}
+      </text>
+    </g>
+  );
+};
+
+/** Services as boxes, and their calls as arrows from left to right. It shrinks to fit, and scrolls below `minScale`. */
 export const CallMap = ({
   workloads,
   calls: all,
+  maxHeight = Infinity,
+  minScale = 0.75,
 }: {
   workloads: readonly WorkloadDto[];
   /** If there are many, only the first ones are drawn. */
   calls: readonly CallDto[];
+  /** In pixels. */
+  maxHeight?: number;
+  minScale?: number;
 }) => {
   const t = useTranslations();
-  const calls = all.slice(0, MAX_CALLS);
+  const calls = useMemo(() => all.filter(({ from, to }) => from.id !== to.id).slice(0, MAX_CALLS), [all]);
   const [holder, width] = useWidth<HTMLDivElement>();
   const names = useShortNames(
     workloads.map(({ name }) => name),
-    18,
+    NAME_CHARS,
   );
-  const layout = layoutCalls(
-    calls.map(({ from, to }) => ({ from: from.id, to: to.id })),
-    width,
-  );
-  const byId = new Map(workloads.map((workload) => [workload.id, workload]));
+  const byId = useMemo(() => new Map(workloads.map((workload) => [workload.id, workload])), [workloads]);
+  const layout = useMemo(() => {
+    const widthOf = (id: string): number => {
+      const { name = '' } = byId.get(id) ?? {};
+      return Math.max(BOX.least, BOX.around + Math.ceil(textWidth(names.get(name) ?? name, 14)));
+    };
+    return layoutCalls(
+      calls.map(({ from, to }) => ({ from: from.id, to: to.id })),
+      widthOf,
+    );
+  }, [calls, byId, names]);
+  const zoom = Math.max(minScale, Math.min(1, width / layout.width, maxHeight / layout.height));
   const byEnds = new Map(calls.map((call) => [`${call.from.id}\n${call.to.id}`, call]));
   return (
-    <div
-      ref={holder}
-      className="wide scroll-x w-full"
-      role="group"
-      aria-label={t('services.map')}
-      tabIndex={0}
-    >
+    <div ref={holder} className="scroll-x w-full" role="group" aria-label={t('services.map')} tabIndex={0}>
       {calls.length < all.length && (
         <p className="note mb-3">{t('services.map-some', { shown: calls.length })}</p>
       )}
       {width > 0 && (
-        <div className="relative" style={{ width: layout.width, height: layout.height }}>
+        <div className="relative" style={{ width: layout.width, height: layout.height, zoom }}>
           <svg width={layout.width} height={layout.height} aria-hidden="true" className="absolute">
-            {layout.calls.map(({ from, to, start, end }) => {
-              const call = byEnds.get(`${from}\n${to}`);
-              const isFailing = call?.isFailing === true;
-              const isActive = (call?.requestsPerSecond ?? 0) > 0;
-              const turn = end.x - STRAIGHT;
-              const bend = Math.max(30, Math.abs(turn - start.x) / 2);
-              const color = isFailing ? 'var(--st-suspect)' : 'var(--role-follower)';
-              return (
-                <g key={`${from} ${to}`} stroke={color} fill="none">
-                  <path
-                    d={`M${start.x} ${start.y}C${start.x + bend} ${start.y} ${turn - bend} ${end.y} ${turn} ${end.y}H${end.x - 7}`}
-                    strokeWidth={isFailing ? 2 : 1}
-                    strokeDasharray={isActive ? undefined : '3 3'}
-                  />
-                  <path d={`M${end.x} ${end.y}l-8 -3.5v7z`} fill={color} stroke="none" />
-                  <text
-                    x={end.x - 10}
-                    y={end.y - 4}
-                    textAnchor="end"
-                    stroke="none"
-                    className={`text-11 ${isFailing ? 'fill-suspect-ink font-strong' : 'fill-ink-3'}`}
-                  >
-                    {isFailing && call?.currentErrorShare !== null
-                      ? t('services.share-failing', { share: percentText(call?.currentErrorShare ?? 0) })
-                      : call?.requestsPerSecond == null
-                        ? '?'
-                        : t('services.per-second', { rate: valueText(call.requestsPerSecond) })}
-                  </text>
-                </g>
-              );
+            {layout.calls.map((placed) => {
+              const key = `${placed.from}\n${placed.to}`;
+              const call = byEnds.get(key);
+              return call && <Arrow key={key} placed={placed} call={call} />;
             })}
           </svg>
           {layout.workloads.map(({ id, x, y, width: boxWidth, height }) => {

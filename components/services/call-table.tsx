@@ -7,13 +7,18 @@ import type { CallDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
-const CallState = ({ call: { isFailing, hasFailed, requestsPerSecond } }: { call: CallDto }) => {
+const CallState = ({
+  call: { isFailing, hasFailed, requestsPerSecond, isTransferring },
+}: {
+  call: CallDto;
+}) => {
   const t = useTranslations();
   if (isFailing) return <Marked glyph="suspect" ink="text-suspect-ink" word={t('services.failing')} />;
   if (requestsPerSecond === null)
     return <Marked glyph="unknown" ink="text-unknown-ink" word={t('ui.state.unknown')} />;
   if (hasFailed) return <Marked glyph="recovering" ink="text-ink-2" word={t('services.failed-earlier')} />;
-  if (requestsPerSecond === 0) return <span className="text-ink-3">{t('services.idle')}</span>;
+  if (requestsPerSecond === 0 && !isTransferring)
+    return <span className="text-ink-3">{t('services.idle')}</span>;
   return <Marked glyph="up" ink="text-ok-ink" word={t('services.ok')} />;
 };
 
@@ -61,7 +66,8 @@ export const CallTable = ({
               <CallState call={call} />
             </td>
             <td className="wrap">
-              <End end={call.from} /> → <End end={call.to} />
+              <End end={call.from} /> → <End end={call.to} />{' '}
+              {call.isTcp && <span className="note">TCP</span>}
             </td>
             <td className="wide num">
               {requestsPerSecond === null

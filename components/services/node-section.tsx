@@ -3,7 +3,7 @@ import { useTranslations } from '#components/translations.tsx';
 
 import { CallsSection } from './calls-section.tsx';
 import { Utilization } from './host-table.tsx';
-import { PodTable } from './service-page.tsx';
+import { PodTable } from './pod-table.tsx';
 import { useInfrastructure } from './use-infrastructure.ts';
 
 const selectionOf = (node: string) => ({ node, limit: 20 });

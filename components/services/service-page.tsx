@@ -1,57 +1,35 @@
 'use client';
 
-import { Marked } from '#components/marks/glyphs.tsx';
+import { useRights } from '#components/accounts/rights.tsx';
+import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
+import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { Table } from '#components/marks/table.tsx';
 import { PageFailure } from '#components/shell/failure.tsx';
 import { Headline, Lead } from '#components/shell/headline.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
+import type { CallDto } from '#lib/infrastructure/api/schema.ts';
+import { FAILING_SHARE } from '#lib/model/service.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
-import { CallMap } from './call-map.tsx';
 import { CallsSection } from './calls-section.tsx';
+import { isOfService, ServiceIncidentLead } from './incident-lead.tsx';
+import { MapSection } from './map-section.tsx';
+import { PodTable } from './pod-table.tsx';
 import { KIND_NAMES, Replicas } from './replicas.tsx';
+import { FailingSince, seriesOf, ServiceCharts } from './service-charts.tsx';
 import { useTroubleText } from './service-text.ts';
 import { useInfrastructure } from './use-infrastructure.ts';
 
-const PodState = ({ isReady }: { isReady: boolean | null }) => {
-  const t = useTranslations();
-  return isReady === null ? (
-    <Marked glyph="unknown" ink="text-unknown-ink" word={t('ui.state.unknown')} />
-  ) : isReady ? (
-    <Marked glyph="up" ink="text-ok-ink" word={t('services.ready')} />
-  ) : (
-    <Marked glyph="down" ink="text-down-ink" word={t('services.not-ready')} />
-  );
-};
-
-/** Pods with the Kubernetes node that each runs on. */
-export const PodTable = ({ pods }: { pods: InfrastructureDto['pods'] }) => {
-  const t = useTranslations();
-  return (
-    <Table label={t('services.pods')} testId="pods" columns={['ui.state', 'services.pod', 'ui.node']}>
-      {pods.map(({ name, namespace, node, isReady }) => (
-        <tr key={`${namespace} ${name}`}>
-          <td>
-            <PodState isReady={isReady} />
-          </td>
-          <td className="wrap">{name}</td>
-          <td className="wrap text-ink-2">{node || '–'}</td>
-        </tr>
-      ))}
-    </Table>
-  );
-};
-
-/** One service: its replicas, where they run, who calls it and what it calls. */
+/** One service: its rate, errors and latency, its pods, who calls it and what it calls. */
 export const ServicePage = ({ id }: { id: string }) => {
   const t = useTranslations();
   const { data, error } = useInfrastructure({ workload: id });
+  const { isEditor } = useRights();
   const troubleText = useTroubleText();
+  const incidents = (useIncidents() ?? []).filter(isOfService);
   if (data === undefined)
     return error === undefined ? <div className="skeleton h-96" /> : <PageFailure error={error} />;
   const workload = data.workloads.find((each) => each.id === id);
@@ -65,31 +43,58 @@ export const ServicePage = ({ id }: { id: string }) => {
       </>
     );
   const level = serviceLevel(workload, data.calls);
-  const trouble = troubleText({ calls: data.calls, workloads: [workload] }, 2);
-  const { name, namespace, kind } = workload;
+  const isOwnFailure = ({ to, isFailing }: CallDto): boolean => isFailing && to.id === id;
+  const calls = data.calls.toSorted((a, b) => Number(isOwnFailure(b)) - Number(isOwnFailure(a)));
+  const trouble = troubleText({ calls, workloads: [workload] }, 2);
+  const { name, kind } = workload;
+  const incoming = data.calls.filter(({ to }) => to.id === id);
+  const own = incidents.filter(({ service }) => service === id);
+  const rule = `${seriesOf('errors', id)} > ${FAILING_SHARE}`;
+  const facts = (
+    <>
+      {kind === null ? t('services.service') : KIND_NAMES[kind]} {id}
+      {kind !== null && ' · '}
+      <Replicas workload={workload} />
+    </>
+  );
   return (
     <>
-      <Lead
-        glyph={LEVEL_GLYPH[trouble.headline !== null && level === 'healthy' ? 'degraded' : level]}
-        headline={
-          trouble.headline ?? t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })
-        }
-      >
-        <p className="lede col-start-2 mt-1 flex flex-wrap gap-x-4">
-          {trouble.detail !== '' && <span className="w-full">{trouble.detail}</span>}
-          <span>{[kind === null ? null : KIND_NAMES[kind], namespace].filter(Boolean).join(', ')}</span>
-          <span>
-            <Replicas workload={workload} />
-          </span>
-          <Link href={SERVICES_HREF} className="quiet">
-            {t('services.all')}
+      {own.length > 0 ? (
+        <ServiceIncidentLead incidents={own}>{facts} ·</ServiceIncidentLead>
+      ) : (
+        <Lead
+          glyph={LEVEL_GLYPH[trouble.headline !== null && level === 'healthy' ? 'degraded' : level]}
+          headline={
+            trouble.headline ??
+            t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })
+          }
+        >
+          <div className="lede col-start-2 mt-1">
+            <p>{trouble.detail}</p>
+            <p className="flex flex-wrap gap-x-4">
+              {calls.some(isOwnFailure) && <FailingSince id={id} />}
+              <span>{facts}</span>
+            </p>
+            <BriefIncidents
+              incidents={incidents.filter(({ summary }) => summary.subjects.some((each) => each.id === id))}
+            />
+          </div>
+        </Lead>
+      )}
+      <div className="mt-3 flex flex-wrap gap-2 sm:pl-8">
+        {isEditor && incoming.length > 0 && (
+          <Link href={`/rules/new?expr=${encodeURIComponent(rule)}`} className="btn">
+            {t('explore.make-rule')}
           </Link>
-        </p>
-      </Lead>
+        )}
+        <Link href={SERVICES_HREF} className="btn">
+          {t('services.all')}
+        </Link>
+      </div>
+      {incoming.length > 0 && <ServiceCharts id={id} isTcp={incoming.every(({ isTcp }) => isTcp)} />}
       {data.calls.length > 0 && (
         <section className="mt-6">
-          <CallMap workloads={data.workloads} calls={data.calls} />
-          <p className="note">{t('services.map-scope')}</p>
+          <MapSection workloads={data.workloads} calls={data.calls} />
           <CallsSection calls={data.calls} selected={{ workload: id }} className="mt-6" />
         </section>
       )}

@@ -16,16 +16,18 @@ export const useTroubleText = (): ((
 ) => TroubleText) => {
   const t = useTranslations();
   const between = useBetween();
-  const callText = ({ from, to, isFailing, currentErrorShare, errorShare }: CallDto): TroubleText => {
+  const callText = ({ from, to, isFailing, isTcp, currentErrorShare, errorShare }: CallDto): TroubleText => {
     const names = { from: from.name || t('services.other-callers'), to: to.name || t('ui.state.unknown') };
     if (!isFailing)
       return { headline: null, detail: t('services.failed', { ...names, share: errorShare ?? 1 }) };
     return {
-      headline: t('headline.requests-fail', { name: names.to }),
+      headline: isTcp
+        ? t('service.failing', { service: names.to, unit: 'connections' })
+        : t('headline.requests-fail', { name: names.to }),
       detail:
         currentErrorShare === null
           ? t('services.silent', names)
-          : t('services.fails', { ...names, share: currentErrorShare }),
+          : t(isTcp ? 'services.connections-fail' : 'services.fails', { ...names, share: currentErrorShare }),
     };
   };
   const workloadText = ({ name, desired, ready }: WorkloadDto): TroubleText => ({

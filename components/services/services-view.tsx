@@ -1,5 +1,6 @@
 import { useRef } from 'react';
 
+import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { Lead } from '#components/shell/headline.tsx';
@@ -8,9 +9,10 @@ import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
 
-import { CallMap } from './call-map.tsx';
 import { CallsSection } from './calls-section.tsx';
 import { HostTable } from './host-table.tsx';
+import { isOfService, ServiceIncidentLead } from './incident-lead.tsx';
+import { MapSection } from './map-section.tsx';
 import { ServiceTable } from './service-table.tsx';
 import { useTroubleText } from './service-text.ts';
 import { useInfrastructure } from './use-infrastructure.ts';
@@ -27,20 +29,26 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
   const selected = { q: q === '' ? null : q };
   const { data: found, error } = useInfrastructure(selected);
   const troubleText = useTroubleText();
+  const incidents = (useIncidents() ?? []).filter(isOfService);
   if (all === undefined || found === undefined)
     return error === undefined ? <div className="skeleton h-96" /> : <Failure message={error.message} />;
   const { counts } = all;
   const trouble = troubleText(all, 2);
+  const totals = `${t('services.counts', counts)} ${counts.unknown > 0 ? t('services.unread', counts) : ''}`;
   return (
     <>
-      <Lead
-        glyph={trouble.headline !== null ? 'degraded' : counts.unknown > 0 ? 'unknown' : 'up'}
-        headline={trouble.headline ?? t(counts.unknown > 0 ? 'services.none-known' : 'services.well')}
-      >
-        <p className="lede col-start-2 mt-1">
-          {trouble.detail} {t('services.counts', counts)} {counts.unknown > 0 && t('services.unread', counts)}
-        </p>
-      </Lead>
+      {incidents.length > 0 ? (
+        <ServiceIncidentLead incidents={incidents}>{totals}</ServiceIncidentLead>
+      ) : (
+        <Lead
+          glyph={trouble.headline !== null ? 'degraded' : counts.unknown > 0 ? 'unknown' : 'up'}
+          headline={trouble.headline ?? t(counts.unknown > 0 ? 'services.none-known' : 'services.well')}
+        >
+          <p className="lede col-start-2 mt-1">
+            {trouble.detail} {totals}
+          </p>
+        </Lead>
+      )}
       {children}
       <div className="my-4 flex flex-wrap items-center gap-3">
         <SearchBox
@@ -56,8 +64,7 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
       </div>
       {found.calls.length > 0 && (
         <>
-          <CallMap workloads={found.workloads} calls={found.calls} />
-          <p className="note">{t('services.map-scope')}</p>
+          <MapSection workloads={found.workloads} calls={found.calls} />
           <CallsSection calls={found.calls} selected={selected} className="mt-6" />
         </>
       )}

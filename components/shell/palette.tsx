@@ -16,7 +16,7 @@ import { request } from '#lib/view/client/http.ts';
 
 import { Overlay } from './dialog.tsx';
 import { Failure, showFailure } from './failure.tsx';
-import { clusterHref, incidentHref, nodeHref, ruleHref } from './hrefs.ts';
+import { clusterHref, incidentHref, nodeHref, ruleHref, serviceHref } from './hrefs.ts';
 import { PAGES } from './pages.ts';
 import { useJson, useRead } from './read.ts';
 import { useDebounced } from './use-debounced.ts';
@@ -116,6 +116,12 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
           glyph: severity,
           note: node ?? cluster ?? '',
         }),
+      ),
+    },
+    {
+      heading: t('services.title'),
+      entries: found.services.map(({ id, name, namespace }) =>
+        hit(id, name, serviceHref(id), { note: namespace }),
       ),
     },
     {

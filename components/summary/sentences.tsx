@@ -1,5 +1,5 @@
 import { ShortName } from '#components/marks/short-name.tsx';
-import { hostHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { hostHref, nodeHref, serviceHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useBetween, useText, useTranslations } from '#components/translations.tsx';
@@ -14,7 +14,7 @@ type Sentence = Text & { readonly text?: string };
 export type Subject = SummaryDto['subjects'][number];
 
 /** The parameters of messages that hold names, and of what. */
-const NAMED: Readonly<Record<string, 'cluster' | 'node'>> = {
+const NAMED: Readonly<Record<string, Subject['kind']>> = {
   name: 'cluster',
   names: 'cluster',
   cluster: 'cluster',
@@ -25,9 +25,17 @@ const NAMED: Readonly<Record<string, 'cluster' | 'node'>> = {
   links: 'node',
   from: 'node',
   to: 'node',
+  service: 'service',
+  services: 'service',
 };
 /** Stands for a name while its sentence is translated. Searching for the name would also find words such as "a". */
 const PLACEHOLDER = /⟦(\d+⟧[,.，。]?)/;
+
+const HREFS: Partial<Record<Subject['kind'], (id: string) => string>> = {
+  node: nodeHref,
+  host: hostHref,
+  service: serviceHref,
+};
 
 export const SubjectName = ({
   subject: { kind, id, name },
@@ -39,10 +47,7 @@ export const SubjectName = ({
   const names = useNames();
   const short = <ShortName name={visible(name)} among={names} />;
   return isLink ? (
-    <Link
-      href={kind === 'node' ? nodeHref(id) : kind === 'host' ? hostHref(id) : topologyHref(id)}
-      className="quiet inline-block max-w-full"
-    >
+    <Link href={(HREFS[kind] ?? topologyHref)(id)} className="quiet inline-block max-w-full">
       {short}
     </Link>
   ) : (
@@ -68,7 +73,7 @@ export const Sentences = ({
   const between = useBetween();
   const { nodes, clusters } = useSnapshot();
   const pieces: React.ReactNode[] = [];
-  const pieceOf = (name: string, kind: 'cluster' | 'node'): React.ReactNode => {
+  const pieceOf = (name: string, kind: Subject['kind']): React.ReactNode => {
     if (onMore !== undefined && /^\+\d+$/.test(name))
       return (
         <button type="button" className="quiet" onClick={() => onMore(kind)}>
@@ -77,7 +82,7 @@ export const Sentences = ({
       );
     const found =
       subjects.find((each) => each.kind === kind && each.name === name) ??
-      (kind === 'node' ? nodes.get(name) : clusters.find((each) => each.name === name));
+      (kind === 'node' ? nodes.get(name) : clusters.find((each) => kind === 'cluster' && each.name === name));
     return found && <SubjectName subject={{ kind, id: found.id, name }} isLink={onMore !== undefined} />;
   };
   const marked = ({ code, params, text = '' }: Sentence): string => {

@@ -22,6 +22,7 @@ export const incidentOfAlert = (
   const subjectIn = (candidate: IncidentStatus) => ({
     cluster: clusterOf(labels),
     node: node ?? candidate.nodes.find(isInstance) ?? null,
+    service: labels.service,
   });
   return [...incidents.values()].findLast(
     (candidate) =>

@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 export interface Subject {
   readonly cluster: ClusterId | null;
   readonly node: NodeId | null;
+  readonly service?: string | undefined;
 }
 
 /** The fields of an event that decide which incident's history it belongs to. */
@@ -48,10 +49,11 @@ const OWN: ReadonlySet<EventKind> = new Set(['incident.opened', 'incident.change
  * @param mustAgree whether a cluster has a quorum, so that an incident affects all of it
  */
 export const isPartOf = (
-  { clusters, nodes }: Pick<IncidentStatus, 'clusters' | 'nodes'>,
-  { cluster, node }: Subject,
+  { clusters, nodes, service: failing }: Pick<IncidentStatus, 'clusters' | 'nodes' | 'service'>,
+  { cluster, node, service }: Subject,
   mustAgree: (cluster: ClusterId) => boolean,
 ): boolean =>
+  (service !== undefined && service === failing) ||
   (node !== null && nodes.includes(node)) ||
   (cluster !== null && clusters.includes(cluster) && mustAgree(cluster));
 
@@ -59,9 +61,12 @@ export const isPartOf = (
 const namedBy = ({ incident }: LoggedEvent['detail']): unknown =>
   typeof incident === 'object' && incident !== null && 'id' in incident ? incident.id : incident;
 
+const fieldOf = (value: unknown, name: string): unknown =>
+  typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
+
 /** Whether an event belongs to an incident's history. */
 export const isOfIncident = (
-  incident: Pick<IncidentStatus, 'id' | 'since' | 'endedAt' | 'clusters' | 'nodes'>,
+  incident: Pick<IncidentStatus, 'id' | 'since' | 'endedAt' | 'clusters' | 'nodes' | 'service'>,
   event: LoggedEvent,
   mustAgree: (cluster: ClusterId) => boolean,
 ): boolean => {
@@ -70,6 +75,8 @@ export const isOfIncident = (
   if (at < incident.since - AROUND_MS || at > (incident.endedAt ?? Infinity) + AROUND_MS) return false;
   // Before the first symptom, only possible causes are relevant.
   if (at < incident.since - SLACK_MS && !CAUSES.has(kind)) return false;
+  if (incident.service !== undefined)
+    return fieldOf(fieldOf(detail.alert, 'labels'), 'service') === incident.service;
   return incident.clusters.length + incident.nodes.length === 0
     ? kind === 'monitor.isolated'
     : isPartOf(incident, event, mustAgree);

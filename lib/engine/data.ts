@@ -3,6 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 
 import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
+import { createServiceWatch } from '#lib/infrastructure/service/service-watch.ts';
 import { createHolds } from '#lib/maintenance/service/holds.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
@@ -255,7 +256,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     pause,
   });
 
-  const incidents = createIncidents({ clock, log, projection: events.projection });
+  const mesh = createServiceWatch(samples, scheduler, clock, events.projection);
+  const incidents = createIncidents({ clock, log, projection: events.projection, services: mesh.failures });
   createRuleMetrics(metrics.registry, () => (ready ? alerting.rules.list().groups : []));
 
   const tools = { clock, connector, scheduler, monitor: options.monitor };
@@ -377,6 +379,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         scraping.loop.run(signal),
         remotes.run(signal),
         watch.run(signal),
+        mesh.run(signal),
         followRules(alerting, storage, signal),
         compareFiles(alerting, storage, around, signal),
         runSelfAlerts(own, signal),

@@ -222,7 +222,7 @@ export const acknowledgedUntil = ({ acknowledgement }: Pick<AlertStatus, 'acknow
   acknowledgement === undefined ? 0 : (acknowledgement.until ?? Infinity);
 
 export const SubjectSchema = z.object({
-  kind: z.enum(['zone', 'rack', 'host', 'cluster', 'node']),
+  kind: z.enum(['zone', 'rack', 'host', 'cluster', 'node', 'service']),
   id: z.string(),
   name: z.string(),
 });
@@ -256,6 +256,8 @@ export const IncidentStatusSchema = z.object({
   clusters: z.array(z.string()),
   /** Every node that was down or suspect during the incident. */
   nodes: z.array(z.string()),
+  /** The id of the service whose calls fail. Such an incident has no clusters and nodes. */
+  service: z.string().optional(),
   /** What is broken, as far as known; once it has ended, what was at its worst moment. */
   news: z.array(StoredTextSchema),
   /** What to do about it; null if nothing is known to help. */

@@ -257,6 +257,10 @@ const changeIncidents = (
   }
   const { correction = null, owner: kept = null } = incidents.get(incident.id) ?? {};
   incidents.set(incident.id, { ...incident, correction, owner: kept });
+  // The incident of a service opens after its alert.
+  for (const [id, alert] of incident.service === undefined ? [] : projection.alerts)
+    if (alert.labels.service === incident.service && !incidents.has(alert.incident ?? ''))
+      projection.alerts.set(id, { ...alert, incident: incident.id });
   return true;
 };
 

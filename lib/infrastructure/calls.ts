@@ -1,5 +1,7 @@
+import { SAMPLE_NAMESPACE } from '#lib/model/sample-cluster.ts';
 import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import { FAILING_SHARE } from '#lib/model/service.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { bucketQuantile } from '#lib/query/promql/bucket.ts';
@@ -34,14 +36,27 @@ export interface Call {
   readonly hasFailed: boolean;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
+  /** Its numbers count new TCP connections instead of requests. */
+  readonly isTcp: boolean;
+  /** Whether the server has lately sent data over TCP connections, which may be old ones. */
+  readonly isTransferring: boolean;
+  /** Of the five minutes, and of the latest requests. */
+  readonly outcomes: { readonly all: Outcomes; readonly recent: Outcomes };
+  /** Requests by the upper bound of their duration in milliseconds, once durations are read. */
+  readonly buckets?: ReadonlyMap<number, number>;
+  readonly isOfSample: boolean;
+}
+
+/** The requests whose result is known. */
+export interface Outcomes {
+  readonly total: number;
+  readonly failed: number;
 }
 
 const WINDOW_MS = 5 * 60_000;
 /** How long calls are remembered whose proxies can't be scraped. */
 const MEMORY_MS = 60 * 60_000;
 
-/** From this share of errors on, a call counts as failing. */
-const FAILING_SHARE = 0.05;
 /** So few requests without a response may still be under way. */
 const MAX_IN_FLIGHT = 2;
 
@@ -62,6 +77,8 @@ interface Sum extends Counts {
   spanMs: number;
   firstAt: Ms;
   lastAt: Ms;
+  isTransferring: boolean;
+  isOfSample: boolean;
 }
 
 const add = (sum: Sum, what: keyof Counts, { increase, recent }: Growth): void => {
@@ -72,8 +89,13 @@ const add = (sum: Sum, what: keyof Counts, { increase, recent }: Growth): void =
 const shareOf = ({ responses, failures }: Counts): number | null =>
   responses === 0 ? null : Math.min(1, failures / responses);
 
-const fails = ({ requests, responses, failures }: Counts, inFlight: number): boolean =>
-  responses === 0 ? requests > inFlight : failures / responses >= FAILING_SHARE;
+/** If none gets a response, all have failed. */
+const outcomesOf = ({ requests, responses, failures }: Counts, inFlight: number): Outcomes =>
+  responses === 0 && requests > inFlight
+    ? { total: requests, failed: requests }
+    : { total: responses, failed: Math.min(failures, responses) };
+
+const fails = ({ total, failed }: Outcomes): boolean => failed / total >= FAILING_SHARE;
 
 const UNKNOWN: CallEnd = { id: '', name: '', namespace: '' };
 const endOf = (name: WorkloadName | null): CallEnd =>
@@ -114,6 +136,8 @@ const createSums = ({ endsOf, reporterOf }: Mesh, pods: ReadonlyMap<string, Pod>
       spanMs: 0,
       firstAt: Infinity,
       lastAt: -Infinity,
+      isTransferring: false,
+      isOfSample: false,
       ...NONE,
       recent: { ...NONE },
     };
@@ -130,20 +154,34 @@ const STAGGER_MS = 60_000;
 const countedMs = ({ spanMs, firstAt, lastAt }: Pick<Sum, 'spanMs' | 'firstAt' | 'lastAt'>): Ms =>
   lastAt - firstAt > spanMs + STAGGER_MS ? lastAt - firstAt : spanMs;
 
-const callOf = ({ from, to, reporter, recent, ...all }: Sum): Call => ({
-  from,
-  to,
-  requestsPerSecond: Number.isFinite(reporter)
-    ? // Requests that a proxy rejects itself are only counted as responses.
-      (1000 * Math.max(all.requests, all.responses)) / Math.max(1, countedMs(all))
-    : null,
-  errorShare: shareOf(all),
-  currentErrorShare: shareOf(recent),
-  isFailing: fails(recent, all.responses === 0 ? 0 : MAX_IN_FLIGHT),
-  hasFailed: fails(all, 0),
-  p50Ms: null,
-  p99Ms: null,
-});
+const callOf = (
+  { from, to, reporter, recent, isTransferring, isOfSample, ...all }: Sum,
+  mesh: Mesh,
+): Call => {
+  const hasResults = mesh.isFailure !== null;
+  const outcomes = {
+    all: outcomesOf(hasResults ? all : NONE, 0),
+    recent: outcomesOf(hasResults ? recent : NONE, all.responses === 0 ? 0 : MAX_IN_FLIGHT),
+  };
+  return {
+    from,
+    to,
+    requestsPerSecond: Number.isFinite(reporter)
+      ? // Requests that a proxy rejects itself are only counted as responses.
+        (1000 * Math.max(all.requests, all.responses)) / Math.max(1, countedMs(all))
+      : null,
+    errorShare: shareOf(all),
+    currentErrorShare: shareOf(recent),
+    isFailing: fails(outcomes.recent),
+    hasFailed: fails(outcomes.all),
+    p50Ms: null,
+    p99Ms: null,
+    isTcp: mesh.metrics.bytes !== undefined,
+    isTransferring,
+    outcomes,
+    isOfSample,
+  };
+};
 
 /** Passes on each counter of a metric and its growth, as a cooperative task. */
 function* each(series: Iterable<Growth | null>, visit: (growth: Growth) => void): Task<void> {
@@ -180,7 +218,7 @@ function* graphOf(
   });
   const addResponses = (growth: Growth): void => {
     const sum = sumOf(growth.labels);
-    if (sum === null) return;
+    if (sum === null || isFailure === null) return;
     add(sum, 'responses', growth);
     if (isFailure(growth.labels)) add(sum, 'failures', growth);
   };
@@ -188,6 +226,8 @@ function* graphOf(
     const sum = sumOf(growth.labels);
     if (sum === null) continue;
     add(sum, 'requests', growth);
+    sum.isOfSample =
+      (sum.spanMs === 0 || sum.isOfSample) && growth.labels.service_namespace === SAMPLE_NAMESPACE;
     sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
     sum.firstAt = Math.min(sum.firstAt, growth.lastAt - growth.spanMs);
     sum.lastAt = Math.max(sum.lastAt, growth.lastAt);
@@ -200,11 +240,16 @@ function* graphOf(
     });
   if (metrics.responses !== null && requests.length > 0)
     yield* each(current.growth(metrics.responses, isOwn, windowMs), addResponses);
+  if (metrics.bytes !== undefined && requests.length > 0)
+    yield* each(current.growth(metrics.bytes, isOwn, windowMs), ({ labels, recent }) => {
+      const sum = sumOf(labels);
+      if (sum !== null && recent > 0) sum.isTransferring = true;
+    });
   // With a single scrape, it isn't known yet whether there are requests.
   const measured = [...sums.values()].filter(
     ({ reporter, spanMs }) => spanMs > 0 || !Number.isFinite(reporter),
   );
-  const known = new Map(measured.map((sum) => [callOf(sum), sum]));
+  const known = new Map(measured.map((sum) => [callOf(sum, mesh), sum]));
   return {
     calls: [...known.keys()],
     *withDurations(calls) {
@@ -214,7 +259,7 @@ function* graphOf(
           return sum === undefined ? [] : [[sum, new Map<number, number>()] as const];
         }),
       );
-      if (wanted.size === 0) return calls;
+      if (wanted.size === 0 || metrics.durations === null) return calls;
       const callers = new Set([...wanted.keys()].flatMap(({ from }) => from.name || ['', 'unknown']));
       const isWanted = (labels: Labels): boolean =>
         isOwn(labels) && (mesh.callerLabels?.some((name) => callers.has(labelOf(labels, name))) ?? true);
@@ -227,13 +272,14 @@ function* graphOf(
       return calls.map((call) => {
         const sum = known.get(call);
         const buckets = sum === undefined ? undefined : wanted.get(sum);
-        return buckets === undefined ? call : { ...call, ...quantilesOf(buckets) };
+        return buckets === undefined ? call : { ...call, buckets, ...quantilesOf(buckets) };
       });
     },
   };
 }
 
-const quantilesOf = (counts: ReadonlyMap<number, number>): Pick<Call, 'p50Ms' | 'p99Ms'> => {
+/** Null without requests. @param counts cumulative, by their upper bound */
+export const quantilesOf = (counts: ReadonlyMap<number, number>): Pick<Call, 'p50Ms' | 'p99Ms'> => {
   const buckets = [...counts].map(([bound, count]) => ({ bound, count }));
   const quantile = (q: number): number | null => {
     const { value } = bucketQuantile(q, buckets);
@@ -242,7 +288,17 @@ const quantilesOf = (counts: ReadonlyMap<number, number>): Pick<Call, 'p50Ms' | 
   return { p50Ms: quantile(0.5), p99Ms: quantile(0.99) };
 };
 
-/** Which workloads call which, from the metrics of all kinds of proxies. */
+/** One call for each pair. Connections also carry requests, so they count only alone, or if nothing else has failed. */
+const onePerPair = (calls: readonly Call[]): Call[] =>
+  [...Map.groupBy(calls, ({ from, to }) => `${from.id}\u0000${to.id}`).values()].flatMap(
+    (same) =>
+      same.find(({ isFailing }) => isFailing) ??
+      same.find(({ hasFailed }) => hasFailed) ??
+      same.find(({ isTcp }) => !isTcp) ??
+      same.slice(0, 1),
+  );
+
+/** Which workloads call which others, from the metrics of all kinds of proxies. */
 export function* readCalls(
   sources: Sources,
   pods: ReadonlyMap<string, Pod>,
@@ -253,10 +309,10 @@ export function* readCalls(
   const [inTraces, ...ofProxies] = graphs.toReversed();
   const reported = ofProxies.toReversed().flatMap(({ calls }) => calls);
   const keyOf = ({ from, to }: Call): string => `${from.name}\u0000${to.name}`; // spans rarely name a namespace
-  const known = new Set(reported.map(keyOf));
+  const known = new Set(reported.filter(({ isTcp }) => !isTcp).map(keyOf));
   const calls = [...reported, ...(inTraces?.calls ?? []).filter((call) => !known.has(keyOf(call)))];
   return {
-    calls,
+    calls: onePerPair(calls.filter(({ from, to }) => from.id === '' || from.id !== to.id)),
     *withDurations(calls) {
       let known = calls;
       for (const { withDurations } of graphs) known = yield* withDurations(known);

@@ -27,12 +27,11 @@ const workloadRank = ({ kind, desired, ready, isDegraded }: Workload): number =>
   return kind !== null && ready === null ? 0.5 : 0;
 };
 
-/** Failing calls first, those of known callers before others; then unknown ones, and those that failed earlier. Self-calls last. */
-const callRank = ({ from, to, isFailing, hasFailed, currentErrorShare, requestsPerSecond }: Call): number => {
+/** Failing calls first, those of known callers before others; then unknown ones, and those that failed earlier. */
+const callRank = ({ from, isFailing, hasFailed, currentErrorShare, requestsPerSecond }: Call): number => {
   if (isFailing) return (from.id === '' ? 3 : 4) + (currentErrorShare ?? 1);
   if (requestsPerSecond === null) return 2;
-  if (hasFailed) return 1;
-  return from.id === to.id ? -1 : 0;
+  return hasFailed ? 1 : 0;
 };
 
 /** The highest utilization. Unknown ones come first. */
@@ -131,17 +130,25 @@ export interface InfrastructurePart extends Omit<Infrastructure, 'withDurations'
   };
 }
 
+const hostIn = (address: string): string => {
+  const parsed = parseHostPort(address);
+  return parsed.ok ? hostOf(parsed.address) : address;
+};
+
+/** Returns a test for whether a pod is the node itself. */
+export const isPodOf = ({ address, labels }: MonitoredAddress): ((pod: Pod) => boolean) => {
+  const host = hostIn(address);
+  return ({ name, namespace, ip, hostIp }) =>
+    (ip === host && ip !== hostIp) || (name === labels.pod && namespace === labels.namespace);
+};
+
 /** The machines that a node runs on, and the pods there. */
 export const partOfNode = (
   { hosts, pods }: Pick<Infrastructure, 'hosts' | 'pods'>,
   { address, labels }: MonitoredAddress,
 ): Pick<Infrastructure, 'hosts' | 'pods'> => {
-  const parsed = parseHostPort(address);
-  const host = parsed.ok ? hostOf(parsed.address) : address;
-  const own = pods.filter(
-    ({ name, namespace, ip, hostIp }) =>
-      (ip === host && ip !== hostIp) || (name === labels.pod && namespace === labels.namespace),
-  );
+  const host = hostIn(address);
+  const own = pods.filter(isPodOf({ address, labels }));
   const places = new Set([
     host,
     labels.host,

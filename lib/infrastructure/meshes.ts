@@ -22,8 +22,10 @@ export interface Mesh {
     readonly responses: string | null;
     /** Failed requests; absent: labels say which requests failed. */
     readonly failures?: string;
-    /** Durations as a classic histogram. */
-    readonly durations: string;
+    /** Durations as a classic histogram; null: there are none. */
+    readonly durations: string | null;
+    /** Only for TCP, where `requests` counts new connections: the bytes that the server has sent. */
+    readonly bytes?: string;
     /** The unit of durations. */
     readonly unitMs: number;
   };
@@ -34,7 +36,8 @@ export interface Mesh {
   readonly endsOf: (labels: Labels) => Ends;
   /** Both proxies may report the same request. Only the reports with the lowest number count. */
   readonly reporterOf: (labels: Labels) => number;
-  readonly isFailure: (labels: Labels) => boolean;
+  /** Null: the proxy doesn't count failures. */
+  readonly isFailure: ((labels: Labels) => boolean) | null;
 }
 
 const named = (cluster: string, namespace: string, name: string): WorkloadName | null =>
@@ -166,5 +169,35 @@ const traces: Mesh = {
   isFailure: () => false,
 };
 
+/** Envoy's response flags for a connection that reached no server (Envoy documentation, "Access logging"). */
+const UNCONNECTED = /\b(UH|UF|UO|NR|URX)\b/;
+
+const istioTcp: Mesh = {
+  ...istio,
+  metrics: {
+    requests: 'istio_tcp_connections_opened_total',
+    responses: null,
+    durations: null,
+    bytes: 'istio_tcp_sent_bytes_total',
+    unitMs: 1,
+  },
+  isFailure: (labels) => UNCONNECTED.test(labelOf(labels, 'response_flags')),
+};
+
+/** Linkerd counts both sides of its proxy, and only connections that were established. */
+const linkerdTcp: Mesh = {
+  ...linkerd,
+  metrics: {
+    requests: 'tcp_open_total',
+    responses: null,
+    durations: null,
+    bytes: 'tcp_read_bytes_total',
+    unitMs: 1,
+  },
+  isOwn: (labels) =>
+    linkerd.isOwn(labels) && labelOf(labels, 'peer') === 'dst' && labelOf(labels, 'dst_namespace') !== '',
+  isFailure: null,
+};
+
 /** What proxies report comes first: they also count requests of programs that send no spans. */
-export const MESHES: readonly Mesh[] = [istio, linkerd, envoy, traces];
+export const MESHES: readonly Mesh[] = [istio, linkerd, envoy, istioTcp, linkerdTcp, traces];

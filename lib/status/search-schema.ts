@@ -16,6 +16,7 @@ export const SearchSchema = z.object({
   incidents: z.array(IncidentSchema.pick({ id: true, state: true, partOf: true, news: true })),
   alerts: z.array(AlertSchema.pick({ id: true, rule: true, severity: true, cluster: true, node: true })),
   rules: z.array(NamedSchema.extend({ group: z.string() })),
+  services: z.array(NamedSchema.extend({ namespace: z.string() })),
   dashboards: z.array(NamedSchema),
 });
 export type SearchDto = z.infer<typeof SearchSchema>;

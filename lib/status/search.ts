@@ -6,6 +6,7 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
+import { findServices } from '#lib/infrastructure/api/infrastructure.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 
 import { readClusters, readNodes } from './read.ts';
@@ -29,7 +30,7 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
   const all = { lang, at, limit: 1000, cursor: null, cluster: null };
   const found = <T>(all: readonly T[], textsOf: (each: T) => readonly (string | null)[]): T[] =>
     all.filter((each) => matchesAll(words, textsOf(each).map(String))).slice(0, limit);
-  const [{ clusters }, { nodes }, alerts, incidents, rules] = await Promise.all([
+  const [{ clusters }, { nodes }, alerts, incidents, rules, services] = await Promise.all([
     readClusters({ lang, at }),
     readNodes({ at, lang, limit: Infinity }),
     promptOr(
@@ -46,12 +47,14 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
       ),
       [],
     ),
+    promptOr(findServices(at, words, limit), []),
   ]);
   return SearchSchema.parse({
     clusters: found(clusters, ({ name, system }) => [name, system]),
     nodes: found(nodes, ({ id, name, labels }) => [id, name, ...Object.values(labels)]),
     incidents: found(incidents, ({ id, owner, news }) => [`#${id}`, owner, ...news.map((each) => each.text)]),
     alerts,
+    services,
     rules: found(rules, ({ name, group }) => [name, group]),
     dashboards: found(
       live()

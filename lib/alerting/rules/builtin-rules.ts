@@ -1,4 +1,5 @@
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+import { MISSING_DATA } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
@@ -8,6 +9,7 @@ import { CERTIFICATE_RULES } from './certificate-rules.ts';
 import { CLIENT_RULES } from './client-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
+import { SERVICE_RULES } from './service-rules.ts';
 import { SITE_RULES } from './site-rules.ts';
 
 /** A write that succeeds outranks what the members' reports imply. */
@@ -242,10 +244,15 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
       severity,
       summary,
       description,
+      missingData,
       tests,
     }): Rule => {
       const labels: Labels = { severity };
-      const annotations: Labels = { summary, description };
+      const annotations: Labels = {
+        summary,
+        description,
+        ...(missingData && { [MISSING_DATA]: missingData }),
+      };
       const id = `ready-${rule}`;
       const head = { ...place, group: name, id, kind: 'alert', name: rule } as const;
       return { ...head, expr, forMs, keepFiringForMs, labels, annotations, tests: testFileOf([tests]) };
@@ -261,6 +268,7 @@ export const builtinRules = groupOf(
     ...CLIENT_RULES,
     ...OWN_RULES,
     ...CERTIFICATE_RULES,
+    ...SERVICE_RULES,
     ...SITE_RULES,
   ],
   5000,

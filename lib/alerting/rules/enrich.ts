@@ -10,6 +10,7 @@ import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import { hostNamed, placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
+import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Enrich } from './alerting.ts';
@@ -31,7 +32,7 @@ const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 const placeCauseOf = (node: NodeStatus, { incidents }: Known): Cause | undefined => {
   const place = placeOf(node);
   const isThere = ({ kind, id }: Subject): boolean =>
-    kind !== 'node' && kind !== 'cluster' && place[kind] === id;
+    kind !== 'node' && kind !== 'cluster' && kind !== 'service' && place[kind] === id;
   for (const { summary, endedAt } of incidents?.values() ?? []) {
     const index = endedAt === null ? (summary?.subjects.findIndex(isThere) ?? -1) : -1;
     if (summary !== undefined && index !== -1)
@@ -78,6 +79,17 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
 
   const factsOf = ({ labels, annotations: { summary, description } }: Alert): Labels => {
     const now = projection();
+    if (labels.alertname === SERVICE_ALERT) {
+      const told = now.incidents
+        ?.values()
+        .find(({ service }) => service !== undefined && service === labels.service)?.summary;
+      return told === undefined
+        ? {}
+        : {
+            description: joined(...told.impact, ...told.cause, told.next),
+            ...summaryAnnotations(told, textOf),
+          };
+    }
     const node = now.nodes.get(labels.node ?? '');
     const isOfCondition = OF_CONDITIONS.includes(labels.alertname ?? '');
     if (node !== undefined && (isOfCondition || OF_NODE_STATE.includes(labels.alertname ?? ''))) {

@@ -2,6 +2,7 @@ import { IncidentStatusSchema } from '#lib/events/projection.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import type { ServiceFailure } from '#lib/model/service.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { clusterSummary } from '../summary/cluster-summary.ts';
@@ -9,6 +10,7 @@ import { momentOf } from '../summary/incident-summary.ts';
 import { assign } from './assign.ts';
 import { failedDomains } from './places.ts';
 import type { FailedDomains } from './places.ts';
+import { continuedService, serviceAlerts } from './services.ts';
 import { allTroubles, isBad, isOnlyExposed } from './troubles.ts';
 import type { Trouble } from './troubles.ts';
 
@@ -153,10 +155,17 @@ const isSame = (a: Status, b: Status): boolean => a === b || textOf(a) === textO
  * Returns the events that open, change, merge and close incidents. Call it after every change of the projection and
  * every second. It evaluates states rather than events, so that a restart misses nothing.
  * @param closing an incident that is closed without the usual wait, if its problems are over
+ * @param services by id, those whose state is known
  */
-export const incidentChanges = (projection: Projection, at: Ms, closing?: string): EventDraft[] => {
+export const incidentChanges = (
+  projection: Projection,
+  at: Ms,
+  closing?: string,
+  services?: ReadonlyMap<string, ServiceFailure>,
+): EventDraft[] => {
   const troubles = allTroubles(projection, at);
-  if (troubles.length + projection.incidents.size === 0) return [];
+  const failing = serviceAlerts(projection);
+  if (troubles.length + failing.size + projection.incidents.size === 0) return [];
   const before = new Map<string, Status>(
     [...projection.incidents].map(([id, { correction: _correction, owner: _owner, ...status }]) => [
       id,
@@ -165,7 +174,13 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
   );
   const failed = failedDomains(projection.nodes.values(), isBad);
   let count = projection.incidentCount;
-  const { parts, joined } = assign(before.values(), troubles, failed, () => String((count += 1)));
+  const newId = (): string => String((count += 1));
+  const ofNodes = before.values().filter(({ service }) => service === undefined);
+  const { parts, joined } = assign(ofNodes, troubles, failed, newId);
+  const updated = ({ service, ...status }: Status): Status =>
+    service === undefined
+      ? continued(status, parts.get(status.id) ?? [], projection, failed, at)
+      : continuedService({ ...status, service }, failing.get(service), services?.get(service), at);
   /** An incident with the clusters and nodes of those merged into it. */
   const whole = (status: Status): Status =>
     [...before.values()]
@@ -183,26 +198,27 @@ export const incidentChanges = (projection: Projection, at: Ms, closing?: string
     const into = joined.get(id);
     if (into !== undefined) return [draftOf('closed', status, { into })];
     const isDoubted = !parts.has(id) && isInDoubt(status, projection);
-    const now = isDoubted
-      ? inDoubt(status, projection)
-      : continued(whole(status), parts.get(id) ?? [], projection, failed, at);
+    const now = isDoubted ? inDoubt(status, projection) : updated(whole(status));
     if (!isDoubted && now.endedAt !== null && (id === closing || at - now.endedAt >= QUIET_MS))
       return [draftOf('closed', now, detailOf(projection.incidents.get(id)))];
     return isSame(status, now) ? [] : [draftOf('changed', now)];
   });
-  const opened = [...parts]
-    .filter(([id]) => !before.has(id))
-    .map(([id, own]): EventDraft => {
-      const since = Math.min(...own.map((trouble) => trouble.since));
-      const nothing = {
-        severity: 'warning',
-        endedAt: null,
-        clusters: [],
-        nodes: [],
-        news: [],
-        next: null,
-      } as const;
-      return draftOf('opened', continued({ id, since, ...nothing }, own, projection, failed, at));
-    });
-  return [...known, ...opened];
+  const covered = new Set(before.values().map(({ service }) => service));
+  const opened = [
+    ...[...parts].flatMap(([id, own]) =>
+      before.has(id) ? [] : { id, since: Math.min(...own.map((trouble) => trouble.since)) },
+    ),
+    ...[...failing].flatMap(([service, { since }]) =>
+      covered.has(service) ? [] : { id: newId(), since, service },
+    ),
+  ];
+  const nothing = {
+    severity: 'warning',
+    endedAt: null,
+    clusters: [],
+    nodes: [],
+    news: [],
+    next: null,
+  } as const;
+  return [...known, ...opened.map((start) => draftOf('opened', updated({ ...start, ...nothing })))];
 };

@@ -8,6 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { NodeLookup } from './cluster-summary.ts';
 import { concise, subjectsOf } from './sentences.ts';
+import { pastServiceSummary } from './service-summary.ts';
 
 /** Each sentence in the past tense, and those that it replaces. */
 const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
@@ -79,6 +80,7 @@ export const pastSummary = (
   clusterOf: (id: string) => ClusterStatus | undefined,
   nodeOf: NodeLookup,
 ): Summary => {
+  if (incident.service !== undefined) return pastServiceSummary(incident.service, incident);
   const { clusters, nodes, since, endedAt, worst, outages, correction, news, severity } = incident;
   const nameOf = (id: string): string => clusterOf(id)?.name ?? id;
   const ms = (endedAt ?? since) - since;

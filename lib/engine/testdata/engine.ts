@@ -613,6 +613,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     federate: async () => 'up 1\n',
   },
   infrastructure: {
+    find: async () => [],
     read: async () => ({
       at: AT,
       hosts: [{ instance: 'x:9100', name: 'x', cpuShare: 0.5, memoryShare: null, disk: null }],

@@ -85,8 +85,9 @@ const incidentDto = (incident: Shown, known: State, lang: Lang): IncidentDto => 
     isUnmonitored: incident.isUnmonitored,
     clusters: named,
     nodes: [...incident.nodes],
+    service: incident.service,
     title:
-      state === 'open'
+      state === 'open' || incident.service !== undefined
         ? summary.title
         : textDto(
             plainTitle(

@@ -20,6 +20,8 @@ export const IncidentSchema = z.object({
   clusters: z.array(z.object({ id: z.string(), name: z.string() })),
   /** All nodes that were down or suspect during the incident. */
   nodes: z.array(z.string()),
+  /** The id of the service whose calls fail. Such an incident has no clusters and nodes. */
+  service: z.string().optional(),
   /** The consequence, in one short sentence. */
   title: TextSchema,
   /** The present while it is open; afterwards the whole, in the past tense. */

@@ -3,7 +3,8 @@ import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import type { Clock } from '#lib/model/time.ts';
+import type { ServiceFailure } from '#lib/model/service.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
 /** Opens, updates and closes incidents as the projection changes. */
@@ -31,9 +32,13 @@ export interface IncidentsOptions {
   readonly clock: Clock;
   readonly log: StateLog;
   readonly projection: () => Projection;
+  /** By id, the services whose state is known. */
+  readonly services?: () => ReadonlyMap<string, ServiceFailure>;
 }
 
-export const createIncidents = ({ clock, log, projection }: IncidentsOptions): Incidents => {
+export const createIncidents = ({ clock, log, projection, services }: IncidentsOptions): Incidents => {
+  const changesAt = (at: Ms, closing?: string): EventDraft[] =>
+    incidentChanges(projection(), at, closing, services?.());
   const emit = (draft: EventDraft, actor: string): Promise<void> =>
     log.edit((_at, event) => ({ change: { events: [event(draft, actor)] }, result: undefined }));
   const about = (id: string): Pick<EventDraft, 'severity' | 'cluster' | 'node'> => ({
@@ -43,11 +48,11 @@ export const createIncidents = ({ clock, log, projection }: IncidentsOptions): I
   });
   return {
     evaluate: async () => {
-      if (incidentChanges(projection(), clock.wall()).length === 0) return;
+      if (changesAt(clock.wall()).length === 0) return;
       // Evaluated again when the edit runs, so that an incident never opens twice.
       await log
         .edit((at, event) => ({
-          change: { events: incidentChanges(projection(), at).map((draft) => event(draft)) },
+          change: { events: changesAt(at).map((draft) => event(draft)) },
           result: undefined,
         }))
         .catch(() => undefined);
@@ -68,7 +73,7 @@ export const createIncidents = ({ clock, log, projection }: IncidentsOptions): I
         log.edit((at, event) => {
           if (!projection().incidents.has(id))
             throw refusal('not-found', `no open incident has the number ${id}`);
-          const drafts = incidentChanges(projection(), at, id);
+          const drafts = changesAt(at, id);
           const closed = drafts.find(
             ({ kind, title }) => kind === 'incident.closed' && title.params.id === id,
           );

@@ -7,10 +7,13 @@ import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { milliseconds } from '#lib/http/time-range.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { Selected } from '../infrastructure.ts';
 import { workloadId } from '../workloads.ts';
+import type { Workload } from '../workloads.ts';
 import type { InfrastructureDto } from './schema.ts';
+import { CallSchema } from './schema.ts';
 import { live } from './services.ts';
 
 export const INFRASTRUCTURE_QUERY = {
@@ -64,6 +67,10 @@ export const readInfrastructure = async (
       isReady,
       workload: workloadId(owner),
     })),
-    calls: [...calls],
+    calls: calls.map((call) => CallSchema.parse(call)),
   };
 };
+
+/** The services whose id contains all words. @param at null: now */
+export const findServices = (at: Ms | null, words: string, limit: number): Promise<Workload[]> =>
+  live().infrastructure.find(at, words, limit);

@@ -37,7 +37,7 @@ const WorkloadSchema = z.object({
 });
 export type WorkloadDto = z.infer<typeof WorkloadSchema>;
 
-const CallSchema = z.object({
+export const CallSchema = z.object({
   from: callEnd,
   to: callEnd,
   /** Over `rangeMs` or the last five minutes, like the other numbers. */
@@ -52,6 +52,10 @@ const CallSchema = z.object({
   isFailing: z.boolean(),
   /** The same for the last five minutes as a whole. */
   hasFailed: z.boolean(),
+  /** Its numbers count new TCP connections instead of requests. */
+  isTcp: z.boolean(),
+  /** Whether the server has lately sent data over TCP connections, which may be old ones. */
+  isTransferring: z.boolean(),
 });
 export type CallDto = z.infer<typeof CallSchema>;
 

@@ -1,9 +1,11 @@
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { QueryRunner } from '#lib/query/service/query-runner.ts';
 
 import { callsOver, infrastructureAt, partOf } from '../infrastructure.ts';
 import type { Infrastructure, InfrastructurePart, Selected } from '../infrastructure.ts';
 import type { Samples } from '../sources.ts';
+import type { Workload } from '../workloads.ts';
 
 /** For how long at least all readers share the current state. */
 const SHARED_MS = 2000;
@@ -37,6 +39,11 @@ export const createInfrastructure = (samples: Samples, runner: QueryRunner, cloc
   };
 
   return {
+    /** The workloads whose id contains all words. */
+    find: async (at: Ms | null, words: string, limit: number): Promise<Workload[]> => {
+      const { workloads } = await (at === null ? readNow() : readAt(at));
+      return workloads.filter(({ id }) => matchesAll(words, [id])).slice(0, limit);
+    },
     /**
      * @param at null: now
      * @param limit the most elements of each list

@@ -59,3 +59,17 @@ export const istioMetrics = (calls: readonly IstioCall[]): string => {
     '',
   ].join('\n');
 };
+
+/** Counters for calls such as `web>cart` in the namespace `shop`, as `[succeeded, failed]`. Those to `…db` are TCP connections. */
+export const shopMetrics = (calls: Readonly<Record<string, readonly [number, number]>>): string => {
+  const all = Object.entries(calls).flatMap(([text, counts]) => {
+    const [from = '', to = ''] = text.split('>').map((name) => `${name}.shop`);
+    return counts.map((count, i) => ({ from, to, service: to, code: i === 0 ? '200' : '503', requests: Math.floor(count) }));
+  });
+  const tcp = all.filter(({ to }) => to.endsWith('db.shop'));
+  const connections = tcp.map((call) => {
+    const labels = labelsOf(call).replace(/"http",response_code="\d+"/, '"tcp"');
+    return `istio_tcp_connections_opened_total{${labels}} ${call.requests}\n`;
+  });
+  return istioMetrics(all.filter((call) => !tcp.includes(call))) + connections.join('');
+};

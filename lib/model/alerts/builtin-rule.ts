@@ -1,4 +1,5 @@
 import type { Ms } from '../time.ts';
+import type { MissingDataPolicy } from './rule-annotations.ts';
 
 /** An alerting rule that comes with Quorate. */
 export interface BuiltinRule {
@@ -7,6 +8,7 @@ export interface BuiltinRule {
   readonly expr: string;
   readonly forMs?: Ms;
   readonly keepFiringForMs?: Ms;
+  readonly missingData?: MissingDataPolicy;
   readonly severity: 'critical' | 'warning';
   readonly summary: string;
   /** What it means, and what to do. */

@@ -40,6 +40,7 @@ export const RUNBOOKS = [
   'ReceiverFailing',
   'HeartbeatFailing',
   'CertificateExpiring',
+  'ServiceFailing',
   'SiteSilent',
   'SiteDuplicated',
   'HubUnreachable',

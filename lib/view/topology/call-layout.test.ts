@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import fc from 'fast-check';
+
 import { layoutCalls } from './call-layout.ts';
 
 const line = (text: string) => {
   const [from = '', to = ''] = text.split('>');
   return { from, to };
 };
-const layout = (...texts: string[]) => layoutCalls(texts.map(line), 1300);
+const layout = (...texts: string[]) => layoutCalls(texts.map(line), (id) => 100 + 40 * id.length);
 
 /** The ids in each column, from top to bottom. */
 const columns = (...texts: string[]): string[] => {
@@ -24,21 +26,31 @@ const columns = (...texts: string[]): string[] => {
 
 test('callers are left of what they call, also in a cycle', () => {
   assert.deepEqual(columns('web>cart', 'web>db', 'cart>db'), ['web', 'cart', 'db']);
-  assert.deepEqual(columns('a>b', 'b>a', 'b>c'), ['b', 'a c']);
-  assert.deepEqual(columns('a>a'), ['a']);
+  assert.deepEqual(columns('a>b', 'b>a', 'b>c'), ['a', 'b', 'c']);
 });
 
-test('boxes don’t overlap, and every line has its own place at both ends', () => {
-  const many = Array.from({ length: 12 }, (_, i) => [`a>m${i}`, `m${i}>z`, `m${i}>y`]).flat();
-  const { workloads, calls, height } = layout(...many);
-  for (const inside of Map.groupBy(workloads, ({ x }) => x).values()) {
-    const sorted = inside.toSorted((a, b) => a.y - b.y);
-    for (const [i, box] of sorted.entries())
-      assert.ok(i === 0 || box.y >= (sorted[i - 1]?.y ?? 0) + (sorted[i - 1]?.height ?? 0), box.id);
-  }
-  assert.ok(workloads.every((box) => box.y >= 0 && box.y + box.height <= height));
-  for (const end of ['start', 'end'] as const)
-    assert.equal(new Set(calls.map((call) => `${call[end].x} ${call[end].y}`)).size, calls.length);
+test('no line passes behind a box or leaves the map', () => {
+  const id = fc.constantFrom('', 'constructor', 'a', 'bb', 'ccc', 'd', 'ee', 'fff', 'g', 'h', 'i', 'j');
+  const text = fc.uniqueArray(id, { minLength: 2, maxLength: 2 }).map((ends) => ends.join('>'));
+  fc.assert(
+    fc.property(fc.uniqueArray(text, { maxLength: 40, size: 'max' }), (texts) => {
+      const { workloads, calls, height } = layout(...texts);
+      for (const { points } of calls)
+        for (const [i, a] of points.entries()) {
+          const b = points[i + 1] ?? a;
+          const crossed = workloads.filter(
+            (box) =>
+              Math.max(a.x, b.x) > box.x &&
+              Math.min(a.x, b.x) < box.x + box.width &&
+              Math.max(a.y, b.y) > box.y &&
+              Math.min(a.y, b.y) < box.y + box.height,
+          );
+          assert.deepEqual(crossed, []);
+          assert.ok(a.y >= 0 && a.y <= height);
+        }
+    }),
+    { seed: 1, numRuns: 40 },
+  );
 });
 
 test('the order in which calls are listed doesn’t move anything', () => {

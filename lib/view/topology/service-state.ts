@@ -10,7 +10,8 @@ export const serviceLevel = (
   if (calls.some(({ to, isFailing }) => to.id === id && isFailing)) return 'degraded';
   if (kind !== null) return ready === null ? 'unknown' : 'healthy';
   const isActive = calls.some(
-    ({ from, to, requestsPerSecond }) => (from.id === id || to.id === id) && (requestsPerSecond ?? 0) > 0,
+    ({ from, to, requestsPerSecond, isTransferring }) =>
+      (from.id === id || to.id === id) && (isTransferring || (requestsPerSecond ?? 0) > 0),
   );
   return isActive ? 'healthy' : 'unknown';
 };

@@ -36,7 +36,9 @@ const inEnglish = (text: Text): string => renderText(text, 'en');
 const withSummary = (message: WebhookPayload, summary: Summary | undefined): WebhookPayload => {
   if (summary === undefined || message.status !== 'firing') return message;
   const title = inEnglish(summary.title);
-  const affected = summary.subjects.flatMap(({ kind, name }) => (kind === 'cluster' ? name : [])).join(', ');
+  const affected = summary.subjects
+    .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? name : []))
+    .join(', ');
   const own = { incident_title: title, affected, ...summaryAnnotations(summary, inEnglish) };
   return { ...message, commonAnnotations: { summary: title, ...message.commonAnnotations, ...own } };
 };

@@ -16,7 +16,14 @@ import { severityOf } from '../severity-label.ts';
 type LimitOf = (expr: string) => string | null;
 
 const subjectOf = (labels: Alert['labels']): string | null =>
-  labels.node ?? labels.cluster ?? labels.instance ?? labels.watchdog ?? labels.monitor ?? labels.job ?? null;
+  labels.node ??
+  labels.cluster ??
+  labels.instance ??
+  labels.watchdog ??
+  labels.monitor ??
+  labels.job ??
+  labels.service ??
+  null;
 
 const alertStatus = (alert: Alert, rule: Rule | null, limitOf: LimitOf): AlertStatus => ({
   id: alert.id,

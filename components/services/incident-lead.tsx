@@ -1,0 +1,31 @@
+import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
+import { IncidentLink } from '#components/incidents/news.tsx';
+import { SummaryLead } from '#components/summary/summary.tsx';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
+
+/** Whether an incident is open and about a service. */
+export const isOfService = ({ state, service }: IncidentDto): boolean =>
+  state === 'open' && service !== undefined;
+
+/** The top of a page: the summary of the service incident that reaches furthest, and the other incidents in a line each. */
+export const ServiceIncidentLead = ({
+  incidents,
+  children,
+}: {
+  incidents: readonly IncidentDto[];
+  children: React.ReactNode;
+}) => {
+  const [first] = incidents
+    .filter(isOfService)
+    .sort((a, b) => b.summary.subjects.length - a.summary.subjects.length);
+  return (
+    first && (
+      <SummaryLead summary={first.summary} glyph={first.severity} className="min-w-0 grow basis-110">
+        <p className="mt-0.5">
+          {children} <IncidentLink id={first.id} />
+        </p>
+        <BriefIncidents incidents={incidents.filter((other) => other !== first)} />
+      </SummaryLead>
+    )
+  );
+};

@@ -30,8 +30,7 @@ test.beforeAll(async () => {
   site = await startSite();
   product = await startProduct({ config: `embed: { allowed_origins: ['${site.crossSite}'] }\n` });
   // After a minute, its incident would replace the sentences that these tests read.
-  const rule = '/api/rules/ready-ServiceFailing';
-  await product.change(`PUT ${rule}`, { ...(await product.get<object>(rule)), enabled: false });
+  await product.change('POST /api/rules/ready-ServiceFailing/enabled', { enabled: false });
   const began = Date.now();
   /** Half of the requests fail. */
   const proxy = await serveMetrics(() => {

@@ -8,7 +8,7 @@ import { AcknowledgedBy } from './acknowledge.tsx';
 
 /** The node, else the cluster, else another label that distinguishes alerts of the same rule. */
 export const whereOf = ({ node, cluster, labels }: Pick<AlertDto, 'node' | 'cluster' | 'labels'>): string =>
-  node ?? cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? '–';
+  node ?? cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? labels.service ?? '–';
 
 /** How long the alert has been active. For pending alerts, also after how long it fires. */
 export const Elapsed = ({ alert }: { alert: AlertDto }) => {

@@ -62,7 +62,7 @@ const BandShape = ({
 };
 
 const whereOf = ({ labels }: BandLane): string =>
-  labels.node ?? labels.cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? '';
+  labels.node ?? labels.cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? labels.service ?? '';
 
 const codeOf = ({ severity }: BandLane, { state }: Band) =>
   `alerts.${state === 'firing' ? severity : state}` as const;

@@ -49,6 +49,7 @@ test('each origin of errors has one incident, unless it pages as a cluster, and 
     body: { ...rule, group: 'shop', name: 'ShopFailing', forMs: 0, keepFiringForMs: 0, tests: '' },
   });
 
+  await read(RuleSchema, `POST ${path}/enabled`, { body: { enabled: false } });
   state = 'failing';
   const { id } = await eventually(
     'cart has an incident',
@@ -67,7 +68,10 @@ test('each origin of errors has one incident, unless it pages as a cluster, and 
   assert.ok(history.some(({ kind }) => kind === 'alert.firing'));
 
   state = 'unreadable';
-  await eventually('the alert is held', async () => (await pageOf(id)).alerts[0]?.held?.by === 'no-data');
+  await eventually(
+    'the alert is held',
+    async () => (await pageOf(id)).alerts[0]?.explain?.code === 'alert.explain.no-data',
+  );
   await eventually('the incident says so', async () => (await pageOf(id)).title.code === 'service.unknown');
 
   state = 'working';

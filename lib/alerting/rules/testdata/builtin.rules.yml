@@ -337,6 +337,16 @@ groups:
         annotations:
           summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} {{ if lt $value 0.0 }}has expired{{ else }}expires soon{{ end }}.
           description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
+      - alert: ServiceFailing
+        expr: quorate_service_caused_error_ratio > 0.05
+        for: 1m
+        keep_firing_for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Calls to {{ $labels.service }} are failing.
+          description: The page of {{ $labels.service }} shows its errors and its callers.
+          quorate_missing_data: keep
       - alert: SiteSilent
         expr: quorate_site_silent == 1
         labels:

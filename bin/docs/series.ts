@@ -10,6 +10,7 @@ import { checkMeanings, MEANINGS } from './meanings.ts';
 const WRITERS = [
   'lib/{alerting,detection,maintenance,sites,systems}/**/*.ts',
   'lib/model/targets/certificate.ts',
+  'lib/model/service.ts',
 ];
 /** A name as a whole string or as a key. */
 const NAME = /(?<=')quorate_\w+(?=')|\bquorate_\w+(?=:)/g;
@@ -43,6 +44,7 @@ const SECTIONS: readonly (readonly [names: RegExp, introduction: string])[] = [
     '## Nodes\n\nLabels: `node`, and `zone` and `host` if they are known. A node may be in several clusters, so `quorate_member_info` joins them.',
   ],
   [/^quorate_(?:cluster|consumer)_/, '## Clusters\n\nLabel: `cluster`.'],
+  [/^quorate_service_/, '## Services\n\nOf a [mesh](../services.md). Labels: `service` and `namespace`.'],
   [/^quorate_site_/, '## Sites\n\nOn a [hub](../sites.md). Label: `site`.'],
   [/^quorate_member_/, '## Members\n\nLabels: `cluster` and `node`.'],
   [/^quorate_(?:monitor|canary|heartbeat|rule|watchdog|maintenance)_/, '## Quorate, rules and watchdogs'],

@@ -39,6 +39,10 @@ export const currentDiagnosis = (
   return nodes.some((node) => !isSilent(node) && restarted.includes(node.name)) ? null : diagnosis;
 };
 
+/** The verdict on a job may be about a silent rack or zone. That is its cause, and its `why` tells of the other nodes. */
+export const placeCauseOf = ({ sentence }: ClusterStatus): Text | null =>
+  'place' in sentence.params ? detailOf(sentence) : null;
+
 /** Why a cluster isn't well, and what to do. @param failed its members that are */
 export const clusterCause = (
   cluster: ClusterStatus,
@@ -46,6 +50,8 @@ export const clusterCause = (
   nodeOf: NodeLookup,
 ): Cause => {
   const { why, findings = [] } = cluster;
+  const place = placeCauseOf(cluster);
+  if (place !== null) return { cause: [place], next: message('next.zone') };
   const diagnosis = currentDiagnosis(cluster, nodeOf);
   const down = failed.filter(({ state }) => state === 'down');
   const first = findings.find(({ kind }) => kind in CAUSES);
@@ -73,13 +79,17 @@ export const clusterCause = (
 
 /** What the verdict means for clients, besides its few words. */
 export const clusterImpact = (cluster: ClusterStatus, nodeOf: NodeLookup): Text[] => {
-  const { sentence, level, quorum, members } = cluster;
-  const detail = detailOf(sentence);
+  const { sentence, why, level, quorum, members } = cluster;
+  const isOfPlace = placeCauseOf(cluster) !== null;
+  const detail = isOfPlace ? null : detailOf(sentence);
   if (detail !== null || level === 'unknown') return detail === null ? [] : [detail];
   if (quorum === null) {
     if (level === 'healthy' || level === 'lost') return [];
     const up = members.filter(({ node }) => ['up', 'recovering'].includes(nodeOf(node)?.state ?? '')).length;
-    return [message('summary.nodes-up', { up, count: members.length })];
+    return [
+      message('summary.nodes-up', { up, count: members.length }),
+      ...(isOfPlace && why !== null ? [why] : []),
+    ];
   }
   const { alive, voters, quorumSize, margin } = quorum;
   const votes = { alive: alive.optimistic, voters, quorumSize };

@@ -9,7 +9,7 @@ import type { Text } from '#lib/model/text.ts';
 import { domainName } from '../incidents/places.ts';
 import type { FailedDomain, FailedDomains } from '../incidents/places.ts';
 import type { Trouble } from '../incidents/troubles.ts';
-import { clusterCause, clusterImpact } from './cluster-summary.ts';
+import { clusterCause, clusterImpact, placeCauseOf } from './cluster-summary.ts';
 import { jobSummary, nodesText } from './job-summary.ts';
 import type { Cause } from './node-cause.ts';
 import { concise, distinct, isSilent, subjectsOf } from './sentences.ts';
@@ -176,7 +176,13 @@ export const momentOf = (
     );
     const next = parts.find((part) => part.next !== null)?.next ?? null;
     return {
-      summary: concise({ ...told, cause: cause.filter((text) => text !== worst.cluster.sentence), next }),
+      summary: concise({
+        ...told,
+        cause: cause.flatMap((text) =>
+          text === worst.cluster.sentence ? (placeCauseOf(worst.cluster) ?? []) : text,
+        ),
+        next,
+      }),
       news,
       weight,
     };

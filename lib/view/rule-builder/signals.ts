@@ -1,3 +1,4 @@
+import { SERVICE_METRICS } from '#lib/model/service.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 
 /** Something that users can alert on without knowing its metrics. */
@@ -137,13 +138,13 @@ export const SIGNALS = {
     summary: `{{ $labels.mountpoint }} of {{ $labels.instance }} is ${VALUE} % full.`,
   },
   'service-errors': {
-    ...ofMetric('quorate_service_error_ratio', 'service', 100),
+    ...ofMetric(SERVICE_METRICS.errors, 'service', 100),
     name: 'ServiceErrors',
     threshold: 1,
     summary: '{{ printf "%.1f" $value }} % of the calls to {{ $labels.service }} fail.',
   },
   'service-latency': {
-    ...ofMetric('quorate_service_latency_seconds', 'service', 1000),
+    ...ofMetric(SERVICE_METRICS.latency, 'service', 1000),
     name: 'ServiceLatency',
     threshold: 1000,
     summary: `The slowest calls to {{ $labels.service }} take ${VALUE} ms.`,

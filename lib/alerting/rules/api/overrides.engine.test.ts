@@ -71,7 +71,7 @@ test('a threshold, severity and receiver apply to one cluster until the rule is 
     JSON.stringify(await read(RuleWarningsSchema, 'GET /api/rules/warnings')),
     /names gone.*names the receiver/,
   );
-  assert.match(JSON.stringify(await answer('GET /api/changes')), /threshold: -1/);
+  assert.match(JSON.stringify(await answer('GET /api/audit')), /threshold: -1/);
   await read(RuleSchema, CHURN, { body: { overrides: [] }, version: 2 });
   await alertsOf('LeaderChurn', 0);
   const { versions } = await read(RuleVersionsSchema, 'GET /api/rules/ready-LeaderChurn/versions');

@@ -83,7 +83,7 @@ test('a cluster, checks and a host appear as what they are, under their given na
   await openPage(page, product.url);
   await expect(page.getByTestId('verdict')).toHaveText('1 cluster, 2 checks and 1 host are healthy.');
   await expect(page.getByTestId('downtimes')).toContainText('Quorate');
-  await expect(page.locator('[data-check=secured]')).toContainText(/Certificate expires in .*\d ms.*100/);
+  await expect(page.locator('[data-check=secured]')).toContainText(/Certificate expires in .*\d\sms.*100/);
   await expect(page.getByTestId('hosts')).toContainText('build-server');
 
   await shop.stop();

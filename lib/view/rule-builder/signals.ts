@@ -145,6 +145,7 @@ export const SIGNALS = {
   },
   'service-latency': {
     ...ofMetric(SERVICE_METRICS.latency, 'service', 1000),
+    query: (matcher) => `1000 * ${select(SERVICE_METRICS.latency, 'quantile="0.99"', matcher)}`,
     name: 'ServiceLatency',
     threshold: 1000,
     summary: `The slowest calls to {{ $labels.service }} take ${VALUE} ms.`,

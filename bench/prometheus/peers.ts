@@ -30,7 +30,7 @@ const cpuIn = (file: string): number => {
 export const cpuOf = ({ pid }: Pick<Peer, 'pid'>): number => cpuIn(`/proc/${pid}/stat`);
 
 /** The CPU time of each thread so far, in seconds. Threads with the same name are added up. */
-export const cpuByThread = ({ pid }: Peer): Map<string, number> => {
+export const cpuByThread = ({ pid }: Pick<Peer, 'pid'>): Map<string, number> => {
   const seconds = new Map<string, number>();
   for (const id of readdirSync(`/proc/${pid}/task`)) {
     const name = readFileSync(`/proc/${pid}/task/${id}/comm`, 'utf8').trim();
@@ -82,7 +82,7 @@ export const serveTargets = async (targets: number, series: number, changing: nu
 };
 
 /** Resident memory in MB. */
-export const memoryOf = ({ pid }: Peer): number =>
+export const memoryOf = ({ pid }: Pick<Peer, 'pid'>): number =>
   Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1024;
 
 export interface Usage {

@@ -1,0 +1,161 @@
+import { fork } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+
+import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
+
+import { membersOf } from './clusters/fleet.ts';
+import type { FleetSpec } from './clusters/fleet.ts';
+import { freePort } from './harness/ports.ts';
+import { startProduct } from './harness/product.ts';
+import type { Product } from './harness/product.ts';
+import { startReceiver } from './harness/receiver.ts';
+import { eventually } from './harness/wait.ts';
+import { cpuByThread, median, memoryOf, shareOfCore } from './prometheus/peers.ts';
+
+/**
+ * What it costs to judge many clusters.
+ * - `node bench/clusters.ts raft|etcd [--clusters 200] [--against BUILT_CHECKOUT]`: CPU while all are calm.
+ * - `node bench/clusters.ts zone [--clusters 1000]`: a zone fails, compared with 20 clusters.
+ */
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: {
+    clusters: { type: 'string' },
+    against: { type: 'string' },
+    seconds: { type: 'string', default: '30' },
+  },
+});
+const SPAN_MS = 1000 * Number(values.seconds);
+const WARM_UP_MS = 15_000;
+const ROOT = path.join(import.meta.dirname, '..');
+
+const startChild = async (
+  script: string,
+  spec: FleetSpec,
+  running: AsyncDisposableStack,
+): Promise<ChildProcess> => {
+  const child = running.use(fork(path.join(ROOT, 'bench/clusters', script), [JSON.stringify(spec)]));
+  await once(child, 'message');
+  return child;
+};
+
+const monitor = async (
+  spec: FleetSpec,
+  checkout: string,
+  running: AsyncDisposableStack,
+  notify?: object,
+): Promise<Product> => {
+  const clusters = membersOf(spec).map((members, i) => ({
+    name: `kv${i}`,
+    system: spec.system,
+    members: members.map(({ node, host, zone }) => ({ node, zone, address: `${host}:${spec.port}` })),
+  }));
+  const product = await startProduct({
+    config: JSON.stringify({ clusters, notify }),
+    command: [path.resolve(checkout, 'bin/quorate.ts'), 'serve'],
+  });
+  running.defer(async () => void (await product.stop()));
+  await eventually('all are healthy', async () => {
+    await sleep(2000);
+    const found = (await product.get<ClustersDto>('/api/clusters')).clusters;
+    return found.filter(({ verdict }) => verdict.level === 'healthy').length === spec.clusters;
+  });
+  await sleep(WARM_UP_MS);
+  return product;
+};
+
+/** Prints the cost of a process. @returns its share of a core */
+const measure = async (name: string, { pid = 0 }: ChildProcess): Promise<number> => {
+  const before = cpuByThread({ pid });
+  const share = await shareOfCore({ pid }, SPAN_MS);
+  const threads = [...cpuByThread({ pid })]
+    .map(
+      ([thread, seconds]) =>
+        `${thread} ${((100_000 * (seconds - (before.get(thread) ?? 0))) / SPAN_MS).toFixed(0)}`,
+    )
+    .filter((text) => !text.endsWith(' 0'));
+  console.log(
+    `${name}: ${(100 * share).toFixed(1)} % of a core (${threads.join(', ')}), ${memoryOf({ pid }).toFixed(0)} MB`,
+  );
+  return share;
+};
+
+const calm = async (system: FleetSpec['system'], clusters: number): Promise<void> => {
+  await using fleet = new AsyncDisposableStack();
+  const spec = { system, clusters, sizes: system === 'raft' ? [3, 5] : [3], port: await freePort() };
+  await startChild('servers.ts', spec, fleet);
+  const costOf = async (name: string, checkout: string): Promise<number> => {
+    await using running = new AsyncDisposableStack();
+    return await measure(name, (await monitor(spec, checkout, running)).process);
+  };
+  const own = await costOf(`${clusters} clusters of ${system}`, ROOT);
+  if (values.against !== undefined)
+    console.log(`  ratio ${(own / (await costOf('The other checkout', values.against))).toFixed(2)}`);
+  const bare = await startChild('bare-client.ts', spec, fleet);
+  await sleep(WARM_UP_MS / 3);
+  console.log(`  ratio ${(own / (await measure('A bare client', bare))).toFixed(2)}`);
+};
+
+const overviewMs = async ({ url }: Product): Promise<number> => {
+  const times: number[] = [];
+  while (times.length < 7) {
+    const began = performance.now();
+    await (await fetch(url)).arrayBuffer();
+    times.push(performance.now() - began);
+    await sleep(500);
+  }
+  return median(times);
+};
+
+const loseZone = async (clusters: number): Promise<void> => {
+  await using running = new AsyncDisposableStack();
+  const spec = { system: 'raft', clusters, sizes: [3], port: await freePort() } as const;
+  const servers = await startChild('servers.ts', spec, running);
+  const receiver = running.adopt(await startReceiver(), (started) => started.stop());
+  const product = await monitor(spec, ROOT, running, {
+    route: { receiver: 'ops', group_by_incident: true, group_wait: '0s' },
+    receivers: [{ name: 'ops', webhook_configs: [{ url: receiver.url }] }],
+  });
+  await measure(`${clusters} clusters`, product.process);
+  const sent = (name: string) =>
+    receiver.received.find(({ body }) => body.alerts.some(({ labels }) => labels.alertname === name));
+  const failedAt = Date.now();
+  servers.send('b');
+  const page = await eventually('a page', () => sent('NodeDown'));
+  await measure('  with a zone down', product.process);
+  const lost = new Set(
+    membersOf(spec).flatMap((members) => members.flatMap(({ node, zone }) => (zone === 'b' ? node : []))),
+  );
+  const downs: EventsDto['events'] = [];
+  for (let cursor: string | null = ''; cursor !== null;) {
+    const { events, next }: EventsDto = await product.get(
+      `/api/events?kind=node.down&limit=500${cursor && `&cursor=${cursor}`}`,
+    );
+    downs.push(...events);
+    cursor = next;
+  }
+  const wrong = downs.filter(({ node, at }) => !lost.has(node ?? '') || Date.parse(at) < failedAt).length;
+  const lastMs = Math.max(...downs.map(({ at }) => Date.parse(at))) - failedAt;
+  const { stallSeconds } = (await product.get<StatusDto>('/api/status')).monitor;
+  const isDegraded = JSON.stringify(await product.get('/api/alerts?q=MonitorDegraded')).includes(
+    'MonitorDegraded',
+  );
+  console.log(
+    `  paged after ${page.at - failedAt} ms; ${downs.length - wrong} of ${lost.size} down after ${lastMs} ms, ${wrong} falsely`,
+  );
+  console.log(
+    `  stalled for ${stallSeconds} s, MonitorDegraded: ${isDegraded}; the Overview takes ${(await overviewMs(product)).toFixed(0)} ms`,
+  );
+  if (wrong > 0 || isDegraded) process.exitCode = 1;
+};
+
+const [load = 'raft'] = positionals;
+if (load === 'zone') for (const clusters of [20, Number(values.clusters ?? 1000)]) await loseZone(clusters);
+else if (load === 'raft' || load === 'etcd') await calm(load, Number(values.clusters ?? 200));
+else
+  throw new Error('usage: clusters raft|etcd|zone [--clusters N] [--seconds N] [--against BUILT_CHECKOUT]');

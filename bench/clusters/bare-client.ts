@@ -1,0 +1,57 @@
+import { connect } from 'node:net';
+
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
+import { systemOf } from '#lib/systems/registry.ts';
+
+import { membersOf } from './fleet.ts';
+import type { FleetSpec } from './fleet.ts';
+import { ETCD_READ } from './responses.ts';
+
+/**
+ * A child process that makes Quorate's requests to a fleet over plain sockets. It parses JSON, splits metrics into
+ * lines, and keeps nothing. The check of clients gets a new connection each time, as in Quorate.
+ */
+const spec: FleetSpec = JSON.parse(process.argv[2] ?? '');
+
+interface Request {
+  readonly path: string;
+  readonly body?: string;
+  readonly intervalMs: number;
+}
+
+/** @returns a function that sends the request */
+const open = (host: string, { path, body }: Request, isOnce = false): (() => void) => {
+  const head = `${body === undefined ? 'GET' : 'POST'} ${path} HTTP/1.1\r\nhost: ${host}\r\n`;
+  const request = Buffer.from(`${head}content-length: ${body?.length ?? 0}\r\n\r\n${body ?? ''}`);
+  let text = '';
+  const socket = connect(spec.port, host).on('data', (chunk) => {
+    text += chunk.toString();
+    const received = text.slice(text.indexOf('\r\n\r\n') + 4);
+    if (received.length < Number(/content-length: (\d+)/.exec(text)?.[1])) return;
+    text = '';
+    if (path === '/metrics') received.split('\n');
+    else JSON.parse(received);
+    if (isOnce) socket.destroy();
+  });
+  return () => void (text === '' && socket.write(request));
+};
+
+const clientCheck = spec.system === 'etcd' ? ETCD_READ : { path: '/heartbeat', intervalMs: 5000 };
+
+const jobs = membersOf(spec).flatMap((members) =>
+  members.flatMap(({ host }, index) => [
+    ...Object.values(systemOf(spec.system)?.endpoints ?? {}).flatMap((endpoint) =>
+      'path' in endpoint && endpoint.insteadOf === undefined && (endpoint.ofLeader !== true || index === 0)
+        ? { intervalMs: endpoint.intervalMs, send: open(host, endpoint) }
+        : [],
+    ),
+    { intervalMs: clientCheck.intervalMs, send: () => open(host, clientCheck, true)() },
+  ]),
+);
+let tick = Math.floor(performance.now() / TICK_MS);
+setInterval(() => {
+  for (; tick < performance.now() / TICK_MS; tick += 1)
+    jobs.forEach(({ intervalMs, send }, i) => (tick + i) % (intervalMs / TICK_MS) === 0 && send());
+}, TICK_MS);
+process.on('disconnect', () => process.exit());
+process.send?.('ready');

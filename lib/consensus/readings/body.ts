@@ -4,8 +4,11 @@ import { Rejected } from '#lib/metrics/exposition/text-key.ts';
 
 import type { Endpoint } from './adapter.ts';
 import { parseReplies } from './resp.ts';
-import { familiesOf, parseJson } from './rules.ts';
+import { parseJson } from './json.ts';
+import { familiesOf } from './rules.ts';
 import type { Body, JsonValue, MetricSample, Rules } from './rules.ts';
+
+const DECODER = new TextDecoder();
 
 const families = new WeakMap<Rules, ReadonlySet<string>>();
 const namesOf = (rules: Rules): ReadonlySet<string> => {
@@ -56,7 +59,7 @@ export const bodyOf = (parse: Endpoint['parse'], bytes: Uint8Array, rules: Rules
     const value = parseReplies(bytes);
     return value === null ? null : { kind: 'json', value };
   }
-  const text = new TextDecoder().decode(bytes);
+  const text = DECODER.decode(bytes);
   if (parse === 'text') return { kind: 'text', text };
   if (parse === 'properties') return { kind: 'json', value: parseProperties(text) };
   try {

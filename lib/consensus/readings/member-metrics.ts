@@ -28,32 +28,31 @@ const MAX_ALARM_CHARS = 200;
 const valueOf = (field: FieldValue | undefined): number | Histogram | null =>
   typeof field === 'number' ? field : isStrings(field) ? field.length : asHistogram(field);
 
+const metricsOf = ({ node, fields: { alarms, ...fields } }: Reading): MemberMetrics => ({
+  node,
+  alarms: (isStrings(alarms) ? alarms : typeof alarms === 'string' ? [alarms] : [])
+    .slice(0, MAX_ALARMS)
+    .map((alarm) => alarm.slice(0, MAX_ALARM_CHARS)),
+  values: Object.entries(fields).flatMap(([name, field]) => {
+    const value = name.startsWith(PREFIX) ? valueOf(field) : null;
+    return value === null ? [] : [[name, value] as const];
+  }),
+});
+
 /** @param currentMs how long a response counts, by endpoint: one may be missed */
 export const createMemberMetrics = (currentMs: (endpoint: string) => Ms): MemberMetricsLog => {
-  const members = new Map<NodeId, Map<string, { readonly at: Ms; readonly seen: MemberMetrics }>>();
+  const members = new Map<NodeId, Map<string, Reading>>();
   return {
-    take: ({ node, endpoint, error, fields, observedAt: at }) => {
-      if (error !== null) return;
-      const { alarms } = fields;
-      const values = Object.entries(fields).flatMap(([name, field]) => {
-        const value = name.startsWith(PREFIX) ? valueOf(field) : null;
-        return value === null ? [] : [[name, value] as const];
-      });
-      const seen = {
-        node,
-        alarms: (isStrings(alarms) ? alarms : typeof alarms === 'string' ? [alarms] : [])
-          .slice(0, MAX_ALARMS)
-          .map((alarm) => alarm.slice(0, MAX_ALARM_CHARS)),
-        values,
-      };
-      const responses = members.get(node) ?? new Map<string, { at: Ms; seen: MemberMetrics }>();
-      members.set(node, responses.set(endpoint, { at, seen }));
+    take: (reading) => {
+      const { node, endpoint, error } = reading;
+      if (error === null)
+        members.set(node, (members.get(node) ?? new Map<string, Reading>()).set(endpoint, reading));
     },
     all: (now) =>
-      [...members].map(([node, responses]) => {
-        const current = [...responses].flatMap(([endpoint, { at, seen }]) =>
-          now - at <= currentMs(endpoint) ? seen : [],
-        );
+      [...members].map(([node, readings]) => {
+        const current = [...readings.values()]
+          .filter(({ endpoint, observedAt }) => now - observedAt <= currentMs(endpoint))
+          .map(metricsOf);
         return {
           node,
           alarms: [...new Set(current.flatMap(({ alarms }) => alarms))],

@@ -9,6 +9,17 @@ const THAWED_MS = 1000;
 const isOther = (before: Reading | undefined, { fields }: Reading): boolean =>
   before?.fields.groupId != null && fields.groupId != null && before.fields.groupId !== fields.groupId;
 
+/** Of each field, the first value that is there. */
+const mergedFields = (readings: readonly Reading[]): Fields => {
+  if (readings.length <= 1) return readings[0]?.fields ?? {};
+  const merged: Record<string, FieldValue> = {};
+  for (const reading of readings) {
+    const fields: Readonly<Record<string, FieldValue>> = reading.fields;
+    for (const name in fields) merged[name] ??= fields[name] ?? null;
+  }
+  return merged;
+};
+
 /**
  * The latest response of each endpoint of each member.
  * @param staleMs how long a response counts as current, by endpoint in order of priority
@@ -32,7 +43,7 @@ export const createReadings = (
     );
   };
   const inOrder = (from: Map<NodeId, Map<string, Reading>>, node: NodeId): Reading[] =>
-    order.flatMap((endpoint) => from.get(node)?.get(endpoint) ?? []);
+    order.map((endpoint) => from.get(node)?.get(endpoint)).filter((reading) => reading !== undefined);
   return {
     /** @returns whether the reading is valid and current */
     take: (reading: Reading): boolean => {
@@ -56,9 +67,7 @@ export const createReadings = (
     known: (node: NodeId): Fields => {
       const before = merged.get(node);
       if (before !== undefined) return before;
-      const fields: Record<string, FieldValue> = {};
-      for (const reading of inOrder(good, node))
-        for (const [name, value] of Object.entries(reading.fields)) fields[name] ??= value;
+      const fields = mergedFields(inOrder(good, node));
       merged.set(node, fields);
       return fields;
     },

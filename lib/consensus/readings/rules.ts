@@ -9,7 +9,9 @@ import type {
   MemberSeen,
   PeerSeen,
 } from '#lib/model/clusters/reading.ts';
-import { parseInstant } from '#lib/model/time.ts';
+
+import { conversionOf, isScalar } from './conversions.ts';
+import { findJson, firstAt, isList, isObject } from './json.ts';
 
 /** A parsed response body: JSON (integers beyond 2^53 as decimal strings), the samples of an exposition, or text. */
 export type Body =
@@ -28,7 +30,7 @@ export interface MetricSample {
   readonly value: number;
 }
 
-interface Convert {
+export interface Convert {
   /** Replaces a text by the first capture group of a regular expression; null if it doesn't match. */
   readonly capture?: string;
   /** For ids that are hexadecimal in one place and decimal in another: parse or write hexadecimal. */
@@ -144,83 +146,11 @@ export interface Scope {
   readonly body: Body;
   /** The target's configured id. */
   readonly self: string;
+  /** The results of the earlier rules. */
   readonly fields: Readonly<Record<string, FieldValue>>;
-  readonly before?: Scope['fields'];
+  /** What was known before this response. Few rules need it. */
+  readonly before: () => Scope['fields'];
 }
-
-/** Some systems use unsigned 64-bit values this close to the maximum for "unset". */
-const UNSET = 2n ** 64n - 1024n;
-
-/** Parses JSON without losing digits of large integers. @throws SyntaxError */
-export const parseJson = (text: string): JsonValue =>
-  (/\d{16}/.test(text) // shorter integers lose no digits, and a reviver makes parsing ten times slower
-    ? JSON.parse(text, (_key: string, value: unknown, context?: { source?: string }) =>
-        typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? '')
-          ? context?.source
-          : value,
-      )
-    : JSON.parse(text)) as JsonValue; // the only types that JSON.parse returns
-
-const isList = (value: JsonValue): value is readonly JsonValue[] => Array.isArray(value);
-const isObject = (value: JsonValue | undefined): value is { readonly [key: string]: JsonValue } =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const STEP = /^([^[\]]*)((?:\[[^\]]*\])*)$/;
-
-interface Step {
-  readonly name: string;
-  readonly selectors: readonly string[];
-}
-
-/** Parsed paths: adapters have a few dozen. Null: invalid. */
-const walked = new Map<string, readonly Step[] | null>();
-
-const stepsOf = (path: string): readonly Step[] | null => {
-  const steps = path.split('.').map((step): Step | null => {
-    const parts = STEP.exec(step);
-    if (parts === null) return null;
-    const [, name = '', selectors = ''] = parts;
-    return { name, selectors: [...selectors.matchAll(/\[([^\]]*)\]/g)].map(([, selector = '']) => selector) };
-  });
-  return steps.includes(null) ? null : steps.filter((step) => step !== null);
-};
-
-/**
- * All values at a path, in order. Supports `a.b`, `[0]`, `[-1]`, `[*]`, `[keys]`, `[entries]`, `[pairs]` for a list in
- * which names and values alternate, and for lists and single objects `[?k=v]` and `[?k!=v]`.
- */
-const findJson = (value: JsonValue, path: string): JsonValue[] => {
-  let steps = walked.get(path);
-  if (steps === undefined) walked.set(path, (steps = stepsOf(path)));
-  let found: JsonValue[] = steps === null ? [] : [value];
-  for (const { name, selectors } of steps ?? []) {
-    if (name !== '')
-      found = found.flatMap((at) => (isObject(at) && Object.hasOwn(at, name) ? [at[name] ?? null] : []));
-    for (const selector of selectors) found = found.flatMap((at) => select(at, selector));
-  }
-  return found;
-};
-
-const select = (at: JsonValue, selector: string): JsonValue[] => {
-  if (selector === 'keys') return isObject(at) ? Object.keys(at) : [];
-  if (selector === 'entries')
-    return isObject(at) ? Object.entries(at).map(([key, value]) => ({ key, value })) : [];
-  if (selector === '*') return isList(at) ? [...at] : isObject(at) ? Object.values(at) : [];
-  const test = /^\?(\w+)(!?=)(.*)$/.exec(selector);
-  if (test !== null) {
-    const [, key = '', operator, wanted] = test;
-    return (isList(at) ? at : [at]).filter(
-      (item) => isObject(item) && (String(item[key]) === wanted) === (operator === '='),
-    );
-  }
-  if (!isList(at)) return [];
-  if (selector === 'pairs')
-    return [
-      Object.fromEntries(at.flatMap((name, i) => (i % 2 === 0 ? [[String(name), at[i + 1] ?? null]] : []))),
-    ];
-  const item = /^-?\d+$/.test(selector) ? at.at(Number(selector)) : undefined;
-  return item === undefined ? [] : [item];
-};
 
 /**
  * Longer lists are ignored. Real clusters have a few dozen members, and the time to compare them grows with the
@@ -229,80 +159,9 @@ const select = (at: JsonValue, selector: string): JsonValue[] => {
 export const MAX_LISTED = 250;
 const atMostListed = <T>(list: readonly T[]): readonly T[] => (list.length > MAX_LISTED ? [] : list);
 
-const isScalar = (value: FieldValue | JsonValue | undefined): value is string | number | boolean =>
-  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
-
-const rebase = (value: FieldValue, hex: 'read' | 'write'): FieldValue => {
-  if (!isScalar(value)) return null;
-  const text = String(value);
-  if (hex === 'read') return /^[0-9a-f]{1,16}$/i.test(text) ? BigInt(`0x${text}`).toString() : null;
-  return /^\d{1,20}$/.test(text) ? BigInt(text).toString(16) : null;
-};
-
-const GO_UNITS: Readonly<Record<string, number>> = {
-  h: 3_600_000,
-  m: 60_000,
-  s: 1000,
-  ms: 1,
-  µs: 1e-3,
-  μs: 1e-3, // the Greek letter, which Go also reads
-  us: 1e-3,
-  ns: 1e-6,
-};
-const GO_DURATION = /^(?:\d+(?:\.\d+)?(?:h|ms?|s|[µ\u03bcu]s|ns))+$/;
-
-const goDuration = (text: string): number | null =>
-  GO_DURATION.test(text)
-    ? [...text.matchAll(/([\d.]+)([^\d.]+)/g)].reduce(
-        (sum, [, amount, unit = '']) => sum + Number(amount) * (GO_UNITS[unit] ?? 0),
-        0,
-      )
-    : null;
-
-const convert = (rule: AnyRule, raw: FieldValue, scope: Scope): FieldValue => {
-  let value = raw;
-  if (rule.capture !== undefined)
-    value = isScalar(value) ? (new RegExp(rule.capture).exec(String(value))?.[1] ?? null) : null;
-  if (rule.hex !== undefined) value = rebase(value, rule.hex);
-  if (typeof value === 'string' && /^\d{19,20}$/.test(value) && BigInt(value) >= UNSET) value = null;
-  if (value === '') value = null;
-  if (rule.eq !== undefined && isScalar(value)) {
-    const other = evaluate(rule.eq, scope);
-    value = isScalar(other) ? String(value) === String(other) : null;
-  }
-  if (rule.map !== undefined && isScalar(value)) {
-    const text = String(value);
-    const entry = Object.entries(rule.map).find(([key]) =>
-      key.startsWith('~') ? new RegExp(`^(?:${key.slice(1)})$`).test(text) : key === text,
-    );
-    if (entry !== undefined) [, value] = entry;
-    else if (rule.mapDefault !== undefined) value = rule.mapDefault;
-  }
-  if (rule.scale !== undefined && isScalar(value)) {
-    const number = Number(value);
-    value = Number.isFinite(number) ? number * rule.scale : null;
-  }
-  if (rule.plus !== undefined) value = typeof value === 'number' ? value + rule.plus : null;
-  if (rule.ms !== undefined && isScalar(value))
-    value = rule.ms === 'time' ? parseInstant(String(value)) : goDuration(String(value));
-  if (rule.below !== undefined) value = typeof value === 'number' ? value < rule.below : null;
-  return value ?? rule.default ?? null;
-};
-
-const matching = (
-  scope: Scope,
-  name: string,
-  labels: Readonly<Record<string, string>> = {},
-): MetricSample[] =>
-  scope.body.kind !== 'metrics'
-    ? []
-    : scope.body.samples.filter(
-        (sample) =>
-          sample.labels.__name__ === name &&
-          Object.entries(labels).every(([label, pattern]) =>
-            new RegExp(`^(?:${pattern})$`).test(sample.labels[label] ?? ''),
-          ),
-      );
+/** The samples of a metric. */
+const matching = ({ body }: Scope, name: string): MetricSample[] =>
+  body.kind === 'metrics' ? body.samples.filter(({ labels }) => labels.__name__ === name) : [];
 
 const histogramOf = (scope: Scope, name: string): Histogram | null => {
   const valueOf = (part: string): number | undefined => matching(scope, `${name}_${part}`)[0]?.value;
@@ -349,22 +208,21 @@ const entriesOf = (list: { readonly json: string } | MetricList, scope: Scope): 
 
 const peersOf = (rule: Extract<AnyRule, { peers: unknown }>, scope: Scope): FieldValue => {
   const { peers, fields } = rule;
-  const seen = entriesOf(peers, scope).flatMap((body): PeerSeen[] => {
+  const seen: PeerSeen[] = [];
+  for (const body of entriesOf(peers, scope)) {
     const inner: Scope = { ...scope, body };
     const id = oneText(fields.id, inner);
-    if (id === null) return [];
+    if (id === null) continue;
     const up = one(fields.up, inner);
-    return [
-      {
-        id,
-        up: typeof up === 'boolean' ? up : null,
-        lastHeardMs: asMs(one(fields.lastHeardMs, inner)),
-        rttMs: asMs(one(fields.rttMs, inner)),
-        rtts: fields.rtts === undefined ? null : asHistogram(evaluate(fields.rtts, inner)),
-        ...(fields.index === undefined ? {} : { index: oneText(fields.index, inner) }),
-      },
-    ];
-  });
+    const peer = {
+      id,
+      up: typeof up === 'boolean' ? up : null,
+      lastHeardMs: asMs(one(fields.lastHeardMs, inner)),
+      rttMs: asMs(one(fields.rttMs, inner)),
+      rtts: fields.rtts === undefined ? null : asHistogram(evaluate(fields.rtts, inner)),
+    };
+    seen.push(fields.index === undefined ? peer : { ...peer, index: oneText(fields.index, inner) });
+  }
   return seen.length === 0 ? null : seen;
 };
 
@@ -508,10 +366,23 @@ const literal = (text: string): string =>
     .replace(/[^\w\s]/g, String.raw`\$&`)
     .replace(/[a-z]/gi, (c) => `[${c.toLowerCase()}${c.toUpperCase()}]`);
 
-const findText = (pattern: string, { body, fields }: Scope): string | null => {
+/** Stands for a field whose rule hasn't run yet. */
+const UNSET: FieldValue = [];
+
+const allFields = ({ fields, before }: Scope): Scope['fields'] => {
+  const all = { ...before() };
+  for (const name in fields) if (fields[name] !== UNSET) all[name] = fields[name] ?? null;
+  return all;
+};
+
+const fieldOf = ({ fields, before }: Scope, name: string): FieldValue =>
+  (name in fields && fields[name] !== UNSET ? fields[name] : before()[name]) ?? null;
+
+const findText = (pattern: string, scope: Scope): string | null => {
+  const { body } = scope;
   if (body.kind !== 'text') return null;
   const filled = fillIn(pattern, (name) => {
-    const value = fields[name];
+    const value = fieldOf(scope, name);
     return isScalar(value) ? literal(String(value)) : null;
   });
   return filled === null ? null : (new RegExp(filled, 'm').exec(body.text)?.[1] ?? null);
@@ -521,9 +392,9 @@ const addressOf = (host: string | null, port: string | null): string | null =>
   host === null || port === null ? null : `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 /** Fills in a template of a `strings` rule; null if a field that it names is missing. */
-const fill = (template: string, text: string, { fields }: Scope): string | null => {
+const fill = (template: string, text: string, scope: Scope): string | null => {
   const valueOf = (name: string): string | null => {
-    const field = fields[name];
+    const field = fieldOf(scope, name);
     const value: unknown = Array.isArray(field) ? field[0] : field;
     return typeof value === 'string' || typeof value === 'number' ? String(value) : null;
   };
@@ -531,87 +402,138 @@ const fill = (template: string, text: string, { fields }: Scope): string | null 
   return parts.includes(null) ? null : parts.join(text);
 };
 
-const source = (rule: AnyRule, scope: Scope): FieldValue => {
-  if ('self' in rule) return scope.self;
-  if ('const' in rule) return rule.const;
-  if ('field' in rule) return scope.fields[rule.field] ?? null;
-  if ('derive' in rule) return rule.derive(scope.fields, scope.before ?? {}, scope.body);
-  if ('peers' in rule) return peersOf(rule, scope);
-  if ('members' in rule) return membersOf(rule, scope);
-  if ('groups' in rule) return groupsOf(rule, scope);
-  if ('consumerGroups' in rule) return consumerGroupsOf(scope);
-  if ('lists' in rule) return joined(rule.lists, scope);
-  if ('hist' in rule) return histogramOf(scope, rule.hist);
-  if ('strings' in rule) {
-    const all = scope.body.kind === 'json' ? findJson(scope.body.value, rule.strings) : [];
-    const found =
-      scope.body.kind === 'json'
-        ? (rule.isLong === true ? all : atMostListed(all)).filter(isScalar).map(String)
-        : scope.body.kind === 'text'
-          ? atMostListed(
-              [...scope.body.text.matchAll(new RegExp(rule.strings, 'gm'))].flatMap((each) => each[1] ?? []),
-            )
-          : [];
-    const { match, as } = rule;
-    const captured =
-      match === undefined ? found : found.flatMap((each) => new RegExp(match).exec(each)?.[1] ?? []);
+/** Finds a value; null if the body doesn't contain it. Never throws, whatever the body contains. */
+type Finder = (scope: Scope) => FieldValue;
+
+const stringsFinder = ({
+  strings: path,
+  match,
+  as,
+  isLong,
+}: Extract<AnyRule, { strings: string }>): Finder => {
+  const pattern = match === undefined ? null : new RegExp(match);
+  const listIn = (body: Body): readonly string[] => {
+    if (body.kind === 'metrics') return [];
+    if (body.kind === 'text')
+      return atMostListed([...body.text.matchAll(new RegExp(path, 'gm'))].flatMap((each) => each[1] ?? []));
+    const all = findJson(body.value, path);
+    return (isLong === true ? all : atMostListed(all)).filter(isScalar).map(String);
+  };
+  return (scope) => {
+    const found = listIn(scope.body);
+    const captured = pattern === null ? found : found.flatMap((each) => pattern.exec(each)?.[1] ?? []);
     const strings = as === undefined ? captured : captured.flatMap((each) => fill(as, each, scope) ?? []);
     return strings.length === 0 ? null : strings;
-  }
-  if ('json' in rule) {
-    const found = scope.body.kind === 'json' ? findJson(scope.body.value, rule.json)[0] : undefined;
-    return isScalar(found) ? found : null;
-  }
-  if ('text' in rule) return findText(rule.text, scope);
-  if ('host' in rule) return addressOf(oneText(rule.host, scope), oneText(rule.port, scope));
-  if ('join' in rule) {
-    const parts = rule.join.map((part) => oneText(part, scope));
-    return parts.includes(null) ? null : parts.join(' ');
-  }
-  const samples = matching(scope, rule.metric, rule.labels).filter(
-    (each) => rule.where === undefined || each.value === rule.where,
-  );
-  const [sample] = samples;
-  if (sample === undefined) return null;
-  if (rule.sum === true) {
-    const sum = samples.reduce((total, { value }) => total + value, 0);
-    return Number.isFinite(sum) ? sum : null;
-  }
-  if (rule.label !== undefined) return sample.labels[rule.label] ?? null;
-  return Number.isFinite(sample.value) ? sample.value : null;
+  };
 };
 
-/** Evaluates a rule; null if the body doesn't contain the value. Never throws, whatever the body contains. */
-const evaluate = (rules: AnyRule | readonly AnyRule[], scope: Scope): FieldValue => {
-  for (const rule of listOf(rules)) {
-    const value = convert(rule, source(rule, scope), scope);
-    if (value !== null) return value;
-  }
-  return null;
+const metricFinder = ({
+  metric,
+  labels = {},
+  where,
+  label,
+  sum,
+}: Extract<AnyRule, { metric: string }>): Finder => {
+  const patterns = Object.entries(labels).map(
+    ([name, pattern]) => [name, new RegExp(`^(?:${pattern})$`)] as const,
+  );
+  return (scope) => {
+    const samples = matching(scope, metric).filter(
+      (each) =>
+        (where === undefined || each.value === where) &&
+        patterns.every(([name, pattern]) => pattern.test(each.labels[name] ?? '')),
+    );
+    const [sample] = samples;
+    if (sample === undefined) return null;
+    if (sum !== true && label !== undefined) return sample.labels[label] ?? null;
+    const found = sum === true ? samples.reduce((total, { value }) => total + value, 0) : sample.value;
+    return Number.isFinite(found) ? found : null;
+  };
 };
+
+const sourceOf = (rule: AnyRule): Finder => {
+  if ('self' in rule) return ({ self }) => self;
+  if ('const' in rule) return () => rule.const;
+  if ('field' in rule) return (scope) => fieldOf(scope, rule.field);
+  if ('derive' in rule) return (scope) => rule.derive(allFields(scope), scope.before(), scope.body) ?? null;
+  if ('peers' in rule) return (scope) => peersOf(rule, scope);
+  if ('members' in rule) return (scope) => membersOf(rule, scope);
+  if ('groups' in rule) return (scope) => groupsOf(rule, scope);
+  if ('consumerGroups' in rule) return consumerGroupsOf;
+  if ('lists' in rule) return (scope) => joined(rule.lists, scope);
+  if ('hist' in rule) return (scope) => histogramOf(scope, rule.hist);
+  if ('strings' in rule) return stringsFinder(rule);
+  if ('text' in rule) return (scope) => findText(rule.text, scope);
+  if ('host' in rule) return (scope) => addressOf(oneText(rule.host, scope), oneText(rule.port, scope));
+  if ('metric' in rule) return metricFinder(rule);
+  if ('join' in rule)
+    return (scope) => {
+      const parts = rule.join.map((part) => oneText(part, scope));
+      return parts.includes(null) ? null : parts.join(' ');
+    };
+  const first = firstAt(rule.json);
+  return ({ body }) => {
+    const found = body.kind === 'json' ? first(body.value) : undefined;
+    return isScalar(found) ? found : null;
+  };
+};
+
+/** Rules are turned into functions once: a thousand members are read with the same ones twice a second. */
+const once = <Key extends object, Value>(prepare: (key: Key) => Value): ((key: Key) => Value) => {
+  const prepared = new WeakMap<Key, Value>();
+  return (key) => {
+    let value = prepared.get(key);
+    if (value === undefined) prepared.set(key, (value = prepare(key)));
+    return value;
+  };
+};
+
+const finderOf = once((rules: AnyRule | readonly AnyRule[]): Finder => {
+  const [first = () => null, ...others] = listOf(rules).map((rule): Finder => {
+    const find = sourceOf(rule);
+    const convert = conversionOf(rule, rule.eq && finderOf(rule.eq));
+    return (scope) => convert(find(scope), scope);
+  });
+  return others.reduce((earlier, next) => (scope) => earlier(scope) ?? next(scope), first);
+});
+
+const evaluate = (rules: AnyRule | readonly AnyRule[], scope: Scope): FieldValue => finderOf(rules)(scope);
+
+const findersOf = once((rules: AnyRules) => ({
+  finders: Object.entries(rules).map(([name, rule]) => ({ name, find: finderOf(rule) })),
+  // A copy of it is several times smaller than an object that gets its keys one by one.
+  unset: Object.fromEntries(Object.keys(rules).map((name) => [name, UNSET])),
+}));
 
 /**
  * Evaluates a set of rules. Later rules can use earlier fields.
- * @param known fields from the member's other endpoints
+ * @param known fields from the member's other endpoints, or a function that returns them
  */
 export const evaluateAll = (
   rules: AnyRules,
   body: Body,
   self: string,
-  known: Readonly<Record<string, FieldValue>> = {},
+  known: Scope['fields'] | Scope['before'] = {},
 ): Record<string, FieldValue> => {
-  const fields: Record<string, FieldValue> = {};
-  for (const [name, rule] of Object.entries(rules))
-    fields[name] = evaluate(rule, { body, self, fields: { ...known, ...fields }, before: known });
+  const { finders, unset } = findersOf(rules);
+  const fields: Record<string, FieldValue> = { ...unset };
+  const scope = { body, self, fields, before: typeof known === 'function' ? known : () => known };
+  for (const { name, find } of finders) fields[name] = find(scope);
   return fields;
 };
 
 const listOf = (rules: AnyRule | readonly AnyRule[]): readonly AnyRule[] =>
   Array.isArray(rules) ? (rules as readonly AnyRule[]) : [rules as AnyRule];
 
+const listRulesOf = once((rules: AnyRules) =>
+  Object.values(rules)
+    .flatMap(listOf)
+    .filter((rule) => ['strings', 'members', 'lists', 'peers'].some((key) => key in rule)),
+);
+
 /** Why we don't read the lists of a body, or null. */
 export const listError = (rules: AnyRules, body: Body): string | null => {
-  const scope: Scope = { body, self: '', fields: {} };
+  const scope: Scope = { body, self: '', fields: {}, before: () => ({}) };
   const countOf = (path: string): number => (body.kind === 'json' ? findJson(body.value, path).length : 0);
   const lengthOf = (rule: AnyRule): number => {
     if ('strings' in rule) return rule.isLong === true ? 0 : countOf(rule.strings);
@@ -621,9 +543,7 @@ export const listError = (rules: AnyRules, body: Body): string | null => {
     if (!('peers' in rule)) return 0;
     return 'json' in rule.peers ? countOf(rule.peers.json) : idsOf(rule.peers, scope).length;
   };
-  const isLong = Object.values(rules).some((each) =>
-    listOf(each).some((rule) => lengthOf(rule) > MAX_LISTED),
-  );
+  const isLong = listRulesOf(rules).some((rule) => lengthOf(rule) > MAX_LISTED);
   return isLong ? `it lists more than ${MAX_LISTED} members or peers` : null;
 };
 

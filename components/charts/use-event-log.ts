@@ -1,4 +1,5 @@
 import { useInstant } from '#components/shell/instant.tsx';
+import { useEventRefresh } from '#components/shell/use-event-refresh.ts';
 import { useLang } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { Query } from '#lib/view/api.ts';
@@ -47,7 +48,8 @@ export const useEventLog = (spanMs: Ms, query: LogQuery, changed: unknown) => {
     ['story', query, spanMs, lang],
     changed,
     () => readLog(query, spanMs, now(), lang),
-    REFRESH_MS,
+    // The end of a short range moves visibly.
+    Math.min(useEventRefresh(REFRESH_MS), Math.max(REFRESH_MS, spanMs / 6)),
   );
   // A shorter log would say that nothing happened before it.
   return { log: data !== undefined && data.spanMs >= spanMs ? data : undefined, error };

@@ -2,6 +2,7 @@ import { useCallback, useMemo } from 'react';
 
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
+import { useEventRefresh } from '#components/shell/use-event-refresh.ts';
 import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { isOfIncident } from '#lib/diagnosis/incident-events.ts';
@@ -19,7 +20,7 @@ export const useIncidentNews = (): string | undefined =>
 export const useIncidents = (): readonly IncidentDto[] | undefined => {
   const { data, error } = useRead(
     address('/api/incidents', { limit: LISTED }),
-    REFRESH_MS,
+    useEventRefresh(REFRESH_MS),
     useIncidentNews(),
   );
   return useMemo(() => data?.incidents ?? (error === undefined ? undefined : []), [data, error]);

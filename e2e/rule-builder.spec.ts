@@ -170,7 +170,9 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
     receivers: [{ name: 'ops', webhook_configs: [{ url: receiver.url }] }],
   };
   const product = await start(
-    startProduct({ config: `clusters: [${calm.config}, ${other.config}]\nnotify: ${JSON.stringify(notify)}` }),
+    startProduct({
+      config: `clusters: [${calm.config}, ${other.config}]\nnotify: ${JSON.stringify(notify)}`,
+    }),
   );
   await Promise.all(['calm', 'other'].map((name) => untilHealthy(product, name)));
   page.on('dialog', (question) => void question.accept());
@@ -188,7 +190,7 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await button(page, 'Add filter').click();
   await choice(page, 'Label').fill('node');
   await choice(page, 'Value').fill('c-1');
-  await page.getByLabel('Threshold').fill('2');
+  await page.getByRole('spinbutton').fill('2');
   await page.goBack();
   await page.getByRole('link', { name: 'New rule' }).click();
   await expect(choice(page, 'Value')).toHaveValue('c-1');

@@ -35,7 +35,7 @@ import { judge } from './verdict/verdict.ts';
 import { createBlindSpots } from './view/blind-spots.ts';
 import { basisOf } from './view/clients/basis.ts';
 import type { Basis } from './view/clients/basis.ts';
-import { createClientChecks } from './view/clients/client-checks.ts';
+import { createClientChecks, resultOf } from './view/clients/client-checks.ts';
 import type { ClientChecks, ClientEvidence } from './view/clients/client-checks.ts';
 import { isExplained } from './view/clients/explained.ts';
 import type { ClusterPlan } from './view/cluster-plan.ts';
@@ -47,6 +47,8 @@ import type { Departures } from './view/members/departures.ts';
 import { withDropped } from './view/members/dropped.ts';
 import { createIdentity } from './view/members/identity.ts';
 import type { Identity } from './view/members/identity.ts';
+import { createNovelty } from './view/novelty.ts';
+import type { Novelty } from './view/novelty.ts';
 import type { Outlook } from './view/outlook.ts';
 import { createConsumerGroups } from './view/partitions/consumer-groups.ts';
 import type {
@@ -98,6 +100,8 @@ export interface Group {
   readonly plan: ClusterPlan;
   /** @returns whether the leader or term that the member reports has changed */
   read(spec: ProbeSpec, answer: ProbeAnswer): boolean;
+  /** What the last result that was read means for the verdict. */
+  novelty(): Novelty;
   /** Whether the last result of a probe was a failure that a repetition should confirm. */
   needsRepeat(spec: ProbeSpec): boolean;
   /** Null: its members report nothing. */
@@ -109,8 +113,8 @@ export interface Group {
   /** The latest values from a member's endpoints. */
   known(node: NodeId): Fields;
   readonly memory: GroupMemory;
-  /** The values that requests to a member need, as one text; empty if there are none. */
-  needed(node: NodeId): string;
+  /** Whether the values that requests to a member need have changed since the last call. */
+  hasOtherNeeds(node: NodeId): boolean;
   /** When a member's process started; null if its endpoints don't report it. */
   startedAt(node: NodeId): Ms | null;
   /** A member's last report about its process and machine; null if there is none. */
@@ -205,12 +209,13 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     plan,
     memory: createMemory(plan.id, null, null),
     read: () => false,
+    novelty: () => 'news',
     needsRepeat: () => false,
     clientChecks: null,
     clients: () => null,
     obstacleOf: () => null,
     known: () => ({}),
-    needed: () => '',
+    hasOtherNeeds: () => false,
     startedAt: () => null,
     report: () => null,
     listed: () => null,
@@ -271,9 +276,20 @@ export const createGroup = (
   const { consumers, elections, departures, metrics, identity, leaderChanges, recovery } = memory;
   const needs = neededFields(adapter);
   const needed = (node: NodeId): string => {
+    if (needs.length === 0) return '';
     const known: Readonly<Record<string, FieldValue>> = view.known(node);
     return needs.map((name) => String(known[name] ?? '')).join('');
   };
+  /** Also what its checks as a client need. */
+  const allNeeded = (node: NodeId): string => {
+    const probed = plan.members.find((each) => each.node === node)?.address;
+    const known = view.known(node);
+    const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
+    const listed =
+      known.clientAddresses === undefined ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
+    return `${needed(node)}${address ?? ''}${listed}`;
+  };
+  const planned = new Map(plan.members.map(({ node }) => [node, allNeeded(node)]));
   const responded = new Set<NodeId>();
   /** Members that have yet to be asked for the replication groups that only they report. */
   const unasked = new Set(adapter.groupMajorities === 'held' ? plan.members.map(({ node }) => node) : []);
@@ -293,6 +309,8 @@ export const createGroup = (
   const followUncounted = createUncounted(ids, view.known);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
+  const noveltyOf = createNovelty();
+  let novelty: Novelty = 'news';
   const findObstacle = (node: NodeId): MemberObstacle | null =>
     snapshot === null || clients === null ? 'unread' : obstacleOf(snapshot, view.known, clients, node);
   const history = createHistory(plan, adapter, restored, leaderChanges, (node) => nameIn(plan, node));
@@ -302,15 +320,20 @@ export const createGroup = (
     read: (spec, answer) => {
       if (spec.endpoint === 'liveness' && answer.outcome === 'refused')
         leaderChanges.stopped(spec.node, answer.monoAt);
-      if (spec.target.kind === 'client') repeated = clientChecks.take(spec, answer) ? spec.key : null;
+      if (spec.target.kind === 'client') {
+        repeated = clientChecks.take(spec, answer) ? spec.key : null;
+        const result = JSON.stringify({ ...resultOf(answer), durationMs: undefined });
+        novelty = noveltyOf(spec.key, { error: result, fields: {}, observedAt: answer.monoAt });
+      }
       if (spec.reads === null || spec.target.kind === 'client') return false;
       const isStatement = spec.reads === statement;
       const isLater = isDependent(adapter, spec.reads);
       const reading = readingOf(adapter, spec.reads, spec, answer, {
-        reported: view.known(spec.node),
+        reported: () => view.known(spec.node),
         bodies,
       });
       view.read(reading);
+      novelty = noveltyOf(spec.key, reading);
       repeated = clientChecks.takeHealth(reading) ? spec.key : null;
       recovery.take(reading, isStatement || spec.endpoint === 'liveness');
       if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
@@ -322,25 +345,22 @@ export const createGroup = (
       )
         responded.add(spec.node);
       if (isStatement && reading.error === null) reports.set(spec.node, reportOf(reading));
-      if ((!isStatement && !isLater) || reading.error !== null) return false;
+      if ((!isStatement && !isLater) || reading.error !== null || novelty !== 'news') return false;
       const { role, leader, term, termMinor } = reading.fields;
       const claim = JSON.stringify([role, leader, term, termMinor]);
       const isNews = claims.get(spec.key) !== claim;
       claims.set(spec.key, claim);
       return isNews;
     },
+    novelty: () => novelty,
     needsRepeat: ({ key }) => key === repeated,
     clientChecks,
     clients: () => clients,
     obstacleOf: findObstacle,
     known: view.known,
-    needed: (node) => {
-      const probed = plan.members.find((each) => each.node === node)?.address;
-      const known = view.known(node);
-      const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
-      const listed =
-        known.clientAddresses === undefined ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
-      return `${needed(node)}${address ?? ''}${listed}`;
+    hasOtherNeeds: (node) => {
+      const last = planned.get(node);
+      return planned.set(node, allNeeded(node)).get(node) !== last;
     },
     startedAt: (node) => {
       const { startedAt } = view.known(node);

@@ -6,6 +6,7 @@ import type { Instant } from '#lib/model/time.ts';
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';
 import { createMemberReports } from './clusters/member-reports.ts';
 import { createReadTimes } from './clusters/read-times.ts';
+import { createSchedule } from './clusters/schedule.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
 import { NO_ALIASES } from './hosts/hosts.ts';
 import { createLocator } from './hosts/locator.ts';
@@ -34,6 +35,8 @@ import { createVersions } from './versions.ts';
 import { createWitnesses } from './witnesses.ts';
 
 const EVALUATION_MS = 100;
+/** A large plan takes long to make, so elections that come together share one. */
+const REPLAN_MS_PER_PROBE = 0.25;
 const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */
 const NO_ANSWER: readonly ProbeAnswer['outcome'][] = ['timeout', 'unreachable'];
@@ -83,8 +86,9 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
   const isolation = createIsolation(output, health, nodes);
   const parts = { witnesses, output, failures, registry, health, isolation, derivedMetrics, versions };
   const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
-  const clusterEvaluator = createClusterEvaluator(parts);
-  const memberReports = createMemberReports(output, registry);
+  const schedule = createSchedule(registry.changed);
+  const clusterEvaluator = createClusterEvaluator(parts, schedule);
+  const memberReports = createMemberReports(output, registry, schedule);
   const readTimes = createReadTimes(groups);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
@@ -100,7 +104,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
   /** Applies a new plan to all parts, if there is one. */
   const follow = (at: Instant): void => {
     const config = planning.config();
-    const plan = planning.next(groups);
+    const plan = planning.next(groups, at.mono);
     if (config === null || plan === null) return;
     registry.sync(fromSeries.addTo(plan), config.detection, at);
     probes = new Map([...plan.probes, ...(plan.relayed ?? [])].map((probe) => [probe.key, probe]));
@@ -135,7 +139,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull, isBehind);
     }
-    if (clusterEvaluator.round(at, isFull)) planning.outdate(); // some endpoints are only probed on the leader
+    if (clusterEvaluator.round(at, isFull)) planning.outdateAfter(probes.size * REPLAN_MS_PER_PROBE, at.mono);
     periodicSeries.writeDue(at);
     pools.advance(at, groups);
   };
@@ -181,6 +185,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       case 'answer':
         return nodeEvaluator.defer(input) ? undefined : read(input, at);
       case 'reread':
+        memberReports.expect(probes.get(input.key), at.mono);
         return output.request(input.key, 1, input.isRenewed);
       case 'reset':
         return nodeEvaluator.reset(probes.get(input.key)?.node ?? null);
@@ -249,6 +254,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       config: planning.config,
       nodes,
       due: registry.due,
+      onHost: registry.onHost,
       groups,
       machine: machines.of,
       locations: locator.locations,

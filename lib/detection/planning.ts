@@ -2,6 +2,7 @@ import type { Group } from '#lib/consensus/group.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { createRetirements } from './clusters/retirements.ts';
 import type { MonitorConfig } from './monitor-config.ts';
@@ -23,6 +24,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
   const fallbacks = createFallbacks();
   const retirements = createRetirements();
   let isStale = false;
+  let staleAt: Ms = Infinity;
   return {
     /** Null: not configured yet. */
     config: (): MonitorConfig | null => config,
@@ -60,9 +62,17 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
     outdate: (): void => {
       isStale = true;
     },
+    /** The same, for a change that can wait. Times are monotonic. */
+    outdateAfter: (delayMs: Ms, at: Ms): void => {
+      staleAt = Math.min(staleAt, at + delayMs);
+    },
     /** The new plan; null: the previous one is still valid. */
-    next: (groups: ReadonlyMap<ClusterId, Pick<Group, 'status' | 'known' | 'memory'>>): Plan | null => {
-      if (config === null || !isStale) return null;
+    next: (
+      groups: ReadonlyMap<ClusterId, Pick<Group, 'status' | 'known' | 'memory'>>,
+      at: Ms = 0,
+    ): Plan | null => {
+      if (config === null || (!isStale && at < staleAt)) return null;
+      staleAt = Infinity;
       isStale = false;
       return planOf(retirements.removedFrom(config), {
         discovered,

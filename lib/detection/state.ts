@@ -23,6 +23,7 @@ export interface MonitorState {
   readonly boot: string;
   readonly config: () => MonitorConfig | null;
   readonly nodes: ReadonlyMap<NodeId, MonitoredNode>;
+  readonly onHost: (host: string) => readonly MonitoredNode[];
   readonly due: () => Pick<DueNodes, 'isUnchanged'>;
   readonly groups: ReadonlyMap<ClusterId, Group>;
   /** The latest exporter reading of a host; undefined: no recent one. */

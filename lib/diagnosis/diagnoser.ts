@@ -8,6 +8,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Cause, CauseKind } from './cause.ts';
+import { clocksOf } from './clocks.ts';
 import type { Atom } from './evidence.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis, Ended } from './diagnose.ts';
@@ -32,6 +33,9 @@ const EVERY_MS = 2000;
  * diagnosed: their incidents report a shared host, rack or zone instead.
  */
 export const MAX_MEMBERS = 60;
+
+/** Observing a thousand clusters at once would delay heartbeats. */
+const CLUSTERS_PER_CALL = 100;
 
 /** Faults of the monitor itself. They are reported once, not for every cluster. */
 const OWN: readonly CauseKind[] = ['monitor-network', 'monitor-stall'];
@@ -153,6 +157,22 @@ export const createDiagnoser = (state: MonitorState) => {
   /** Where the next evaluation starts if this one ran out of budget. */
   let firstId: ClusterId | null = null;
 
+  /** The clusters that are left in this round, and how many members it has wanted to diagnose. */
+  let waiting: ClusterId[] = [];
+  let members = 0;
+  let clockOf: ReturnType<typeof clocksOf> | undefined;
+  const beginRound = (): void => {
+    const ids = [...state.groups.values()].flatMap(({ plan }) =>
+      plan.members.length <= MAX_MEMBERS ? plan.id : [],
+    );
+    for (const gone of new Set(patients.keys()).difference(new Set(ids))) patients.delete(gone);
+    const start = Math.max(0, ids.indexOf(firstId ?? ''));
+    waiting = [...ids.slice(start), ...ids.slice(0, start)];
+    firstId = null;
+    members = 0;
+    clockOf = undefined;
+  };
+
   const nameOf = (node: string): string => state.projection().nodes.get(node)?.name ?? node;
   const endOf = (cluster: ClusterStatus, ended: readonly Ended[]): EventDraft => {
     const correction = ended.map((each) => correctionOf(each, nameOf)).find((text) => text !== null);
@@ -214,19 +234,17 @@ export const createDiagnoser = (state: MonitorState) => {
      */
     evaluate: (at: Instant): readonly EventDraft[] => {
       evaluatedAt ??= at.mono;
-      if (at.mono - evaluatedAt < EVERY_MS) return [];
-      evaluatedAt = at.mono;
-      const observations = observationsOf(state, at, MAX_MEMBERS).filter(({ nodes }) => nodes.length > 0);
-      const ids = new Set(observations.map(({ id }) => id));
-      patients.forEach((_patient, id) => ids.has(id) || patients.delete(id));
-      const start = Math.max(
-        0,
-        observations.findIndex(({ id }) => id === firstId),
-      );
-      firstId = null;
-      let members = 0;
-      return [...observations.slice(start), ...observations.slice(0, start)].flatMap((observation) => {
+      if (waiting.length === 0) {
+        if (at.mono - evaluatedAt < EVERY_MS) return [];
+        evaluatedAt = at.mono;
+        beginRound();
+      }
+      const groups = waiting.splice(0, CLUSTERS_PER_CALL).flatMap((id) => state.groups.get(id) ?? []);
+      if (groups.length === 0) return [];
+      clockOf ??= clocksOf(state.nodes.values(), at);
+      return observationsOf(state, at, groups, clockOf).flatMap((observation) => {
         const { id, nodes } = observation;
+        if (nodes.length === 0) return [];
         const cluster = state.projection().clusters.get(id);
         const patient = patients.get(id);
         const isWell =

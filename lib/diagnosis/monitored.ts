@@ -1,3 +1,4 @@
+import type { Group } from '#lib/consensus/group.ts';
 import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
 import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
@@ -78,19 +79,19 @@ const observedNode = (
 
 /**
  * Builds the diagnosis input for each cluster from the monitor's state.
- * @param maxMembers clusters with more members are left out
  */
-export const observationsOf = (state: MonitorState, now: Instant, maxMembers = Infinity): Observation[] => {
-  const { name, nodes, groups, projection } = state;
-  const observable = [...groups.values()].filter(({ plan }) => plan.members.length <= maxMembers);
-  if (observable.length === 0) return [];
+export const observationsOf = (
+  state: MonitorState,
+  now: Instant,
+  observable: readonly Group[] = [...state.groups.values()],
+  clockOf = clocksOf(state.nodes.values(), now),
+): Observation[] => {
+  const { name, nodes, projection } = state;
   const at = now.mono;
-  const clockOf = clocksOf(nodes.values(), now);
-  const hosts = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);
   const { degraded: isDelayed, isolatedSince } = projection().monitor;
   const observed = (monitored: MonitoredNode): ObservedNode => {
     const { id, host } = monitored.runtime.plan;
-    const node = observedNode(monitored, hosts.get(host) ?? [], clockOf(id), state, at);
+    const node = observedNode(monitored, state.onHost(host), clockOf(id), state, at);
     // While the monitor is offline, nodes keep their last known state, which isn't current evidence.
     if (isolatedSince === null || monitored.runtime.plan.via !== undefined)
       return {

@@ -8,6 +8,7 @@ import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { outdateMemberIndex } from './member-index.ts';
 import {
   acknowledgedUntil,
   AcknowledgementSchema,
@@ -183,8 +184,11 @@ const BACK: readonly NewEvent['kind'][] = ['node.up', 'node.recovering', 'node.c
 /** A diagnosis may be wrong once one of its nodes is heard from again, so it is dropped until the next one. */
 const outdateDiagnoses = ({ clusters }: LiveProjection, { kind, node }: NewEvent): void => {
   if (node === null || !BACK.includes(kind)) return;
-  for (const [id, { diagnosis, ...status }] of clusters)
-    if (diagnosis?.nodes.includes(node) === true) clusters.set(id, status);
+  for (const cluster of clusters.values()) {
+    if (cluster.diagnosis?.nodes.includes(node) !== true) continue;
+    const { diagnosis: _outdated, ...status } = cluster;
+    clusters.set(cluster.id, status);
+  }
 };
 
 const changeNodes = ({ nodes }: LiveProjection, event: NewEvent, change: Detail): boolean => {
@@ -199,6 +203,7 @@ const changeNodes = ({ nodes }: LiveProjection, event: NewEvent, change: Detail)
 const changeCluster = ({ clusters }: LiveProjection, event: NewEvent, change: Detail): boolean => {
   if (event.cluster === null) return false;
   const before = clusters.get(event.cluster);
+  if (change.status === null || change.status?.members !== undefined) outdateMemberIndex(clusters);
   if (change.status === null) return clusters.delete(event.cluster);
   if (change.status !== undefined) {
     const kept = before?.diagnosis === undefined ? {} : { diagnosis: before.diagnosis };

@@ -20,6 +20,9 @@ const DENIED_MS = { read: 300_000, write: 30_000 } as const;
 /** How long a request may take to say how far it came before its timeout. */
 const WIND_UP_MS: Ms = 250;
 
+/** Without a reason, each abort would capture a stack trace. */
+const ENDED = new DOMException('the check has ended', 'AbortError');
+
 type Create = (target: ProbeTarget, options: ProberOptions) => Prober;
 
 const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<ClientResult> => {
@@ -102,7 +105,7 @@ export const createClientProber = (
       running = stop;
       const landing = new Landing(clock, done);
       const land = (result: ClientResult): void => {
-        stop.abort();
+        stop.abort(ENDED);
         // Only a success proves that our own network works.
         const isOk = result.outcome === 'ok';
         landing.land(isOk ? 'ok' : 'unreachable', isOk ? null : (result.error ?? result.outcome), {

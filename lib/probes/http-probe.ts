@@ -93,6 +93,7 @@ interface Response {
 
 /** Longer responses are rarely the same. */
 const MAX_REPEATED_BYTES = 512;
+const MAX_REPEATED_BODY_BYTES = 128;
 
 /** The clocks of nodes differ a little, and so do the dates in their responses. */
 const MAX_REPEATED = 3;
@@ -119,7 +120,7 @@ const recall = (count: number): Response | null => {
 
 /** Call it after `recall`. */
 const remember = (count: number, response: Response): void => {
-  if (count > MAX_REPEATED_BYTES) return;
+  if (count > MAX_REPEATED_BYTES || response.body.length > MAX_REPEATED_BODY_BYTES) return;
   const words = READ_WORDS.slice(0, Math.ceil(count / 4));
   repeated = [{ count, words, response }, ...repeated.slice(0, MAX_REPEATED - 1)];
 };

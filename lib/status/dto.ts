@@ -7,7 +7,7 @@ import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detect
 import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
 import type { NodeLookup } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { summaryDto } from '#lib/events/api/dto.ts';
-import type { ClusterStatus, DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
+import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
@@ -21,6 +21,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 import { triedText } from '#lib/systems/tried.ts';
 
+import { firingOf } from './alert-counts.ts';
 import type {
   ClusterDto,
   ClusterRowDto,
@@ -110,28 +111,6 @@ const diagnosisDto = (diagnosis: DiagnosisStatus | null, lang: Lang): ClusterRow
         next: textOrNull(diagnosis.next, lang),
         isQuiet: diagnosis.isQuiet === true,
       };
-
-/**
- * Counts the alerts that name a cluster or, if they name none, one of its members. Firing alerts with severity `info`
- * count as warnings, so that none are left out.
- */
-const firingOf = (
-  places: readonly AlertPlace[],
-  cluster: Pick<ClusterStatus, 'id' | 'members'>,
-): ClusterRowDto['summary']['firing'] => {
-  const counts = { critical: 0, warning: 0, pending: 0, suppressed: 0 };
-  const members = new Set<string | null>(places.length === 0 ? [] : cluster.members.map(({ node }) => node));
-  for (const place of places)
-    if (
-      place.cluster === null
-        ? members.has(place.node) || place.clusters?.includes(cluster.id)
-        : place.cluster === cluster.id
-    )
-      counts[
-        place.state !== 'firing' ? place.state : place.severity === 'critical' ? 'critical' : 'warning'
-      ] += 1;
-  return counts;
-};
 
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
   const { status } = cluster;

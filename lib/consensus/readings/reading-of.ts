@@ -7,7 +7,7 @@ import type { Adapter, Endpoint } from './adapter.ts';
 import { bodyOf } from './body.ts';
 import type { RepeatedBodies } from './repeated-bodies.ts';
 import { evaluateAll, listError } from './rules.ts';
-import type { Rules } from './rules.ts';
+import type { Rules, Scope } from './rules.ts';
 
 /** Outcomes with a constant error text, which can be part of the status. Other texts contain elapsed times. */
 const VERBATIM: readonly ProbeAnswer['outcome'][] = ['http-status', 'tls'];
@@ -20,7 +20,7 @@ const readBody = (
   endpoint: Endpoint | undefined,
   rules: Rules,
   bytes: Uint8Array,
-  { node, known }: { readonly node: NodeId; readonly known: Reading['fields'] },
+  { node, known }: { readonly node: NodeId; readonly known: () => Reading['fields'] },
 ): Read => {
   const body = bodyOf(endpoint?.parse ?? 'json', bytes, rules);
   if (body === null) return { error: 'unreadable', isDenied: false, fields: {} };
@@ -38,7 +38,7 @@ export const readingOf = (
   endpoint: string,
   spec: ProbeSpec,
   answer: ProbeAnswer,
-  { reported, bodies }: { readonly reported: Reading['fields']; readonly bodies: RepeatedBodies<Read> },
+  { reported, bodies }: { readonly reported: () => Reading['fields']; readonly bodies: RepeatedBodies<Read> },
 ): Reading => {
   const { monoAt: observedAt, rttMs } = answer;
   const base = { node: spec.node, endpoint, sentAt: observedAt - (rttMs ?? 0), observedAt, fields: {} };
@@ -56,11 +56,14 @@ export const readingOf = (
             adapter.endpoints[endpoint]?.ofLeader !== true)),
     };
   const { body } = answer;
-  const known = { ...reported, cluster: spec.job, httpStatus: answer.status, url: spec.url, observedAt };
+  let before: Scope['fields'] | undefined;
+  const known = () =>
+    (before ??= { ...reported(), cluster: spec.job, httpStatus: answer.status, url: spec.url, observedAt });
   const read = (): Read => readBody(adapter.endpoints[endpoint], rules, body, { node: spec.node, known });
   // A refusal also depends on earlier responses.
   const isRepeatable = 'groups' in rules && !('refusal' in rules);
-  return { ...base, ...(isRepeatable ? bodies.of(endpoint, body, read) : read()) };
+  const { error, isDenied, fields } = isRepeatable ? bodies.of(endpoint, body, read) : read();
+  return { node: spec.node, endpoint, sentAt: base.sentAt, observedAt, fields, error, isDenied };
 };
 
 export const reportOf = ({ observedAt, fields }: Reading): SelfReport => {

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 
 import { etcd } from '#lib/systems/etcd/etcd.ts';
 
-import { evaluateAll, parseJson } from './rules.ts';
+import { parseJson } from './json.ts';
+import { evaluateAll } from './rules.ts';
 import type { Body, Rule } from './rules.ts';
 
 test('ignores a member list that is longer than that of any real cluster', () => {

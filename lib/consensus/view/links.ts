@@ -16,7 +16,9 @@ const NOTICED_MS: Ms = 2000;
 
 interface Report {
   readonly node: NodeId;
-  readonly at: Ms;
+  at: Ms;
+  /** It and the report before have the same peers, and none of them is down. */
+  readonly isCalm: boolean;
   readonly heldMs: Ms;
   /** Peer → number of statements in a row that report it as down. */
   readonly down: ReadonlyMap<string, number>;
@@ -54,20 +56,27 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
     ): void => {
       if (peers === undefined) return;
       const key = `${node} ${endpoint}`;
-      const before = reports.get(key)?.down;
+      const last = reports.get(key);
       const listedBefore = listed.get(key);
-      const down = new Map<NodeId, number>();
       // Null: the member lists none any more, for example because it no longer leads.
       const seen = isPeers(peers) ? peers : [];
+      const isCalm =
+        seen.length === listedBefore?.length &&
+        seen.every(({ id, up }, i) => up !== false && id === listedBefore[i]);
+      if (isCalm && last?.isCalm === true && seen.every(({ id }) => last.down.has(resolve(id)))) {
+        last.at = at;
+        return;
+      }
+      const down = new Map<NodeId, number>();
       for (const { id, up } of seen) {
         const peer = resolve(id);
-        down.set(peer, up === false ? (before?.get(peer) ?? 0) + 1 : 0);
+        down.set(peer, up === false ? (last?.down.get(peer) ?? 0) + 1 : 0);
       }
       const ids = seen.map(({ id }) => id);
       listed.set(key, ids);
       const lacks = (peer: NodeId): boolean =>
         listedBefore !== undefined && [...ids, ...listedBefore].every((id) => resolve(id) !== peer);
-      reports.set(key, { node, at, heldMs: Math.max(HELD_MS, staleMs[endpoint] ?? 0), down, lacks });
+      reports.set(key, { node, at, isCalm, heldMs: Math.max(HELD_MS, staleMs[endpoint] ?? 0), down, lacks });
     },
     /**
      * @param counts whether a member belongs to the group and isn't down

@@ -7,7 +7,8 @@ import type { NodeState } from '#lib/model/clusters/node.ts';
 import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
 
 import { raft } from '#lib/systems/generic/generic.ts';
-import { evaluateAll, parseJson } from '../readings/rules.ts';
+import { parseJson } from '../readings/json.ts';
+import { evaluateAll } from '../readings/rules.ts';
 import { transitions } from '../history/transitions.ts';
 import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 import type { ViewOptions } from './view.ts';

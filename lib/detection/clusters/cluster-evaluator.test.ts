@@ -15,6 +15,7 @@ import { createPools } from '../suspicion/pools.ts';
 import { createNodeRegistry } from '../nodes/node-registry.ts';
 import { createVersions } from '../versions.ts';
 import { createWitnesses } from '../witnesses.ts';
+import { createSchedule } from './schedule.ts';
 
 const CONFIG = `clusters:
   - name: kv
@@ -47,16 +48,19 @@ const setUp = () => {
   registry.sync(plan, loaded.config.detection, at);
   const failures = createFailures('m', output, registry.nodes);
   const isolation = createIsolation(output, health, registry.nodes);
-  const clusterEvaluator = createClusterEvaluator({
-    witnesses: createWitnesses(),
-    output,
-    failures,
-    registry,
-    health,
-    isolation,
-    derivedMetrics,
-    versions,
-  });
+  const clusterEvaluator = createClusterEvaluator(
+    {
+      witnesses: createWitnesses(),
+      output,
+      failures,
+      registry,
+      health,
+      isolation,
+      derivedMetrics,
+      versions,
+    },
+    createSchedule(registry.changed),
+  );
   const listings = (): (readonly MemberSeen[])[] => output.effects().listed.map(({ members: all }) => all);
   const respond = (endpoint: string, bodyOf: (i: number) => object): void => {
     for (const probe of plan.probes)

@@ -9,9 +9,18 @@ import { seriesLiveness } from '../from-series/liveness.ts';
 import { heardCounts } from '../series/series.ts';
 import { silentSince } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
+import type { Schedule } from './schedule.ts';
+
+/** Whether some requests go to the leader only, or to the addresses that it lists. */
+const followsLeader = ({ adapter, writeCheck }: Group['plan']): boolean =>
+  writeCheck !== undefined ||
+  adapter?.clients?.addressOf !== undefined ||
+  Object.values(adapter?.endpoints ?? {}).some(
+    ({ ofLeader, ofCluster }) => ofLeader === true || ofCluster === true,
+  );
 
 /** Evaluates groups from member statements and node states, and emits what changed. */
-export const createClusterEvaluator = (options: EvaluatorOptions) => {
+export const createClusterEvaluator = (options: EvaluatorOptions, schedule: Schedule<Group>) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list last published for each group. */
   const followed = new WeakMap<Group, readonly MemberSeen[]>();
@@ -48,7 +57,7 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
     output.effects().listed.push({ cluster: group.plan.id, members: listed, missing });
   };
 
-  /** @returns whether the group has a new leader */
+  /** @returns whether the group has a new leader that its probes follow */
   const evaluate = (group: Group, at: Instant): boolean => {
     const members = group.status()?.members;
     const liveness = (node: NodeId): NodeLiveness => {
@@ -87,13 +96,14 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       if (areMeasuresNew) derivedMetrics.writeGroup(group);
       return false;
     }
+    schedule.unsettle(group, at.mono);
     for (const other of registry.groups.values())
       if (other.plan.dependsOn?.includes(group.plan.id) === true) registry.changed.add(other);
     // The roles and series of a plain group only depend on its members.
     if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
     registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
-    return drafts.some((draft) => draft.kind === 'leader.elected');
+    return followsLeader(group.plan) && drafts.some((draft) => draft.kind === 'leader.elected');
   };
 
   /** Whether an observer has changed the state of a node since we lost our network. */
@@ -136,17 +146,17 @@ export const createClusterEvaluator = (options: EvaluatorOptions) => {
       registry.changed.add(group);
     },
     /**
-     * Evaluates groups that changed since the last round; all groups when `isFull`.
-     * @returns whether any has a new leader
+     * Evaluates the groups that are due.
+     * @returns whether any has a new leader that its probes follow
      */
     round: (at: Instant, isFull: boolean): boolean => {
       if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return false;
       hasBegun = registry.groups.size > 0;
       const isSettling = health.isSettling(at.mono);
       let isElected = false;
-      for (const group of isFull ? registry.groups.values() : registry.changed) {
+      for (const group of schedule.due(at.mono, isFull)) {
         if (registry.groups.get(group.plan.id) !== group) {
-          registry.changed.delete(group); // replaced by a group with other members
+          schedule.remove(group); // replaced by a group with other members
           continue;
         }
         if (isPaused(group, at)) {

@@ -1,4 +1,6 @@
+import type { Group } from '#lib/consensus/group.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
+import { WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -9,11 +11,14 @@ import type { MonitoredNode } from '../nodes/monitored-node.ts';
 import type { NodeRegistry } from '../nodes/node-registry.ts';
 import type { Output } from '../output.ts';
 import { probeKey } from '../plan.ts';
+import type { Schedule } from './schedule.ts';
 
 /** Reads what members report about themselves and their peers, and requests the probes that should follow. */
 export interface MemberReports {
   /** @returns whether other endpoints of the member can be requested now, or other members are to be monitored */
   take(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean;
+  /** Somebody waits for the next result of a probe, even if it says nothing new. */
+  expect(spec: ProbeSpec | undefined, at: Ms): void;
   /** The last result of an endpoint that isn't a liveness probe. */
   last(key: string): ProbeRecord | undefined;
   /** Drops the results of all other endpoints. */
@@ -27,16 +32,19 @@ const CLOSED: readonly ProbeOutcome[] = ['refused', 'reset'];
 export const createMemberReports = (
   output: Output,
   { groups, changed }: Pick<NodeRegistry, 'groups' | 'changed'>,
+  schedule: Schedule<Group>,
 ): MemberReports => {
   const lastRead = new Map<string, ProbeRecord>();
 
   const read = (entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean => {
     const group = groups.get(spec.job);
     if (group === undefined) return false;
-    const needed = group.needed(spec.node);
     const departed = group.memory.departures.departed();
     const isNews = group.read(spec, answer);
-    changed.add(group);
+    const novelty = group.novelty();
+    if (novelty === 'news') schedule.unsettle(group, answer.monoAt);
+    if (novelty === 'routine' && spec.endpoint !== WRITE_ENDPOINT) schedule.read(group, answer.monoAt);
+    else changed.add(group);
     if (group.needsRepeat(spec)) output.request(spec.key, REPEAT_MS);
     const { statement, later } = group.endpoints;
     const statements = statement === null ? [] : [statement, ...later];
@@ -47,7 +55,7 @@ export const createMemberReports = (
     if (spec.reads !== null && statements.includes(spec.reads) && group.isElecting())
       output.request(spec.key, ELECTING_POLL_MS);
     const { id, name } = entry.runtime.plan;
-    if (group.known(id).dataLostAt === answer.monoAt) {
+    if (novelty === 'news' && group.known(id).dataLostAt === answer.monoAt) {
       const detail = { cluster: spec.job, node: id, sign: 'data' };
       const title = message('cluster.data-lost', { cluster: spec.job, node: name });
       output.emit([
@@ -56,12 +64,14 @@ export const createMemberReports = (
     }
     const report = group.report(id);
     if (report?.at === answer.monoAt) entry.vitals.reported(report);
+    const hasDeparted = group.memory.departures.departed() !== departed;
+    if (novelty !== 'news') return hasDeparted;
     const startedAt = answer.outcome === 'ok' ? group.startedAt(id) : null;
     if (startedAt !== null && entry.runtime.began(startedAt, answer.monoAt))
       output.emitNode('node.restarted', 'warning', id, message('node.restarted', { node: name }), {
         incarnation: { ...entry.runtime.incarnation() },
       });
-    return group.needed(spec.node) !== needed || group.memory.departures.departed() !== departed;
+    return group.hasOtherNeeds(spec.node) || hasDeparted;
   };
 
   return {
@@ -76,6 +86,10 @@ export const createMemberReports = (
       const { liveness } = entry.runtime.plan;
       if (isClosed && liveness !== null && entry.decision.state !== 'down') output.request(liveness, 1, true);
       return isOther;
+    },
+    expect: (spec, at) => {
+      const group = groups.get(spec?.job ?? '');
+      if (group !== undefined) schedule.unsettle(group, at);
     },
     last: (key) => lastRead.get(key),
     keep: (keys) => lastRead.forEach((_record, key) => keys.has(key) || lastRead.delete(key)),

@@ -34,6 +34,11 @@ export class Deferral {
     }
   }
 
+  /** Whether the responses of a probe can be deferred at all. */
+  takes(position: number): boolean {
+    return (this.#nodes[position] ?? NO_NODE) !== NO_NODE;
+  }
+
   /** Defers a heartbeat if its node is steady. @returns what is known of that node; null: it must process it now */
   defer(position: number, answer: ProbeAnswer): Pick<MonitoredNode, 'isLocal'> | null {
     const index = this.#nodes[position] ?? NO_NODE;

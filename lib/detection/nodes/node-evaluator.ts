@@ -78,8 +78,10 @@ const utf8 = new TextDecoder();
 /** Null: the response says nothing about it. */
 const incarnationOf = (answer: ProbeAnswer): Incarnation | null => {
   if (answer.body === null || answer.body[0] !== 0x7b) return null;
+  const text = utf8.decode(answer.body);
+  if (!text.includes('"incarnation"') && !text.includes('"startedAt"')) return null;
   try {
-    const json: unknown = JSON.parse(utf8.decode(answer.body));
+    const json: unknown = JSON.parse(text);
     if (typeof json !== 'object' || json === null) return null;
     const id =
       'incarnation' in json && (typeof json.incarnation === 'string' || typeof json.incarnation === 'number')
@@ -109,7 +111,7 @@ const requestFromOthers = (
 };
 
 /**
- * Whether a group needn't learn of a verdict before the next full round, which evaluates all that aren't healthy. After
+ * Whether a group needn't learn of a verdict before its next regular evaluation. After
  * a start, a large fleet has first heartbeats in every tick, and each evaluation reads all its members.
  */
 const canWait = ({ plan, status }: Group, before: Decision, after: Decision): boolean =>
@@ -147,6 +149,7 @@ const defer = (
   { registry, health, isolation }: EvaluatorOptions,
   { key, index = -1, answer }: Extract<Input, { kind: 'answer' }>,
 ): boolean => {
+  if (!registry.deferral().takes(index)) return false;
   if (answer.outcome !== 'ok' || answer.expiries !== undefined || incarnationOf(answer) !== null)
     return false;
   if ((answer.rttMs ?? 0) > MIN_SLOWER_MS) return false;
@@ -299,10 +302,12 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const silent = runtime.silenceMs(at);
     const isOnTime =
       runtime.plan.via === undefined && entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
-    if (isOnTime && !isFull && !isHistoryDue) return;
+    // A node that is down is evaluated as soon as it responds.
+    const isSettled = isOnTime || (runtime.plan.via === undefined && entry.decision.state === 'down');
+    if (isSettled && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);
-    if (isOnTime && !isFull) return;
+    if (isSettled && !isFull) return;
     evaluate(entry, now);
     if (isFull) show(entry, level, at);
   };

@@ -1,3 +1,4 @@
+import type { Group } from '#lib/consensus/group.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -12,6 +13,7 @@ const MIN_SERIES_INTERVAL_MS = 1000;
  * within this many calls, long before the next round.
  */
 const MIN_NODES = 50;
+const MIN_GROUPS = 10;
 const MAX_CALLS = 100;
 
 /** Writes the series of all nodes and groups every 15 seconds, even if nothing about them has changed. */
@@ -20,6 +22,7 @@ export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output' | 
   let wroteAt = -Infinity; // write the first series immediately: rules need them
   /** The nodes still to be written in this round. */
   let rest: MapIterator<[NodeId, MonitoredNode]> = new Map().entries();
+  let restOfGroups: MapIterator<[string, Group]> = new Map().entries();
   let wroteMonitor: MonitorReadout = { stallSeconds: 0, isIsolated: false };
   return {
     /** The monitor's own series are also written as soon as they change. */
@@ -37,6 +40,7 @@ export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output' | 
       if (isDue) {
         wroteAt = at.mono;
         rest = registry.nodes.entries();
+        restOfGroups = registry.groups.entries();
       }
       for (const [node, entry] of rest.take(Math.max(MIN_NODES, Math.ceil(registry.nodes.size / MAX_CALLS))))
         try {
@@ -44,8 +48,9 @@ export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output' | 
         } catch (cause) {
           failures.note({ cluster: null, node, cause }, at);
         }
-      if (!isDue) return;
-      for (const [cluster, group] of registry.groups)
+      for (const [cluster, group] of restOfGroups.take(
+        Math.max(MIN_GROUPS, Math.ceil(registry.groups.size / MAX_CALLS)),
+      ))
         try {
           derivedMetrics.writeGroup(group);
         } catch (cause) {

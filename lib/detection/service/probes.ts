@@ -169,9 +169,14 @@ export const createProbes = (options: ProbesOptions): Probes => {
       const first = together > 1 ? options.random() : null;
       for (let i = 0; i < added.length; i += together)
         add(added.slice(i, i + together), first === null ? options.random() : (first + i / added.length) % 1);
-      for (const [index, { key }] of specs.entries()) {
+      const livenessKeys = new Map(
+        specs.filter(({ endpoint }) => endpoint === 'liveness').map(({ node, key }) => [node, key]),
+      );
+      for (const [index, { key, node, endpoint }] of specs.entries()) {
         const entry = running.get(key);
-        if (entry !== undefined) entry.index = index;
+        if (entry === undefined) continue;
+        entry.index = index;
+        entry.liveness = endpoint === 'liveness' ? undefined : running.get(livenessKeys.get(node) ?? '');
       }
     },
     now: (key, fresh) => {

@@ -50,6 +50,10 @@ export interface Running {
   freshNext: boolean;
   /** Whether its last probe failed. */
   isFailing: boolean;
+  /** When its last probe was refused; null: it wasn't. */
+  refusedAt: Ms | null;
+  /** For an endpoint other than the liveness probe: that one of its node. */
+  liveness: Running | undefined;
   /** Whether its connection was closed since the last response. */
   isReset: boolean;
   resetsIgnoredUntil: Ms;
@@ -65,12 +69,19 @@ export const runningOf = (spec: ProbeSpec): Running => ({
   isInFlight: false,
   freshNext: false,
   isFailing: false,
+  refusedAt: null,
+  liveness: undefined,
   isReset: false,
   resetsIgnoredUntil: 0,
 });
 
 /** Failing endpoints may take a file until they time out, so they leave some to the others. */
 export const hasFile = ({ isFailing }: Running): boolean => hasFileFor(isFailing ? 'usual' : 'urgent');
+
+/** While a process is gone, its other endpoints are tried only this often. Its liveness probe notices when it is back. */
+const STOPPED_MS: Ms = 5000;
+const isOfStoppedProcess = ({ refusedAt, liveness }: Running, clock: Clock): boolean =>
+  refusedAt !== null && liveness?.refusedAt != null && clock.mono() - refusedAt < STOPPED_MS;
 
 /** Probes that were sent together, and so have the same deadline. */
 interface Volley {
@@ -145,6 +156,7 @@ export const createSend = (
       }
       if (answer.error !== null && isOutOfFiles(answer.error)) return wait(entry);
       entry.isFailing = answer.outcome !== 'ok';
+      entry.refusedAt = answer.outcome === 'refused' ? answer.monoAt : null;
       if (entry.isFailing) counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       entry.isReset = false;
@@ -172,7 +184,7 @@ export const createSend = (
     };
     const volley: Volley = { onDeadline: new Timer(expire), flights: entries.map(() => null), waiting: 0 };
     entries.forEach((entry, position) => {
-      if (entry.isRemoved) return;
+      if (entry.isRemoved || isOfStoppedProcess(entry, clock)) return;
       const isFresh = fresh ?? entry.freshNext;
       if (fresh === undefined) entry.freshNext = false;
       if (entry.isInFlight) counters.skipped += 1;

@@ -51,8 +51,10 @@ export abstract class PlainConnection {
 
   /** Connects first, if necessary. */
   protected write(request: Buffer): void {
-    this.#socket ??= this.#open();
-    this.#socket.write(request);
+    const socket = (this.#socket ??= this.#open());
+    // For a queued write, a refused connection would make a second error, with a formatted stack trace.
+    if (socket.connecting) socket.once('connect', () => socket.write(request));
+    else socket.write(request);
   }
 
   protected drop(): void {

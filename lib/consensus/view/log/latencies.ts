@@ -8,6 +8,10 @@ const LASTING_MS: Ms = 8000;
 /** A member without writes has no latency to report. */
 const HOLDS_MS: Ms = 30_000;
 
+/** Whether a reading reports a high latency. */
+export const isSlow = ({ syncMs, requestMs }: Reading['fields']): boolean =>
+  Number(syncMs) >= SLOW_MS.syncMs || Number(requestMs) >= SLOW_MS.requestMs;
+
 /** Follows which members keep reporting a high latency in one field. Times are monotonic. */
 export const createLatencies = (field: keyof typeof SLOW_MS, staleMs: Readonly<Record<string, Ms>>) => {
   const holdsMs = Math.max(HOLDS_MS, ...Object.values(staleMs));

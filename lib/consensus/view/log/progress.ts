@@ -83,8 +83,8 @@ export const createProgress = (electionTimeoutMs: Ms, isPerTerm = false) => {
       if (index !== null && (commit === null || BigInt(index) > BigInt(commit.index))) {
         commit = { index, at: now };
         waitingSince = null;
-        if (now - (steps.at(-1)?.at ?? -Infinity) >= STEP_MS)
-          steps = [...steps.slice(1 - STEPS), { at: now, index: BigInt(index) }];
+        if (now - (steps.at(-1)?.at ?? -Infinity) >= STEP_MS) steps.push({ at: now, index: BigInt(index) });
+        if (steps.length > STEPS) steps.shift();
       }
       if (index === null || commit === null || index === commit.index) shortSince = null;
       else if (now - (shortSince ??= now) >= HISTORY_MS) {
@@ -126,7 +126,8 @@ export const createProgress = (electionTimeoutMs: Ms, isPerTerm = false) => {
     /** For how long at least entries that it hasn't applied have been committed; 0 if there are none. */
     lagMs: ({ appliedIndex, observedAt, term: own }: Statement): Ms | null => {
       if (appliedIndex === null || (isPerTerm && !sameTerm(own, term))) return null;
-      const passed = steps.find(({ index }) => index > BigInt(appliedIndex));
+      const applied = BigInt(appliedIndex);
+      const passed = steps[steps.findLastIndex(({ index }) => index <= applied) + 1];
       return passed === undefined ? 0 : Math.max(0, Math.round(observedAt - passed.at));
     },
   };

@@ -1,0 +1,94 @@
+import type { FieldName, Fields } from '#lib/model/clusters/fields.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
+import type { FieldValue, Reading } from '#lib/model/clusters/reading.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { isSlow } from './log/latencies.ts';
+import { LAG_LIMIT } from './log/member-numbers.ts';
+
+/** These change all the time in a healthy cluster. A change of any other field is news. */
+const MEASURES: ReadonlySet<string> = new Set([
+  'commitIndex',
+  'appliedIndex',
+  'firstIndex',
+  'lastIndex',
+  'pending',
+  'fsync',
+  'fsyncP99Ms',
+  'backendCommit',
+  'syncMs',
+  'requestMs',
+  'machineUptimeMs',
+  'longestPauseMs',
+] satisfies FieldName[]);
+/** A log that hasn't grown for this long may have stalled. */
+const PAUSE_MS: Ms = 600;
+
+const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+const isSame = (before: FieldValue | undefined, now: FieldValue | undefined): boolean => {
+  if (!Array.isArray(before) || !Array.isArray(now)) return isEqual(before, now);
+  if (before.length !== now.length) return false;
+  return isPeers(before) && isPeers(now)
+    ? now.every(
+        ({ id, up, index }, i) => before[i]?.id === id && before[i].up === up && before[i].index === index,
+      )
+    : now.every((item, i) => isEqual(item, before[i]));
+};
+
+const saysTheSame = (
+  before: Readonly<Record<string, FieldValue>>,
+  now: Readonly<Record<string, FieldValue>>,
+): boolean => {
+  for (const name in now)
+    if (
+      before[name] !== now[name] &&
+      !MEASURES.has(name) &&
+      !name.startsWith('quorate_') &&
+      !isSame(before[name], now[name])
+    )
+      return false;
+  return true;
+};
+
+const indexOf = (value: FieldValue | undefined): number => Number(value ?? Number.NaN);
+
+/** Whether a member has entries to commit, and hasn't committed any since its last reading. */
+const isWaiting = (before: Fields, { commitIndex, lastIndex, pending }: Fields): boolean =>
+  commitIndex === before.commitIndex && (Number(pending) > 0 || indexOf(lastIndex) > indexOf(commitIndex));
+
+/** What a reading means for the verdict on its cluster. A `pause` of the log is only worth noting the time of. */
+export type Novelty = 'routine' | 'pause' | 'news';
+
+/**
+ * Tells the readings of one cluster that can't change its verdict: a member says what it said before, and keeps up with
+ * the log. Whatever is in doubt is news.
+ */
+export const createNovelty = (): ((
+  key: string,
+  reading: Pick<Reading, 'error' | 'fields' | 'observedAt'>,
+) => Novelty) => {
+  /** By probe: its last reading, and what the cluster had committed by then. */
+  const last = new Map<string, { error: string | null; fields: Fields; committed: number }>();
+  let committed = 0;
+  let grewAt: Ms = Infinity;
+  return (key, { error, fields, observedAt }) => {
+    const before = last.get(key);
+    const index = indexOf(fields.commitIndex);
+    // After a restore or in a new term, a log may begin again.
+    const hasShrunk = index < indexOf(before?.fields.commitIndex);
+    if (index > committed || hasShrunk) {
+      committed = index;
+      grewAt = observedAt;
+    }
+    last.set(key, { error, fields, committed });
+    if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields)) return 'news';
+    const applied = indexOf(fields.appliedIndex ?? fields.commitIndex);
+    const isBehind = applied < before.committed || committed - applied > LAG_LIMIT;
+    if (isBehind || isSlow(fields) || isWaiting(before.fields, fields) || !Number.isSafeInteger(committed))
+      return 'news';
+    if (observedAt - grewAt < PAUSE_MS) return 'routine';
+    grewAt = Infinity;
+    return 'pause';
+  };
+};

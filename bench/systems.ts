@@ -15,6 +15,8 @@ import type { Outcome } from './real/proof.ts';
 import { startQuorate } from './real/quorate.ts';
 import type { Secured } from './real/secured-system.ts';
 import type { RealSystem } from './real/system.ts';
+import type { Cases } from './reported/case.ts';
+import { proveReported, REPORTED_HEAD } from './reported/proof.ts';
 
 /**
  * Starts real systems, injects faults, and compares what Quorate shows every 200 ms with what their members say. Prints
@@ -24,6 +26,7 @@ import type { RealSystem } from './real/system.ts';
  * Then it operates the secured clusters in `bench/operations`, where the writes of their own clients are the judge.
  * Last, those clusters get the gray failures in `bench/gray`. `--only faults`, `--only operations` and `--only gray` run
  * one part. `--operation grow` and `--gray stalled-disk` choose within a part, the latter by the start of a name.
+ * `--only reported` stages the faults from public reports in `bench/reported`, and `--case NAME` one of them.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -31,6 +34,7 @@ const { values, positionals } = parseArgs({
     only: { type: 'string' },
     operation: { type: 'string', multiple: true },
     gray: { type: 'string', multiple: true },
+    case: { type: 'string', multiple: true },
     faults: { type: 'string' },
     built: { type: 'boolean', default: false },
   },
@@ -134,4 +138,18 @@ if (broken.length > 0) console.log(`\n${row(GRAY_HEAD)}\n${row(GRAY_HEAD.map(() 
 for (const { secured } of broken)
   areRight =
     (await proveGray(secured, grayFaults, values.built, (cells) => console.log(row(cells)))) && areRight;
+
+const reported = (await load<Cases>('reported/cases', 'reported')).flatMap(({ secured, cases }) =>
+  cases.map((fault) => ({ secured, fault })),
+);
+const caseNames = reported.map(({ fault }) => fault.name);
+if (values.case?.some((name) => !caseNames.includes(name)))
+  throw new Error(`--case takes ${caseNames.join(', ')}`);
+if (reported.length > 0) console.log(`\n${row(REPORTED_HEAD)}\n${row(REPORTED_HEAD.map(() => '---'))}`);
+for (const { secured, fault } of reported) {
+  if (values.case?.includes(fault.name) === false) continue;
+  const { cells, isRight: isAsPromised } = await proveReported(secured, fault, values.built);
+  console.log(row(cells));
+  areRight &&= isAsPromised;
+}
 process.exitCode = areRight ? 0 : 1;

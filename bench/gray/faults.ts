@@ -52,7 +52,7 @@ const delayDisk =
     delaySyncs(operator.hostOf(member).pids(), delayMs);
 
 /** The file system shrinks first, which saves memory. Like a runaway log, the ballast also takes space that is freed later. */
-const fillDisk: Inject = async ({ folder }) => {
+export const fillDisk = async ({ folder }: Member): ReturnType<Inject> => {
   const resize = (size: string): void => void execFileSync('mount', ['-o', `remount,${size}`, folder]);
   const { blocks, bfree, bsize } = statfsSync(folder);
   resize(`size=${(blocks - bfree) * bsize + MIB}`);

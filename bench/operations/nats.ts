@@ -3,7 +3,7 @@ import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 
 import { connect } from '@nats-io/transport-node';
 
-import { WRITE_MS } from '../real/secured-system.ts';
+import { VALUE, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
@@ -67,7 +67,7 @@ export const secured: Secured = ({ ca, cert, key }) => {
         placement: { tags: ['orders'] },
       }),
     cluster: ([seed]) => ({ seeds: [`${seed?.address}:8222`], scheme: 'https', tls_config: { ca_file: ca } }),
-    write: (running) => request(running, 'app', 'orders', { at: Date.now() }),
+    write: (running) => request(running, 'app', 'orders', { VALUE }),
     reloadCertificate: async ({ folder }) =>
       process.kill(Number(await readFile(`${folder}/pid`, 'utf8')), 'SIGHUP'),
     membership: {

@@ -20,7 +20,7 @@ const START_MS = 300_000;
 const nameOf = ({ address }: Member): string => `rabbit@${address}`;
 
 /** Calls a function in a node, as `rabbitmqctl` does, but without starting an Erlang VM. */
-const call = (at: Member | undefined, line: string): Promise<string> =>
+export const call = (at: Member | undefined, line: string): Promise<string> =>
   run([`${ERLANG}/erl_call`, '-address', `${at?.address}:25672`, '-c', COOKIE, '-R', '-a', line]);
 
 /** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */

@@ -11,7 +11,7 @@ import { connectMongo } from '#lib/systems/mongodb/network/connection.ts';
 import { eventually } from '../harness/wait.ts';
 import type { RealSystem } from '../real/system.ts';
 
-const MONGOD = process.env.MONGOD ?? '/usr/bin/mongod';
+export const MONGOD = process.env.MONGOD ?? '/usr/bin/mongod';
 const PORT = 27_017;
 const connector = createConnector(['10.0.0.0/8', '127.0.0.0/8']);
 

@@ -1,0 +1,45 @@
+import type { Operator } from '../real/operator.ts';
+import type { Secrets } from '../real/secrets.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+
+/** A member by its role before the fault. Where clients write to any member, `leader` is just the first. */
+export type Role = 'leader' | 'follower' | 'other';
+
+/** A healthy cluster to which a client writes. */
+export interface Scene extends Readonly<Record<Role, Member>> {
+  readonly all: readonly Member[];
+  readonly operator: Operator;
+  readonly secrets: Secrets;
+}
+
+/** What a client sees during a fault, and what Quorate should say. */
+export interface Expected {
+  /** `fail` needs a verdict that says so and a critical alert. Otherwise the cluster must be neither healthy nor lost. */
+  readonly writes: 'succeed' | 'fail' | 'vary';
+  /** The verdict or an alert must name this member. */
+  readonly suspect?: Role;
+  /** The pessimistic margin. */
+  readonly margin?: number;
+  /** The host of this member must get no yes from ok-to-stop. */
+  readonly needed?: Role;
+}
+
+/** A fault from a public report. */
+export interface Case extends Expected {
+  readonly name: string;
+  /** The address of the report. */
+  readonly source: string;
+  /** The system's page says that Quorate misses this, so a miss doesn't fail the run. */
+  readonly isKnownLimit?: true;
+  /** Changes the healthy cluster before Quorate starts. */
+  readonly prepare?: (scene: Scene) => Promise<unknown>;
+  /** Causes the fault. A function that it returns is called at the end. */
+  readonly inject: (scene: Scene) => unknown;
+}
+
+/** What each file in `cases` exports. */
+export interface Cases {
+  readonly secured: Secured;
+  readonly cases: readonly Case[];
+}

@@ -1,0 +1,60 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+
+import { eventually } from '../harness/wait.ts';
+import { run, VALUE, WRITE_MS } from '../real/secured-system.ts';
+import type { Secured } from '../real/secured-system.ts';
+import type { Member } from '../real/system.ts';
+import { MONGOD, system } from '../systems/mongodb.ts';
+
+const CLIENT = `import json, sys, pymongo
+from bson.json_util import dumps
+reply = pymongo.MongoClient(sys.argv[1]).get_database().command(json.loads(sys.argv[2]))
+if 'writeErrors' in reply or 'writeConcernError' in reply: sys.exit(dumps(reply))
+print(dumps(reply))`;
+
+const send = (url: string, command: object, timeoutMs?: number): Promise<string> =>
+  run(['/usr/bin/python3', '-c', CLIENT, url, JSON.stringify(command)], timeoutMs);
+
+/** Runs a command on one member. @returns the reply as JSON */
+export const admin = ({ address }: Member, command: object): Promise<string> =>
+  send(`mongodb://${address}/admin`, command);
+
+const urlOf = (all: readonly Member[], database: string): string =>
+  `mongodb://${all.map(({ address }) => address).join()}/${database}?replicaSet=q`;
+
+/** Gives a member these settings from its next start on. */
+export const configure = ({ folder }: Member, settings: object): Promise<void> =>
+  writeFile(`${folder}/mongod.conf`, JSON.stringify(settings));
+
+/** A replica set without TLS. Quorate logs in; PyMongo writes with the default write concern. */
+export const secured: Secured = ({ passwordFile }) => ({
+  id: 'mongodb',
+  needs: { ...system.needs, '/usr/lib/python3/dist-packages/pymongo': 'python3-pymongo' },
+  version: system.version,
+  size: 3,
+  programs: async ({ address, folder }) => {
+    await mkdir(`${folder}/data`, { recursive: true });
+    await writeFile(`${folder}/mongod.conf`, '', { flag: 'a' });
+    const options = `--replSet=q --dbpath=data --bind_ip=${address} --nounixsocket --wiredTigerCacheSizeGB=0.25`;
+    return [[MONGOD, '--config=mongod.conf', ...options.split(' ')]];
+  },
+  join: async (all) => {
+    await system.join?.(all);
+    // The first election would otherwise take ten seconds.
+    for (const first of all.slice(0, 1))
+      await eventually('a primary', () => admin(first, { replSetStepUp: 1 }), 30_000, 500);
+  },
+  cluster: ([seed]) => ({
+    seeds: [`${seed?.address}:27017`],
+    basic_auth: { username: 'quorate', password_file: passwordFile },
+  }),
+  write: (running) => send(urlOf(running, 'shop'), { insert: 'orders', documents: [{ VALUE }] }, WRITE_MS),
+  setPassword: (pwd, all) =>
+    send(urlOf(all, 'admin'), { createUser: 'quorate', pwd, roles: ['clusterMonitor'] }),
+  gray: {
+    clientPort: 27_017,
+    replicationPort: 27_017,
+    leads: async (member) => (await admin(member, { hello: 1 })).includes('"isWritablePrimary": true'),
+    prepare: async () => undefined,
+  },
+});

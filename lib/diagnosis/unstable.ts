@@ -9,8 +9,12 @@ const PHASES: readonly CauseKind[] = ['process-gone', 'restart', 'crash-loop'];
 /** A node that stays down for this long has left its loop. */
 const STAYS_DOWN_MS: Ms = 30_000;
 
+/** Two outages make a node unstable, but may well be two separate faults. */
+const LOOP_FAILURES = 3;
+
 const isLooping = (node: NodeStatus | undefined, wall: Ms): node is NodeStatus =>
   node?.flags.includes('unstable') === true &&
+  node.conditions?.some((each) => 'count' in each && each.count >= LOOP_FAILURES) === true &&
   !isMaintained(node) &&
   (node.state !== 'down' || wall - node.since < STAYS_DOWN_MS);
 

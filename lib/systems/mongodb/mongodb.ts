@@ -127,7 +127,7 @@ export const mongodb: System = {
     hosts: { ...SELDOM, protocol: 'mongodb', request: 'hello' },
     status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
   },
-  clients: { writers: 'leader' },
+  clients: { writers: 'leader', write: 'own' },
   liveness: 'hello',
   fields: { hello, config, hosts, status },
   termKind: 'term',

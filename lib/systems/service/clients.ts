@@ -12,6 +12,7 @@ const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   consul: async () => (await import('../hashicorp/network/consul-client.ts')).client,
   etcd: async () => (await import('../etcd/network/client.ts')).client,
   kafka: async () => (await import('../kafka/network/client.ts')).client,
+  mongodb: async () => (await import('../mongodb/network/client.ts')).client,
   patroni: async () => (await import('../patroni/network/client.ts')).client,
   paxos: async () => (await import('../generic/network/client.ts')).client,
   raft: async () => (await import('../generic/network/client.ts')).client,

@@ -30,10 +30,12 @@ export interface MongoConnection {
 
 /** A command that the server rejected. */
 export class MongoError extends Error {
+  readonly code: number;
   readonly isDenied: boolean;
   constructor({ errmsg, code }: Reply) {
     super(typeof errmsg === 'string' ? errmsg : 'the command failed');
-    this.isDenied = DENIED.includes(Number(code));
+    this.code = Number(code);
+    this.isDenied = DENIED.includes(this.code);
   }
 }
 /** `Unauthorized` and `AuthenticationFailed`. */
@@ -148,6 +150,18 @@ const logIn = async ({ run }: MongoConnection, username: string, password: strin
     throw new Error('the server doesn’t know the password');
 };
 
+/** Logs in over a connected socket, if there are credentials. @throws MongoError if they are rejected */
+export const openSession = async (socket: Socket, access: Access): Promise<MongoConnection> => {
+  const connection = createCalls(socket);
+  const [scheme = '', credentials = ''] = (access.authorization ?? '').split(' ');
+  if (scheme.toLowerCase() === 'basic') {
+    const text = Buffer.from(credentials, 'base64').toString();
+    const colon = text.indexOf(':');
+    await logIn(connection, text.slice(0, colon), text.slice(colon + 1));
+  }
+  return connection;
+};
+
 /** Connects to a `mongod`, and logs in if there are credentials. */
 export const connectMongo = async (
   { host, port, isTls, access }: MongoPlace,
@@ -157,12 +171,5 @@ export const connectMongo = async (
   const socket = isTls ? connector.tcp(host, port, access) : connector.tcp(host, port);
   signal.addEventListener('abort', () => socket.destroy(), { once: true });
   await once(socket, isTls ? 'secureConnect' : 'connect');
-  const connection = createCalls(socket);
-  const [scheme = '', credentials = ''] = (access.authorization ?? '').split(' ');
-  if (scheme.toLowerCase() === 'basic') {
-    const text = Buffer.from(credentials, 'base64').toString();
-    const colon = text.indexOf(':');
-    await logIn(connection, text.slice(0, colon), text.slice(colon + 1));
-  }
-  return connection;
+  return openSession(socket, access);
 };

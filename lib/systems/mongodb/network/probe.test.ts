@@ -12,6 +12,7 @@ import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createProber } from '#lib/systems/service/probers.ts';
+import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
 
 import { decodeBson } from '../bson.ts';
 
@@ -149,4 +150,19 @@ test('a server that isn’t MongoDB, or closes the connection, gives no reply', 
     return { ok: 1 };
   });
   assert.equal((await proberOf(closing.port, 'hello')()).outcome, 'reset');
+});
+
+test('the write check tells a write that fails from one that it may not make', async () => {
+  const errmsg = 'operation exceeded time limit';
+  for (const [reply, outcome] of [
+    [{ ok: 1, n: 1 }, 'ok'],
+    [{ ok: 0, code: 50, errmsg }, 'failed'],
+    [{ ok: 1, writeErrors: [{ code: 50, errmsg }] }, 'failed'],
+    [{ ok: 1, n: 1, writeConcernError: { code: 50, errmsg } }, 'failed'],
+    [{ ok: 0, code: 13, errmsg: 'not authorized on quorate' }, 'denied'],
+    [{ ok: 0, code: 73, errmsg: 'Invalid namespace' }, 'denied'],
+  ] as const) {
+    const { port } = await serve(({ maxTimeMS }) => (maxTimeMS === WRITE.timeoutMs ? reply : { ok: 0 }));
+    assert.equal((await checkOnce({ system: 'mongodb', port, write: WRITE })).outcome, outcome);
+  }
 });

@@ -77,6 +77,7 @@ export interface Statement {
   } | null;
   /** How many members are up, with itself, as far as it knows; null: not reported. */
   readonly size?: number | null;
+  readonly isUnanswered?: boolean;
   /** Alarms that the system itself reports. */
   readonly alarms: readonly string[];
   /** Names a different leader in a term whose leader we know, but only once: the response mixes two terms. */
@@ -210,6 +211,7 @@ export const statementOf = (
     node: own.node,
     memberId: text(memberId),
     groupId: text(groupId),
+    isUnanswered: readings.some(({ fields }) => fields.isUnanswered === true),
     alarms: readings.flatMap(({ fields: { alarms } }) =>
       isStrings(alarms) ? alarms : typeof alarms === 'string' ? alarms : [],
     ),

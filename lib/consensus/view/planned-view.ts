@@ -43,6 +43,7 @@ export const createView = (
     groupsMs: Math.max(0, ...groupEndpoints(adapter).map(currentMs)),
     logUnit: adapter.logUnit ?? 'entry',
     indexPerTerm: adapter.indexPerTerm ?? false,
+    joinsClosed: adapter.joinsClosed ?? false,
     listsConnected: adapter.listsConnected ?? false,
     members: plan.members,
     isListed: reportsMembers(adapter),

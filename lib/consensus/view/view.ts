@@ -86,6 +86,8 @@ export interface ViewOptions {
   readonly indexPerTerm?: boolean;
   /** Whether members list only the peers that they are connected to. */
   readonly listsConnected?: boolean;
+  /** Whether a member with closed ports takes no part, even if it still reports over an old connection. */
+  readonly joinsClosed?: boolean;
   readonly members: readonly ViewMember[];
   /** Whether members report who belongs to the group. Absent: they may. */
   readonly isListed?: boolean;
@@ -320,7 +322,9 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const liveness = (node: NodeId): NodeLiveness =>
         joining.has(node) ? { ...detected(node), state: 'recovering' } : detected(node);
       const reportedAt = new Map(
-        reports.fresh(now, () => true).map(({ node, observedAt }) => [node, observedAt + wall - now]),
+        reports
+          .fresh(now, () => options.joinsClosed !== true)
+          .map(({ node, observedAt }) => [node, observedAt + wall - now]),
       );
       const { isAlive, stateOf } = correctLiveness(liveness, reportedAt);
       const fresh = reports.fresh(now, isAlive);

@@ -54,6 +54,8 @@ export interface DeclaredFields {
   /** For each member, separated by spaces: the address for clients, that of its status, and its id. */
   clientAddresses: Texts;
   left: Texts;
+  /** Its peers don't answer its gossip, so they may remove it as failed although it runs. */
+  isUnanswered: boolean;
   registered: Texts;
   size: number;
   voterGroups: Texts;
@@ -97,7 +99,7 @@ export interface DeclaredFields {
   alarms: Texts | string;
 
   /** Why it doesn't count although it responds. */
-  obstacle: 'stuck' | 'behind' | 'cut-off' | 'unread';
+  obstacle: 'stuck' | 'passive' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */
   lacksReplicas: boolean;
   /** It leads replicas, and keeps no log on disk. */
@@ -134,6 +136,8 @@ export interface DeclaredFields {
   health: string;
   /** Its own verdict on whether a request that needs the quorum gets through. */
   isServing: boolean;
+  /** Why it turns new clients away, on a port that we don't probe; false: it doesn't. */
+  turnsAway: string | false;
   /** How long its disk took to sync, on average since its last response. */
   syncMs: number;
   /** How long its clients have waited lately. */

@@ -21,6 +21,7 @@ export const REFUSALS = {
   full: 'some',
   insync: 'some',
   unmanaged: 'some',
+  vhost: 'some',
 } as const;
 export type RefusalReason = keyof typeof REFUSALS;
 

@@ -32,16 +32,20 @@ export const consul: System = {
   clients: { writers: 'any', hasRead: true, write: 'own' },
   liveness: 'agent',
   fields: {
-    agent: agentRules({
-      raft: 'Stats.raft',
-      product: 'Stats.consul',
-      member: 'Member',
-      group: 'Config.Datacenter',
-      httpPort: 'DebugConfig.HTTPPort',
-      httpsPort: 'DebugConfig.HTTPSPort',
-      defaultPort: 8500,
-      electionTimeoutMs: ELECTION_TIMEOUT_MS,
-    }),
+    agent: {
+      ...agentRules({
+        raft: 'Stats.raft',
+        product: 'Stats.consul',
+        member: 'Member',
+        group: 'Config.Datacenter',
+        httpPort: 'DebugConfig.HTTPPort',
+        httpsPort: 'DebugConfig.HTTPSPort',
+        defaultPort: 8500,
+        electionTimeoutMs: ELECTION_TIMEOUT_MS,
+      }),
+      // The score rises with each gossip probe that gets no answer at all, and falls with each success.
+      isUnanswered: { json: 'Stats.serf_lan.health_score', map: { 0: false, 1: false }, mapDefault: true },
+    },
     configuration: configurationRules({ json: 'Node' }),
   },
   termKind: 'term',

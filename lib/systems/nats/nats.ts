@@ -17,7 +17,7 @@ const alone: Rules<'isAlone' | 'ownName'> = {
 };
 
 /** `/varz` responds as long as the server runs. Others call it by its name, or by an id that changes with every start. */
-const varz: Rules<'name' | 'port'> = {
+const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections'> = {
   name: { json: 'server_name' },
   memberId: { field: 'name' },
   otherId: { json: 'server_id' },
@@ -26,6 +26,15 @@ const varz: Rules<'name' | 'port'> = {
   role: { field: 'ownName', map: { '~.*': 'leader' } },
   port: [{ json: 'http_port', map: { 0: null } }, { json: 'https_port' }],
   startedAt: { json: 'start', ms: 'time' },
+  connections: { json: 'connections' },
+  // A negative limit keeps all clients away on purpose.
+  maxConnections: { json: 'max_connections' },
+  turnsAway: {
+    derive: ({ connections, maxConnections }) =>
+      Number(maxConnections) > 0 &&
+      Number(connections) >= Number(maxConnections) &&
+      'max_connections is reached',
+  },
   quorate_nats_slow_consumers_total: { json: 'slow_consumers' },
   quorate_nats_jetstream_storage_bytes: { json: 'jetstream.stats.storage' },
   quorate_nats_jetstream_storage_limit_bytes: { json: 'jetstream.config.max_storage' },

@@ -5,6 +5,7 @@ import type { System } from '../system.ts';
 
 import { nodesAmong } from './members.ts';
 import { rules } from './rules.ts';
+import { vhosts } from './virtual-hosts.ts';
 
 const METRICS_PORT = 15_692;
 const TLS_METRICS_PORT = 15_691;
@@ -135,9 +136,18 @@ export const rabbitmq: System = {
       timeoutMs: 5000,
       okStatus: [200],
     },
+    vhosts: {
+      path: '/api/vhosts?disable_stats=true&columns=name,cluster_state',
+      ...API,
+      parse: 'json',
+      intervalMs: 10_000,
+      timeoutMs: HANGS_MS,
+      okStatus: [200],
+      optional: true,
+    },
   },
   liveness: 'alive',
-  fields: { metrics, nodes, queues },
+  fields: { metrics, nodes, queues, vhosts },
   groups: 'queue',
   groupMajorities: 'listed',
   termKind: 'term',

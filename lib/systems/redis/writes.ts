@@ -55,9 +55,10 @@ export const writes = {
   quorate_redis_memory_max_bytes: { field: 'maxMemory' },
   evictionPolicy: { text: '^maxmemory_policy:(.+)$' },
   loading: numberOf('loading:'),
+  // For 30 s after a stall or a jump of its clock, a sentinel is in TILT mode, and starts no failover.
   obstacle: {
-    text: '^(loading:1|master_sync_in_progress:1|master_link_status:down|cluster_state:fail)$',
-    map: { '~.*:1': 'behind' },
+    text: '^(loading:1|master_sync_in_progress:1|master_link_status:down|cluster_state:fail|sentinel_tilt:1)$',
+    map: { 'sentinel_tilt:1': 'passive', '~.*:1': 'behind' },
     mapDefault: 'cut-off',
   },
   changes: numberOf('rdb_changes_since_last_save:'),
@@ -66,7 +67,10 @@ export const writes = {
   savingErrors: { ...numberOf('errorstat_MISCONF:count='), default: 0 },
   replicaErrors: { ...numberOf('errorstat_NOREPLICAS:count='), default: 0 },
   memoryErrors: { ...numberOf('errorstat_OOM:count='), default: 0 },
-  alarms: { field: 'snapshotStatus', map: { err: 'failed snapshot' }, mapDefault: null },
+  alarms: [
+    { field: 'snapshotStatus', map: { err: 'failed snapshot' }, mapDefault: null },
+    { text: '^sentinel_tilt:(1)$', map: { 1: 'TILT mode of a Sentinel' } },
+  ],
   refusal: { derive: refusalOf },
 } as const satisfies Rules<
   | 'goodReplicas'

@@ -58,6 +58,14 @@ export const resultOf = ({ body }: ProbeAnswer): ClientResult | null => {
   }
 };
 
+/** What a client would get, by a member's own word; null: the reading doesn't say. */
+const healthIn = ({ isServing, turnsAway }: Reading['fields']): ClientResult | null => {
+  if (typeof turnsAway === 'string')
+    return { outcome: 'unreachable', did: 'connect', isTurnedAway: true, error: turnsAway };
+  if (isServing === false) return { outcome: 'failed', did: 'read', error: 'its own health check fails' };
+  return isServing === true || turnsAway === false ? { outcome: 'ok', did: 'read' } : null;
+};
+
 /**
  * Follows the checks that use a cluster as its clients do.
  * @param restored the status before our restart, whose failures last until a check succeeds
@@ -98,15 +106,10 @@ export const createClientChecks = (
       return (endpoint === WRITE_ENDPOINT ? writes : logOf(checks, node)).take(checked);
     },
     /** Takes what a member says about its own health. @returns whether to ask it again soon */
-    takeHealth: ({ node, sentAt, observedAt: at, fields: { isServing } }: Reading): boolean =>
-      typeof isServing === 'boolean' &&
-      logOf(healths, node).take({
-        outcome: isServing ? 'ok' : 'failed',
-        did: 'read',
-        error: 'its own health check fails',
-        sentAt,
-        at,
-      }),
+    takeHealth: ({ node, sentAt, observedAt: at, fields }: Reading): boolean => {
+      const health = healthIn(fields);
+      return health !== null && logOf(healths, node).take({ ...health, sentAt, at });
+    },
     /** A lost quorum explains why writes fail, so they must fail anew once it is back. */
     excuseWrites: (now: Ms): void => writes.excuse(now),
     /** @param explains whether something that is known already explains this failure of a member */

@@ -16,6 +16,7 @@ export const createAttendance = () => {
   return {
     note: (working: readonly NodeId[], fresh: readonly Statement[], now: Ms): void => {
       for (const node of working) seen.set(node, { workedAt: now, listedAt: now });
+      for (const { node, isUnanswered } of fresh) if (isUnanswered === true) seen.delete(node);
       for (const [node, times] of seen) {
         for (const { voters, listedAt = -Infinity } of fresh)
           if (listedAt > times.listedAt && voters?.includes(node) === true) times.listedAt = listedAt;

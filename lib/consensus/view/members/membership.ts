@@ -91,8 +91,8 @@ export const createMembership = (
     begunAt ??= now;
     if (!isListed) return rosterByRole(fresh, roster, rule);
     const next = rosterOf(fresh, roster, rule);
-    if (!isMajority(rule) || !(isConfirmed || isRemembered)) return next;
-    if (next === roster) return grown(fresh, roster);
+    if (!(isMajority(rule) || rule === 'sentinels') || !(isConfirmed || isRemembered)) return next;
+    if (next === roster) return rule === 'sentinels' ? roster : grown(fresh, roster);
     return isSecession(next, fresh, now - begunAt < FIRST_RESPONSE_MS) ? roster : next;
   };
 

@@ -6,8 +6,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import type { ClusterSnapshot } from '../view.ts';
 
-const OBSTACLES = ['stuck', 'behind', 'cut-off', 'unread'] as const;
-/** Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing. */
+const OBSTACLES = ['stuck', 'passive', 'behind', 'cut-off', 'unread'] as const;
+/** Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing; one that is `passive` wouldn't act on a failure. */
 export type MemberObstacle = (typeof OBSTACLES)[number];
 
 /** Some members' positions are known only through the leader, and so are a few seconds old. */
@@ -86,14 +86,15 @@ export const obstacleOf = (
  * one that we can't read may well help.
  */
 export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
-  /** When each member fell behind, and the commit index then. */
-  const fell = new Map<NodeId, { readonly at: Ms; readonly index: string | undefined }>();
+  /** When each member fell behind, and the commit index or the time of the leader's last write then. */
+  const fell = new Map<NodeId, { readonly at: Ms; readonly index: unknown }>();
   return (view: ClusterSnapshot, clients: ClientEvidence): ReadonlyMap<NodeId, MemberObstacle> => {
-    const now = { at: view.outlook.at, index: view.commit?.index };
+    const written = view.leader.node === null ? undefined : known(view.leader.node).writtenAt;
+    const now = { at: view.outlook.at, index: view.commit?.index ?? written };
     const uncounted = new Map<NodeId, MemberObstacle>();
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
-      if (obstacle === 'stuck') uncounted.set(node, obstacle);
+      if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
       if (obstacle !== 'behind') {
         fell.delete(node);
         continue;

@@ -27,6 +27,9 @@ const limitsOf = (
   const isReady = (node: NodeId): boolean => standbyOf(node) === 'ready';
   const isHeard = (node: NodeId): boolean =>
     broken.filter(({ from }) => from === node).length < majorityOf(roster.voters.length);
+  /** A replica may accept connections, and yet answer neither us nor its peers. */
+  const confirms = (node: NodeId): boolean =>
+    (statedBy.has(node) ? standbyOf(node) !== 'detached' : isHeard(node)) && rules.confirmsWrites(node);
   const ofShard = ({ writer, replicas }: Shard): Limit[] => {
     const limit = (kind: Limit['kind'], counts: (node: NodeId) => boolean, others = 0): Limit => ({
       kind,
@@ -38,9 +41,7 @@ const limitsOf = (
       ...[writer, ...replicas.filter((node) => statedBy.has(node))].map(rules.replicasNeeded),
     );
     return [
-      ...(needed > 0
-        ? [limit('replicas', (node) => standbyOf(node) !== 'detached' && rules.confirmsWrites(node), needed)]
-        : []),
+      ...(needed > 0 ? [limit('replicas', confirms, needed)] : []),
       ...(rules.shards === null ? [] : [limit('shard', isReady)]),
       ...(rule === 'sentinels' ? [limit('replies', (node) => isReady(node) && isHeard(node))] : []),
       ...(rule === 'majority' && !replicas.every(isReady) ? [limit('electable', isReady)] : []),

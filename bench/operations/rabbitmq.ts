@@ -23,6 +23,16 @@ const nameOf = ({ address }: Member): string => `rabbit@${address}`;
 export const call = (at: Member | undefined, line: string): Promise<string> =>
   run([`${ERLANG}/erl_call`, '-address', `${at?.address}:25672`, '-c', COOKIE, '-R', '-a', line]);
 
+/** Evaluates an Erlang expression in a node. */
+export const evaluate = ({ address }: Member, expression: string): Promise<string> =>
+  run([
+    'sh',
+    '-c',
+    `echo "$0." | "$1" -address ${address}:25672 -c ${COOKIE} -R -e`,
+    expression,
+    `${ERLANG}/erl_call`,
+  ]);
+
 /** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */
 export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
   const manage = ([at]: readonly Member[], method: string, path: string, body?: unknown): Promise<string> =>

@@ -13,9 +13,22 @@ const CLI = REDIS.replace(/server$/, 'cli');
 export const ADMIN_PASSWORD = 'admin';
 
 /** Runs the system's own client as the administrator. @returns its output */
-export const cli = ({ ca }: Secrets, line: string, timeoutMs = WRITE_MS): Promise<string> =>
+export const cli = (
+  { ca }: Secrets,
+  line: string | readonly string[],
+  timeoutMs = WRITE_MS,
+): Promise<string> =>
   run(
-    [CLI, '--tls', '--cacert', ca, '--no-auth-warning', '-a', ADMIN_PASSWORD, ...line.split(' ')],
+    [
+      CLI,
+      '--tls',
+      '--cacert',
+      ca,
+      '--no-auth-warning',
+      '-a',
+      ADMIN_PASSWORD,
+      ...(typeof line === 'string' ? line.split(' ') : line),
+    ],
     timeoutMs,
   );
 

@@ -1,10 +1,12 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 
 import { eventually } from '../harness/wait.ts';
-import { run, VALUE, WRITE_MS } from '../real/secured-system.ts';
+import { run, WRITE_MS } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 import { MONGOD, system } from '../systems/mongodb.ts';
+
+const MAX_CONNECTIONS = 100;
 
 const CLIENT = `import json, sys, pymongo
 from bson.json_util import dumps
@@ -22,10 +24,6 @@ export const admin = ({ address }: Member, command: object): Promise<string> =>
 const urlOf = (all: readonly Member[], database: string): string =>
   `mongodb://${all.map(({ address }) => address).join()}/${database}?replicaSet=q`;
 
-/** Gives a member these settings from its next start on. */
-export const configure = ({ folder }: Member, settings: object): Promise<void> =>
-  writeFile(`${folder}/mongod.conf`, JSON.stringify(settings));
-
 /** A replica set without TLS. Quorate logs in; PyMongo writes with the default write concern. */
 export const secured: Secured = ({ passwordFile }) => ({
   id: 'mongodb',
@@ -34,9 +32,8 @@ export const secured: Secured = ({ passwordFile }) => ({
   size: 3,
   programs: async ({ address, folder }) => {
     await mkdir(`${folder}/data`, { recursive: true });
-    await writeFile(`${folder}/mongod.conf`, '', { flag: 'a' });
     const options = `--replSet=q --dbpath=data --bind_ip=${address} --nounixsocket --wiredTigerCacheSizeGB=0.25`;
-    return [[MONGOD, '--config=mongod.conf', ...options.split(' ')]];
+    return [[MONGOD, `--maxConns=${MAX_CONNECTIONS}`, ...options.split(' ')]];
   },
   join: async (all) => {
     await system.join?.(all);
@@ -48,13 +45,17 @@ export const secured: Secured = ({ passwordFile }) => ({
     seeds: [`${seed?.address}:27017`],
     basic_auth: { username: 'quorate', password_file: passwordFile },
   }),
-  write: (running) => send(urlOf(running, 'shop'), { insert: 'orders', documents: [{ VALUE }] }, WRITE_MS),
+  write: (running) => send(urlOf(running, 'shop'), { insert: 'orders', documents: [{}] }, WRITE_MS),
   setPassword: (pwd, all) =>
-    send(urlOf(all, 'admin'), { createUser: 'quorate', pwd, roles: ['clusterMonitor'] }),
+    send(urlOf(all, 'admin'), {
+      createUser: 'quorate',
+      pwd,
+      roles: ['clusterMonitor', { role: 'readWrite', db: 'quorate' }],
+    }),
   gray: {
     clientPort: 27_017,
     replicationPort: 27_017,
     leads: async (member) => (await admin(member, { hello: 1 })).includes('"isWritablePrimary": true'),
-    prepare: async () => undefined,
+    prepare: async () => ({}),
   },
 });

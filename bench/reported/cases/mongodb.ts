@@ -1,5 +1,7 @@
 import { rm } from 'node:fs/promises';
+import { connect } from 'node:net';
 
+import { delaySyncs, STALLED_MS } from '../../harness/slow-disk.ts';
 import type { Case } from '../case.ts';
 import { admin } from '../mongodb.ts';
 
@@ -34,6 +36,57 @@ export const cases: readonly Case[] = [
       await operator.start(leader);
       await admin(leader, { replSetInitiate: { _id: 'q', members: [{ _id: 0, host: leader.address }] } });
       reconnect();
+    },
+  },
+  {
+    name: 'connections-never-closed',
+    source: 'https://github.com/james75/SolrMongoImporter/pull/2',
+    writes: 'fail',
+    inject: ({ leader }) => {
+      const leak = setInterval(
+        () =>
+          connect(27_017, leader.address)
+            .on('error', () => undefined)
+            .resume(),
+        40,
+      );
+      return () => clearInterval(leak);
+    },
+  },
+  {
+    name: 'stays-recovering',
+    source: 'https://github.com/bitnami/bitnami-docker-mongodb/issues/182',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    // The same state as after falling off the oplog.
+    inject: ({ follower }) => admin(follower, { replSetMaintenance: true }),
+  },
+  {
+    name: 'secondaries-stall',
+    source: 'https://github.com/mannercode/nest-seed/pull/199',
+    writes: 'fail',
+    inject: ({ follower, other, operator }) =>
+      delaySyncs(
+        [follower, other].flatMap((member) => operator.hostOf(member).pids()),
+        STALLED_MS,
+      ),
+  },
+  {
+    name: 'not-in-own-configuration',
+    source: 'https://github.com/cognitom/momy/issues/24',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    // The configuration then has an address at which the member no longer is.
+    inject: ({ all, leader, follower }) => {
+      const members = all.map((member, _id) => ({
+        _id,
+        host: `${member.address}:${member === follower ? 27_018 : 27_017}`,
+      }));
+      return admin(leader, { replSetReconfig: { _id: 'q', version: 100, members }, force: true });
     },
   },
 ];

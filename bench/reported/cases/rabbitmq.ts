@@ -1,7 +1,13 @@
-import { call } from '../../operations/rabbitmq.ts';
+import { rm, writeFile } from 'node:fs/promises';
+
+import { call, evaluate } from '../../operations/rabbitmq.ts';
 import type { Case } from '../case.ts';
 
 export { secured } from '../../operations/rabbitmq.ts';
+
+/** Its supervisor gives up after a few crashes. */
+const CRASH_MESSAGE_STORE = `[begin catch exit(rabbit_vhost_msg_store:vhost_store_pid(<<"/">>, msg_store_persistent), kill),
+  timer:sleep(700) end || _ <- lists:seq(1, 6)]`;
 
 export const cases: readonly Case[] = [
   {
@@ -12,5 +18,29 @@ export const cases: readonly Case[] = [
     margin: 0,
     needed: 'other',
     inject: ({ follower }) => call(follower, 'rabbit_maintenance drain []'),
+  },
+  {
+    name: 'virtual-host-down',
+    source: 'https://github.com/swirlai/swirl-search/issues/56',
+    writes: 'fail',
+    inject: ({ all }) =>
+      Promise.all(
+        all.map(async (member) => {
+          // Without its folder, the store can't recover.
+          const stores = `${member.folder}/data/rabbit@${member.address}/msg_stores`;
+          await rm(stores, { recursive: true });
+          await writeFile(stores, '');
+          await evaluate(member, CRASH_MESSAGE_STORE);
+        }),
+      ),
+  },
+  {
+    name: 'queue-processes-gone',
+    source: 'https://github.com/rabbitmq/rabbitmq-server/issues/11561',
+    writes: 'fail',
+    inject: ({ all }) =>
+      Promise.all(
+        all.map((member) => evaluate(member, `ra:stop_server(quorum_queues, {'%2F_orders', node()})`)),
+      ),
   },
 ];

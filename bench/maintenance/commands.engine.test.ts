@@ -4,8 +4,10 @@ import { after, describe, test } from 'node:test';
 
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import { MaintenancesSchema, StopAnswerSchema } from '#lib/maintenance/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { startProduct } from '../harness/product.ts';
+import { eventually } from '../harness/wait.ts';
 import { FROM_SOURCE } from '../real/quorate.ts';
 
 import { startScript, WORK } from './script.ts';
@@ -21,8 +23,9 @@ const clusters = await Promise.all([
   raft('e'),
   raft('f'),
   raft('g'),
+  raft('h'),
 ]);
-const [, b, c, d] = clusters;
+const [, b, c, d, , , , h] = clusters;
 const locked = await serve((_request, response) => response.writeHead(401).end());
 const product = await startProduct({
   command: FROM_SOURCE,
@@ -75,6 +78,36 @@ void describe('commands for maintenance', { concurrency: true }, () => {
     assert.equal(await ends(first, 0, /released b1/), '$HOME; --help');
     await ends(next, 0, /reserved b2/);
     assert.doesNotMatch(next.output.stderr, /(quorate: waiting:\n.*\n)\1/);
+  });
+
+  void test('a node that its command stops at once counts as stopped, without the grace', async (t) => {
+    // Once the command runs, each look waits until the node is known to be down.
+    const down = Promise.withResolvers<void>();
+    const proxy = await serve((incoming, outgoing) => {
+      const { method, url, headers } = incoming;
+      const pass = (): unknown =>
+        incoming.pipe(
+          request(product.url + url, { method, headers, agent: false }, (response) =>
+            response.pipe(outgoing.writeHead(response.statusCode ?? 500)),
+          ),
+        );
+      if (script.output.stdout === '') pass();
+      else void down.promise.then(pass);
+    });
+    t.after(() => proxy.stop());
+    const script = quorate(`maintenance run --url http://${proxy.address} --node h1 --grace 20m`, ...WORK);
+    await script.says(/^working/);
+    await h.kill('h1');
+    await eventually('h1 is down', async () => {
+      const { verdict } = await product.get<ClusterRowDto>('/api/clusters/h');
+      return verdict.findings?.some(({ subjects }) => subjects.includes('h1'));
+    });
+    down.resolve();
+    script.finish();
+    await script.says(/h1 is down/);
+    await h.revive('h1');
+    await script.says(/released h1|no node was seen to stop/);
+    assert.doesNotMatch(script.output.stderr, /no node was seen to stop/);
   });
 
   void test('a failed command leaves its dead node reserved', async () => {

@@ -148,8 +148,8 @@ if (values.case?.some((name) => !caseNames.includes(name)))
 if (reported.length > 0) console.log(`\n${row(REPORTED_HEAD)}\n${row(REPORTED_HEAD.map(() => '---'))}`);
 for (const { secured, fault } of reported) {
   if (values.case?.includes(fault.name) === false) continue;
-  const { cells, isRight: isAsPromised } = await proveReported(secured, fault, values.built);
-  console.log(row(cells));
-  areRight &&= isAsPromised;
+  const result = await proveReported(secured, fault, values.built);
+  console.log(row(result.cells));
+  areRight &&= result.isRight;
 }
 process.exitCode = areRight ? 0 : 1;

@@ -15,7 +15,7 @@ export interface Scene extends Readonly<Record<Role, Member>> {
 
 /** What a client sees during a fault, and what Quorate should say. */
 export interface Expected {
-  /** `fail` needs a verdict that says so and a critical alert. Otherwise the cluster must be neither healthy nor lost. */
+  /** `fail` needs a verdict that says so and a critical alert. `succeed` forbids that verdict. None allows `healthy`. */
   readonly writes: 'succeed' | 'fail' | 'vary';
   /** The verdict or an alert must name this member. */
   readonly suspect?: Role;
@@ -30,8 +30,6 @@ export interface Case extends Expected {
   readonly name: string;
   /** The address of the report. */
   readonly source: string;
-  /** The system's page says that Quorate misses this, so a miss doesn't fail the run. */
-  readonly isKnownLimit?: true;
   /** Changes the healthy cluster before Quorate starts. */
   readonly prepare?: (scene: Scene) => Promise<unknown>;
   /** Causes the fault. A function that it returns is called at the end. */

@@ -78,7 +78,7 @@ const observe = async (fault: Case, scene: Scene, monitor: Monitor, watcher: Wat
 
 /**
  * Stages a reported fault on a new cluster. Quorate has the write check if the system has one.
- * @returns the cells under `REPORTED_HEAD`, and whether the result is the one that the manual promises
+ * @returns the cells under `REPORTED_HEAD`, and whether Quorate was right
  */
 export const proveReported = async (
   secured: Secured,
@@ -124,9 +124,8 @@ export const proveReported = async (
     cleanUps.unshift(await fault.inject(scene));
     const watcher = { name: 'Quorate', verdicts, notices: () => noticesOf(receiver.received) };
     const mistakes = await observe(fault, scene, monitor, watcher);
-    if (mistakes.length === 0) return { cells: [...cells, 'right'], isRight: true };
-    const isRight = fault.isKnownLimit === true;
-    return { cells: [...cells, `${isRight ? 'known limit' : 'WRONG'}: ${mistakes.join(', ')}`], isRight };
+    const isRight = mistakes.length === 0;
+    return { cells: [...cells, isRight ? 'right' : `WRONG: ${mistakes.join(', ')}`], isRight };
   } catch (cause) {
     return { cells: [...cells, `NOT STAGED: ${messageOf(cause)}`], isRight: false };
   } finally {

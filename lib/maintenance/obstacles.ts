@@ -46,7 +46,8 @@ const obstacleOfMember = (group: Group, node: NodeId): Obstacle | null => {
   const stoppedAt = recovery.stoppedAt(node);
   if (outlook === null || (outlook.statedBy.get(node)?.observedAt ?? -Infinity) < stoppedAt) return 'unread';
   const obstacle = group.obstacleOf(node);
-  if (obstacle !== null) return obstacle === 'stuck' || obstacle === 'passive' ? 'suspect' : obstacle;
+  if (obstacle === 'stuck' || obstacle === 'passive' || obstacle === 'diverged') return 'suspect';
+  if (obstacle !== null) return obstacle;
   const reportedAt = (outlook.groups ?? recovery.data(outlook.at))?.reportedAt ?? Infinity;
   return reportedAt < stoppedAt + STILL_LISTED_MS ? 'behind' : null;
 };

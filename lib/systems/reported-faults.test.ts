@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { systemOf } from './registry.ts';
-import { resp, responding, sentinels } from './testdata/responses.ts';
+import { REPLICA, resp, responding, sentinels } from './testdata/responses.ts';
 import type { Respond } from './testdata/responses.ts';
 import { simulate } from './testdata/simulate.ts';
 import type { Simulation } from './testdata/simulate.ts';
 
-// Responses during the faults in `bench/reported`, cut down to the fields that matter. Each fault begins at the time 0.
+// Responses like those during the faults in `bench/reported`, with only the fields that matter. Each fault begins at the time 0.
 
 /** Level, margin and findings at the end. */
 const verdictOf = (id: string, respond: Simulation['respond'], more: Partial<Simulation> = {}): string => {
@@ -77,7 +77,7 @@ test('RabbitMQ: a drained node isn’t spare, although it reports over an old co
   assert.match(verdictOf('rabbitmq', drained), /^\S+ 0, .* n2/);
 });
 
-test('Redis: a server that is busy with a script confirms no writes', () => {
+test('Redis: a server that is busy with a script, or with a full copy, confirms no writes', () => {
   const healthy = sentinels({
     info: () => 'min_slaves_good_slaves:1\n',
     setting: resp(['min-replicas-to-write', 1]),
@@ -90,6 +90,11 @@ test('Redis: a server that is busy with a script confirms no writes', () => {
       : reply.replace(/(3{40}.*?ping-reply\r\n)\$3\r\n300/s, (_, start: string) => `${start}$5\r\n40000`);
   };
   assert.match(verdictOf('redis', responding(busy), { members: 6 }), /^at-risk 0/);
+  const copying: Respond = (i, request, tMs) =>
+    i === 3 && tMs >= 0
+      ? `${REPLICA.replace(':up', ':down')}master_sync_in_progress:1\n`
+      : healthy(i, request, tMs);
+  assert.match(verdictOf('redis', responding(copying), { members: 6, endMs: 3000 }), /^at-risk 0/);
 });
 
 test('Redis: sentinels in TILT mode would replace no master', () => {
@@ -151,4 +156,17 @@ test('Consul: a server that was removed for its lost gossip is missing, unlike o
     });
   assert.match(verdictOf('consul', removed('3')), /^at-risk 0, .*removed n3/);
   assert.equal(verdictOf('consul', removed('0')), 'healthy 0');
+});
+
+test('etcd: a lower revision is other data, unless the log explains it or it passes', () => {
+  const lacking = (revisions: number, entries: number, fromMs = 0) =>
+    responding((i, path, tMs) => {
+      const share = Number(i === 3 && tMs >= fromMs);
+      const header = { cluster_id: '9', member_id: `${i}`, revision: `${1306 - share * revisions}` };
+      const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: `${1446 - share * entries}` };
+      return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
+    });
+  assert.equal(verdictOf('etcd', lacking(195, 0)), 'at-risk 0, no-spare, diverged n3');
+  assert.equal(verdictOf('etcd', lacking(2, 2)), 'healthy 1');
+  assert.equal(verdictOf('etcd', lacking(1, 0, 13_000)), 'healthy 1');
 });

@@ -47,6 +47,10 @@ export const checkMembers = (facts: ReportedFacts): Finding[] => {
     ...offlineLogs(facts),
     ...unservingMembers(facts),
     ...about(
+      'diverged',
+      ids.filter((node) => facts.uncounted?.get(node) === 'diverged'),
+    ),
+    ...about(
       'disagrees',
       cluster.members.filter(({ agrees }) => agrees === false),
     ),

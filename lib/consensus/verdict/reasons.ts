@@ -94,6 +94,7 @@ const OF_CAUSE: Readonly<Record<CauseKind, Wording>> = {
   },
   stalled: () => message('why.stalled'),
   lagging: ({ nodes }) => message('why.lagging', { nodes }),
+  diverged: ({ nodes }) => message('why.diverged', { nodes }),
   'groups-behind': groupsBehind,
   'log-offline': (_finding, { view }) => {
     const places = view?.writes.replicas?.offline?.map(({ node, directory }) => `${node}:${directory}`) ?? [];

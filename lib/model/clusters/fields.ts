@@ -36,6 +36,8 @@ export interface DeclaredFields {
 
   commitIndex: Integer;
   appliedIndex: Integer;
+  /** Counts the changes to its data. An applied entry adds at most one, the same on all members. */
+  revision: Integer;
   firstIndex: Integer;
   lastIndex: Integer;
   lastTerm: Integer;

@@ -84,6 +84,8 @@ export const CAUSES = {
   unheard: 'weakens',
   alarm: 'weakens',
   stuck: 'weakens',
+  /** A member has applied the same log as another, but has other data. */
+  diverged: 'weakens',
   'no-connections': 'weakens',
   'slow-disk': 'weakens',
   'not-serving': 'weakens',

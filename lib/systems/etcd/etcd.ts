@@ -26,6 +26,7 @@ const status: Rules = {
   termText: { field: 'term' },
   commitIndex: { json: 'raftIndex' },
   appliedIndex: { json: 'raftAppliedIndex' },
+  revision: { json: 'header.revision' },
   alarms: { strings: 'errors[*]', match: 'alarm:(\\w+)' },
   refusal: [
     { strings: 'errors[*]', match: 'alarm:(CORRUPT)', as: 'corrupt' },

@@ -32,6 +32,7 @@ const info: Rules<'group'> = {
     { text: '^(slave_priority:0|replica_announced:0|master_sync_in_progress:1)$', map: { '~.*': 'unfit' } },
     { text: '^master_link_status:(\\w+)$', map: { up: 'ready', down: 'detached' } },
   ],
+  confirmsWrites: { text: '^master_sync_in_progress:(1)$', map: { 1: false } },
   quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
   ...writes,
   ...persistence,

@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import type { ClusterSnapshot } from '../view.ts';
 
-const OBSTACLES = ['stuck', 'passive', 'behind', 'cut-off', 'unread'] as const;
+const OBSTACLES = ['stuck', 'passive', 'diverged', 'behind', 'cut-off', 'unread'] as const;
 /** Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing; one that is `passive` wouldn't act on a failure. */
 export type MemberObstacle = (typeof OBSTACLES)[number];
 
@@ -50,6 +50,18 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
 };
 
+/** Whether a member lacks more changes than the entries that it has yet to apply can hold. False without revisions. */
+const hasDiverged = ({ outlook }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
+  const lead = (other: NodeId, field: 'revision' | 'appliedIndex'): number =>
+    Number(known(other)[field] ?? NaN) - Number(known(node)[field] ?? NaN);
+  return (
+    known(node).revision != null &&
+    outlook.statedBy
+      .keys()
+      .some((other) => lead(other, 'revision') > Math.max(0, lead(other, 'appliedIndex')))
+  );
+};
+
 /** The requests of all members hang while their leader does, so a follower is only blamed if the leader serves. */
 const failsByItself = (
   { leader, outlook }: ClusterSnapshot,
@@ -78,7 +90,8 @@ export const obstacleOf = (
   if (reported !== undefined) return reported;
   if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
-  return isBehind(view, known, node) || lacksRequiredIndex(view, known, node) ? 'behind' : null;
+  if (isBehind(view, known, node) || lacksRequiredIndex(view, known, node)) return 'behind';
+  return hasDiverged(view, known, node) ? 'diverged' : null;
 };
 
 /**
@@ -87,7 +100,10 @@ export const obstacleOf = (
  */
 export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
   /** When each member fell behind, and the commit index or the time of the leader's last write then. */
-  const fell = new Map<NodeId, { readonly at: Ms; readonly index: unknown }>();
+  const fell = new Map<
+    NodeId,
+    { readonly at: Ms; readonly index: unknown; readonly obstacle: MemberObstacle }
+  >();
   return (view: ClusterSnapshot, clients: ClientEvidence): ReadonlyMap<NodeId, MemberObstacle> => {
     const written = view.leader.node === null ? undefined : known(view.leader.node).writtenAt;
     const now = { at: view.outlook.at, index: view.commit?.index ?? written };
@@ -95,14 +111,13 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
-      if (obstacle !== 'behind') {
-        fell.delete(node);
-        continue;
-      }
-      const since = fell.get(node) ?? now;
+      if (obstacle !== fell.get(node)?.obstacle) fell.delete(node);
+      if (obstacle !== 'behind' && obstacle !== 'diverged') continue;
+      const since = fell.get(node) ?? { ...now, obstacle };
       fell.set(node, since);
       // In an idle log, some systems never count the last few entries as applied.
       const isCertain =
+        obstacle === 'diverged' ||
         since.index !== now.index ||
         known(node).obstacle === 'behind' ||
         lacksRequiredIndex(view, known, node) ||

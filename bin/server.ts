@@ -18,11 +18,11 @@ import { shareWithPages } from '#lib/pages/server.ts';
 import { builtCommit, DIST, ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { startLog } from '#lib/runtime/log/log.ts';
 
+import { withAnonymousLimits } from './anonymous-pages.ts';
+import type { Handler } from './anonymous-pages.ts';
 import { restart } from './become.js';
 import { respondWithScript } from './compressed-scripts.ts';
 import { openHealthSocket } from './health-socket.ts';
-
-type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
 
 const dev = process.env.NODE_ENV === 'development';
 const hostname = LISTEN.replaceAll(/^\[|\]?:\d+$/g, '');
@@ -43,7 +43,7 @@ const loadPages = async (): Promise<Handler> => {
   });
   await app.prepare();
   await setTimeout(0);
-  return app.getRequestHandler();
+  return dev ? app.getRequestHandler() : withAnonymousLimits(app.getRequestHandler());
 };
 let pages: Promise<Handler> | null = null;
 

@@ -5,9 +5,9 @@ import { compress } from 'hono/compress';
 
 import { BufferedResponse } from './buffered-response.ts';
 
-const MIN_BYTES = 1024;
+export const MIN_BYTES = 1024;
 /** Compressing this much blocks the thread for about a millisecond. */
-const MAX_SYNC_BYTES = 65_536;
+export const MAX_SYNC_BYTES = 65_536;
 const ACCEPTS_ANY = /gzip|deflate|\*/i;
 /** As browsers and Go ask. */
 const PREFERS_GZIP = /^gzip(?:,|$)/;
@@ -23,7 +23,7 @@ const streaming = new Hono<{ Bindings: { response: Response } }>()
 export const compressed = (request: Request, response: Response): Response | Promise<Response> => {
   if (request.method === 'HEAD') return streaming.fetch(request, { response });
   const accepted = request.headers.get('accept-encoding') ?? '';
-  if (!ACCEPTS_ANY.test(accepted)) return response;
+  if (!ACCEPTS_ANY.test(accepted) || response.headers.has('content-encoding')) return response;
   const { headers, status } = response;
   if (response instanceof BufferedResponse && headers.get('content-type') === 'application/json') {
     const bytes = Number(headers.get('content-length'));

@@ -1,3 +1,5 @@
+import type { RequestOutline } from './request.ts';
+
 /** Pages that other origins may frame. The group captures the panel's name. */
 export const EMBED_PAGE = /^\/embed\/([^/]+)$/;
 /** Defines `<quorate-panel>`. It contains no data, so every page may load it. */
@@ -26,7 +28,7 @@ export const framingHeaders = (
 };
 
 /** Whether a request comes from one of our own pages, or from no browser. */
-export const isOwnOrigin = ({ headers }: Request): boolean => {
+export const isOwnOrigin = ({ headers }: RequestOutline): boolean => {
   const origin = headers.get('origin');
   return origin === null || URL.parse(origin)?.host === headers.get('host');
 };
@@ -36,8 +38,18 @@ export const isOwnOrigin = ({ headers }: Request): boolean => {
  * may. Pages of another origin may if that origin is allowed to frame us. Sandboxed frames have no origin to check,
  * so they may if any origin is allowed.
  */
-export const mayReadEmbed = (request: Request, allowedOrigins: readonly string[]): boolean => {
+export const mayReadEmbed = (request: RequestOutline, allowedOrigins: readonly string[]): boolean => {
   const origin = request.headers.get('origin') ?? '';
   if (origin === 'null') return allowedOrigins.length > 0;
   return allowedOrigins.includes(origin) || isOwnOrigin(request);
+};
+
+/**
+ * A sandboxed frame has no origin, so it needs CORS even for our own data. No credentials are sent (Fetch, "CORS
+ * protocol").
+ */
+export const EMBED_CORS = {
+  'access-control-allow-origin': '*',
+  'access-control-allow-methods': 'GET',
+  'access-control-expose-headers': 'age, etag',
 };

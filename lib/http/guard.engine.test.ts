@@ -43,7 +43,8 @@ test('rejects cross-origin requests to every API route', () => {
     { referer: `${WIKI}/page` },
     { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'cors', origin: WIKI },
   ];
-  const links: readonly string[] = [...graphLinkRoutes, ...oidcRoutes].map(({ path }) => path);
+  const published = routes.filter(({ path }) => path.startsWith('/status/'));
+  const links: readonly string[] = [...graphLinkRoutes, ...oidcRoutes, ...published].map(({ path }) => path);
   const guarded = routes.filter(({ access, path }) => access !== 'embed' && !links.includes(path));
   assert.ok(guarded.length > 40);
   for (const { method, path } of guarded) {

@@ -1,6 +1,7 @@
 import type { LoginSettings } from '#lib/model/rights/principal.ts';
 
 import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
+import type { RequestOutline } from './request.ts';
 import type { ProblemDto } from './schema.ts';
 
 const LOOPBACK = /^(localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?$/i;
@@ -17,13 +18,8 @@ interface Rejection {
   readonly body: ProblemDto;
 }
 
-/** What the rules need of a request. */
-interface Request extends Pick<globalThis.Request, 'method' | 'url'> {
-  readonly headers: Pick<Headers, 'get' | 'has'>;
-}
-
 /** The path as the router matches it. Percent-encoded characters reach the same handler. */
-const pathOf = (request: Request): string => {
+const pathOf = (request: RequestOutline): string => {
   const { pathname } = new URL(request.url);
   try {
     return decodeURIComponent(pathname);
@@ -40,7 +36,7 @@ export const isLoopbackHost = (host: string): boolean => LOOPBACK.test(host);
  * but browsers send it only to HTTPS and loopback addresses. Elsewhere, `Origin` and `Referer` are used instead.
  * Non-browser clients send none of the three. `X-Forwarded-Host` is ignored, because any client can set it.
  */
-const isForeign = ({ headers }: Request, external: URL | null): boolean => {
+const isForeign = ({ headers }: RequestOutline, external: URL | null): boolean => {
   const isOurs = (address: string): boolean => {
     const url = URL.parse(address);
     return url !== null && (url.host === headers.get('host') || url.origin === external?.origin);
@@ -56,7 +52,7 @@ const isForeign = ({ headers }: Request, external: URL | null): boolean => {
  * link, and load embeds. `framingHeaders` controls who may frame an embed, and `mayReadEmbed` who may read its
  * data, which requires an `Origin` header.
  */
-const isOpenToForeigners = (request: Request): boolean => {
+const isOpenToForeigners = (request: RequestOutline): boolean => {
   if (!SAFE.has(request.method)) return false;
   const path = pathOf(request);
   if (EMBED_IMAGE.test(path) || path === ELEMENT_SCRIPT) return true;
@@ -84,7 +80,7 @@ const mayHaveAnyName = (host: string, accounts: LoginSettings | null): boolean =
  * @returns null if the request may proceed
  */
 export const guard = (
-  request: Request,
+  request: RequestOutline,
   externalUrl: string | null,
   accounts: LoginSettings | null = null,
   isShared = false,

@@ -25,6 +25,7 @@ const STATUS = {
   'not-ready': 503,
   'too-many-streams': 503,
   'too-many-attempts': 429,
+  'too-many-requests': 429,
   unavailable: 503,
   internal: 500,
 } as const;
@@ -74,6 +75,6 @@ export const problemOf = (cause: unknown): { status: number; body: ProblemDto } 
 
 const RETRY_AFTER_SECONDS = 10;
 
-/** Additional headers for a status. A 503 includes the time to wait before a retry (RFC 9110, "Retry-After"). */
-export const retryHeaders = (status: number): Record<string, string> =>
-  status === 503 ? { 'retry-after': String(RETRY_AFTER_SECONDS) } : {};
+/** Additional headers for a status. Being busy comes with the time to wait before a retry (RFC 9110, "Retry-After"). */
+export const retryHeaders = (status: number, code?: string): Record<string, string> =>
+  status === 503 || code === 'too-many-requests' ? { 'retry-after': String(RETRY_AFTER_SECONDS) } : {};

@@ -1,3 +1,5 @@
+import type { IncomingMessage } from 'node:http';
+
 import type { z } from 'zod';
 
 import { LANGS } from '#lib/messages/lang.ts';
@@ -5,6 +7,16 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { Problem } from './problem.ts';
+
+/** What checks read of a request. */
+export interface RequestOutline extends Pick<Request, 'method' | 'url'> {
+  readonly headers: Pick<Headers, 'get' | 'has'>;
+}
+
+export const outlineOf = ({ method = '', url, headers }: IncomingMessage): RequestOutline => {
+  const get = (name: string): string | null => headers[name]?.toString() ?? null;
+  return { method, url: `http://localhost${url}`, headers: { get, has: (name: string) => name in headers } };
+};
 
 /** For bodies of text. */
 const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
@@ -23,9 +35,8 @@ export const langIn = (tags: string): Lang | null => {
 };
 
 /** The response language: `?lang`, or else the first supported one in Accept-Language, or else English. */
-export const langOf = (request: Request): Lang =>
-  langIn(new URL(request.url).searchParams.get('lang') ?? request.headers.get('accept-language') ?? '') ??
-  'en';
+export const langOf = (request: RequestOutline, query = queryOf(request)): Lang =>
+  langIn(query.get('lang') ?? request.headers.get('accept-language') ?? '') ?? 'en';
 
 export const queryOf = (request: Pick<Request, 'url'>): URLSearchParams => new URL(request.url).searchParams;
 

@@ -6,18 +6,22 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Permission } from '#lib/model/rights/principal.ts';
 
+import { createBatchedReads } from './batched-reads.ts';
 import { BufferedResponse } from './buffered-response.ts';
 import { currentQuery } from './deprecated.ts';
 import { withFormerFields } from './former-fields.ts';
 import { requireLoopback } from './loopback.ts';
-import { requireEditor } from './principal.ts';
+import { principal, requireEditor } from './principal.ts';
 import { problemOf, retryHeaders } from './problem.ts';
 import { inTime } from './prompt.ts';
 import { pushAccess } from './push-access.ts';
 import { parseQuery } from './query.ts';
 import type { Parameters, Parsed } from './query.ts';
 import { bodyOf, langOf, queryOf, requireJson, versionOf } from './request.ts';
+import type { RequestOutline } from './request.ts';
 import { servicesOrNull } from './services.ts';
+import { writeShared } from './shared-body.ts';
+import type { SharedBody } from './shared-body.ts';
 
 type Method = 'get' | 'post' | 'put' | 'delete';
 
@@ -80,6 +84,8 @@ export interface Description {
   readonly isByCluster?: boolean;
   /** Whether editors of single clusters can use it. `route` sets it if there is a `clusterScope`. */
   readonly isForClusterEditors?: boolean;
+  /** Its answer depends only on the URL, the language and the reader's rights, so a crowd shares one read. */
+  readonly isBatched?: boolean;
   readonly query?: Parameters;
   /** The query parameters may also be sent as a form body. */
   readonly form?: boolean;
@@ -98,6 +104,11 @@ export const accessOf = ({ access, method, form }: Description): Access =>
 /** An operation of the HTTP API: one entry is its address, documentation, validation and handler. */
 export interface Route extends Description {
   readonly run: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response>;
+  /** The shorter way of a `publicRoute`. @throws Problem */
+  readonly readPublic?: (
+    request: RequestOutline,
+    params: Readonly<Record<string, string>>,
+  ) => Promise<SharedBody>;
 }
 
 /** A route whose type tells what a request sends and gets. `view/api.ts` derives the browser's requests from it. */
@@ -129,9 +140,20 @@ export const respond = async (work: () => Promise<unknown>, status = 200): Promi
       : new BufferedResponse([Buffer.from(JSON.stringify(body))], JSON_HEADERS, status);
   } catch (cause) {
     const problem = problemOf(cause);
-    const headers = { 'cache-control': 'no-store', ...retryHeaders(problem.status) };
+    const headers = { 'cache-control': 'no-store', ...retryHeaders(problem.status, problem.body.code) };
     return Response.json(problem.body, { status: problem.status, headers });
   }
+};
+
+const readBatched = createBatchedReads<SharedBody>();
+
+const batched = async (request: Request, read: () => Promise<unknown>): Promise<Response> => {
+  const { permissions, cluster, editorOf } = principal();
+  const key = JSON.stringify([request.url, langOf(request), permissions, cluster, editorOf]);
+  const body = await readBatched(key, () =>
+    writeShared('application/json', async () => JSON.stringify(await read())),
+  );
+  return body.responseTo(request, JSON_HEADERS);
 };
 
 /**
@@ -196,6 +218,8 @@ export const route = <
     isForClusterEditors: clusterScope !== undefined,
     answer: (definition.answer ?? null) as Type, // its default is null
     run: async (request, params) => {
+      if (definition.isBatched === true)
+        return respond(() => batched(request, () => answer(request, params, [])));
       if (access !== 'push') return respond(() => answer(request, params, []), status);
       const jobs = pushAccess(request, servicesOrNull()?.config() ?? { pushJobs: [], externalUrl: null });
       if (!('status' in jobs)) return respond(() => answer(request, params, jobs), status);

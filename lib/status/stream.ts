@@ -7,6 +7,7 @@ import { iso } from '#lib/http/dto.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
 import type { EventStream } from '#lib/http/event-stream.ts';
 import { withFormerFields } from '#lib/http/former-fields.ts';
+import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
@@ -342,6 +343,8 @@ const subscribe = (
 
 /** Roughly the number of concurrent users, because a browser shares one stream between its tabs. */
 const MAX_STREAMS = 200;
+/** The rest is kept for people who are logged in. */
+const MAX_FOR_ANONYMOUS = 150;
 let openStreams = 0;
 
 /** The newest event; null while the store is loading. */
@@ -359,7 +362,7 @@ const newestEventId = async (engine: StatusServices): Promise<string | null> => 
  * with a comment every 15 s. Ends when the client disconnects or the process starts to shut down, so that it never
  * delays a shutdown.
  * @param left aborted when the client disconnects
- * @throws Problem `too-many-streams`
+ * @throws Problem `too-many-streams` or `too-many-requests`
  */
 export const liveStream = async (
   engine: StatusServices,
@@ -371,6 +374,11 @@ export const liveStream = async (
   // Read before the snapshot is taken, so that no event is lost in between.
   const resumeAfter =
     lastEventId !== null && /^\d+$/.test(lastEventId) ? lastEventId : await newestEventId(engine);
+  if (principal().kind === 'anonymous' && openStreams >= MAX_FOR_ANONYMOUS)
+    throw new Problem(
+      'too-many-requests',
+      `${MAX_FOR_ANONYMOUS} live streams are open; log in, or try again later`,
+    );
   if (openStreams >= MAX_STREAMS)
     throw new Problem(
       'too-many-streams',

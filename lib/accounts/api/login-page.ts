@@ -17,9 +17,12 @@ export const mayReadPages = (request: Request): boolean => {
   return reader !== null && reader.cluster === null && reader.permissions.includes('read');
 };
 
+/** Whether a page or file needs neither an account nor the token of an embed. */
+export const isOpenPage = (pathname: string): boolean => OPEN.test(pathname) || pathname === ELEMENT_SCRIPT;
+
 /** Whether somebody may open a page. Embeds have a token in their URL instead. */
 export const mayOpenPage = (request: Request, pathname: string): boolean =>
-  OPEN.test(pathname) || EMBED_PAGE.test(pathname) || pathname === ELEMENT_SCRIPT || mayReadPages(request);
+  isOpenPage(pathname) || EMBED_PAGE.test(pathname) || mayReadPages(request);
 
 /** The login page, which leads back to the page that was requested. */
 export const loginUrl = ({ pathname, search, origin }: URL): URL => {

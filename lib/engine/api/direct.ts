@@ -4,34 +4,32 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
 import { admit } from '#lib/accounts/api/access.ts';
+import { EMBED_CORS } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { replyOf } from '#lib/http/prometheus/envelope.ts';
 import { isForm, withFormFirst } from '#lib/http/prometheus/params.ts';
 import { hasBeenReady } from '#lib/http/prometheus/unready.ts';
-import { SMALL_BODY_BYTES } from '#lib/http/request.ts';
+import { sendShared } from '#lib/http/public-read.ts';
+import { outlineOf, SMALL_BODY_BYTES } from '#lib/http/request.ts';
+import type { RequestOutline } from '#lib/http/request.ts';
 import type { Description } from '#lib/http/route.ts';
 import { sendParts } from '#lib/http/send-parts.ts';
 import { MAX_WRITE_BYTES, receiveWrite, writeRoute } from '#lib/metrics/api/write.ts';
 import { EVALUATIONS } from '#lib/query/api/query.ts';
 
 import { engineOrNull } from '../handle.ts';
+import { findPublic } from './router.ts';
 
 type Common = Readonly<Record<string, string>>;
 
-/** What the checks read of a request. */
-const outlineOf = ({ method = '', url, headers }: IncomingMessage) => {
-  const get = (name: string): string | null => headers[name]?.toString() ?? null;
-  return { method, url: `http://localhost${url}`, headers: { get, has: (name: string) => name in headers } };
-};
-
-/** Whether a request may use all of a route. Requests of pages, which may need CORS headers, never count. */
-const isAllowed = (request: ReturnType<typeof outlineOf>, route: Description): boolean => {
+/** Whether a request may use all of a route. Requests that may need CORS headers, or have a rate limit, never count. */
+const isAllowed = (request: RequestOutline, route: Description): boolean => {
   const engine = engineOrNull();
   if (engine === null || !hasBeenReady() || request.headers.has('origin')) return false;
   if (guard(request, engine.externalUrl(), engine.accounts.settings()) !== null) return false;
   const sender = admit(request, route);
-  return !(sender instanceof Problem) && sender.cluster === null;
+  return !(sender instanceof Problem) && sender.cluster === null && sender.kind !== 'anonymous';
 };
 
 const isPostUpTo = ({ method, headers }: IncomingMessage, maxBytes: number): boolean =>
@@ -84,8 +82,21 @@ const query = (incoming: IncomingMessage, outgoing: ServerResponse, common: Comm
   return true;
 };
 
+const publicRead = (incoming: IncomingMessage, outgoing: ServerResponse, common: Common): boolean => {
+  const found = incoming.method === 'GET' ? findPublic(incoming.url?.split('?', 1)[0] ?? '') : null;
+  const engine = engineOrNull();
+  if (found === null || engine === null) return false;
+  const [{ access, readPublic }, params] = found;
+  const request = outlineOf(incoming);
+  if (readPublic === undefined || guard(request, engine.externalUrl(), engine.accounts.settings()) !== null)
+    return false;
+  const headers = access === 'embed' ? { ...common, ...EMBED_CORS } : common;
+  void sendShared(request, outgoing, headers, () => readPublic(request, params));
+  return true;
+};
+
 /**
- * Responds to remote writes and queries that pass all checks of their route, without a `Request` and a `Response`.
+ * Responds to remote writes, queries and public reads that pass all checks of their route, without a `Request` and a `Response`.
  * These would take a tenth of the CPU time of a write, and a fifth of that of a small query.
  * @param common the headers of every response
  * @returns false for all other requests, which take the usual way, also to be refused
@@ -94,4 +105,6 @@ export const respondDirectly = (
   incoming: IncomingMessage,
   outgoing: ServerResponse,
   common: Common,
-): boolean => (incoming.url === writeRoute.path ? write : query)(incoming, outgoing, common);
+): boolean =>
+  (incoming.url === writeRoute.path ? write : query)(incoming, outgoing, common) ||
+  publicRead(incoming, outgoing, common);

@@ -3,9 +3,11 @@ import 'server-only';
 import { admit, runAs } from '#lib/accounts/api/access.ts';
 import { audited, isAudited } from '#lib/accounts/api/audit.ts';
 import type { OwnApi } from '#lib/accounts/api/audit.ts';
+import { countAnonymous } from '#lib/http/anonymous-rates.ts';
+import { EMBED_CORS } from '#lib/http/framing.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
-import { respond } from '#lib/http/route.ts';
+import { accessOf, respond } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 
@@ -41,11 +43,6 @@ const paramsOf = ({ segments }: Resource, path: readonly string[]): Params | nul
   );
 };
 
-/**
- * A sandboxed frame has no origin, so it needs CORS even for our own data. No credentials are sent (Fetch, "CORS
- * protocol").
- */
-const CORS = { 'access-control-allow-origin': '*', 'access-control-allow-methods': 'GET' };
 const EVENT_STREAM = { 'content-type': 'text/event-stream; charset=utf-8' };
 
 /** Runs an operation if the sender may use it. HEAD doesn't open a stream that nobody would read. */
@@ -62,6 +59,11 @@ const runFor = async (operation: Route, params: Params, request: Request): Promi
   if (request.method === 'HEAD' && operation.answer === 'text/event-stream')
     return new Response(null, { headers: EVENT_STREAM });
   const run = (): Promise<Response> => operation.run(request, params);
+  if (sender.kind === 'anonymous' && accessOf(operation) === 'read')
+    return respond(() => {
+      countAnonymous('computed');
+      return runAs(sender, operation, run);
+    });
   return runAs(sender, operation, () =>
     isAudited(operation) ? audited(own, operation, request, run) : run(),
   );
@@ -87,7 +89,7 @@ const own: OwnApi = {
 const respondFor = async ({ methods }: Resource, params: Params, request: Request): Promise<Response> => {
   const isHead = request.method === 'HEAD';
   const operation = methods.get(isHead ? 'GET' : request.method);
-  const cors: HeadersInit = methods.get('GET')?.access === 'embed' ? CORS : {};
+  const cors: HeadersInit = methods.get('GET')?.access === 'embed' ? EMBED_CORS : {};
   if (operation === undefined) {
     const allow = [...methods.keys(), ...(methods.has('GET') ? ['HEAD'] : []), 'OPTIONS'].sort().join(', ');
     return request.method === 'OPTIONS'
@@ -122,6 +124,20 @@ const find = (pathname: string): readonly [Resource, Params] | null => {
   for (const resource of byLength.get(path.length) ?? []) {
     const params = paramsOf(resource, path);
     if (params !== null) return [resource, params];
+  }
+  return null;
+};
+
+const publicResources = resources.filter(({ methods }) => methods.get('GET')?.readPublic !== undefined);
+
+/** The `publicRoute` at a path, and its parameters; null: there is none. */
+export const findPublic = (pathname: string): readonly [Route, Params] | null => {
+  if (pathname.includes('%')) return null; // it may be malformed
+  const path = pathname.split('/');
+  for (const resource of publicResources) {
+    const params = paramsOf(resource, path);
+    const route = resource.methods.get('GET');
+    if (params !== null && route !== undefined) return [route, params];
   }
   return null;
 };

@@ -16,6 +16,7 @@ export const incidentRoutes = [
   route('get /api/incidents', {
     summary: 'Trouble that belongs together: open incidents, then closed ones, newest first',
     query: INCIDENTS_QUERY,
+    isBatched: true,
     answer: IncidentsSchema,
     handle: ({ query, lang }) => readIncidents({ ...query, lang }),
   }),

@@ -7,6 +7,7 @@ export const infrastructureRoutes = [
   route('get /api/infrastructure', {
     summary: 'Hosts, workloads and the calls between them, from metrics; worst first',
     query: INFRASTRUCTURE_QUERY,
+    isBatched: true,
     answer: InfrastructureSchema,
     handle: ({ query }) => readInfrastructure(query),
   }),

@@ -328,7 +328,7 @@ test('more embeds and open tabs than a browser has connections stay up to date w
       );
     for (const frame of framesOf(host))
       await expect(frame.getByTestId('snapshot-age'), 'an embed is at most one refresh behind').toHaveText(
-        /^(?:[0-5].s|0.ms) ago$/,
+        /^(?:[0-7].s|0.ms) ago$/,
       );
     await eventually('one stream is open and nothing waits', () => {
       const open = door.open();

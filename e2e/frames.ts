@@ -7,7 +7,7 @@ export const PANELS: Readonly<Record<string, { readonly query: string; readonly 
   cluster: { query: 'cluster=kv', shows: '.panel-axis' },
   topology: { query: 'cluster=kv', shows: '[data-testid="map"]' },
   suspicion: { query: 'node=kv-1&range=5m', shows: '.recharts-line path' },
-  leader: { query: 'cluster=kv&range=5m', shows: '[role="group"] li' },
+  leader: { query: 'cluster=kv&range=5m', shows: '.panel-rows li' },
   alerts: { query: '', shows: '.panel-value' },
   chart: { query: 'query=quorate_node_suspicion_phi&range=5m', shows: '.recharts-line path' },
 };

@@ -4,7 +4,19 @@
   if (customElements.get('quorate-panel') !== undefined) return;
   const script = document.currentScript.src;
   /** The attributes that are parameters of the panel's URL. */
-  const PARAMETERS = ['token', 'cluster', 'node', 'query', 'range', 'at', 'theme', 'lang', 'refresh'];
+  const PARAMETERS = [
+    'token',
+    'cluster',
+    'node',
+    'query',
+    'range',
+    'at',
+    'theme',
+    'lang',
+    'refresh',
+    'title',
+    'unit',
+  ];
   const STYLE = `
     :host { display: block }
     :host([hidden]) { display: none }

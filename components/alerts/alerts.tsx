@@ -163,7 +163,7 @@ const BandsSection = ({
         <span className="note wide">{t('alerts.bands-note')}</span>
         <span className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-2">
           <BandsLegend />
-          <EmbedButton panel="alerts" />
+          <EmbedButton panel="timeline" />
         </span>
       </SectionHead>
       {bands === undefined ? (

@@ -24,6 +24,7 @@ const ClusterContent = ({
     range: formatDuration(clamp(spanMs, 60_000, 31 * DAY_MS)),
     at,
     lang,
+    brief: '1',
   });
   return (
     <EmbedPanel key={source} lang={lang} address={source} refreshMs={5000} first={null} problem={null} />

@@ -80,7 +80,9 @@ const Tools = ({
           )}
           <CreateAlert query={expressions[0]} className="btn ghost" />
           <ForEditors>
-            {expressions.length > 0 && <EmbedButton panel="chart" query={expressions[0] ?? null} />}
+            {expressions.length > 0 && (
+              <EmbedButton panel="chart" query={expressions[0] ?? null} title={title} />
+            )}
             <Popover.Close className="btn ghost" onClick={actions.edit}>
               {t('dashboards.edit-panel')}
             </Popover.Close>

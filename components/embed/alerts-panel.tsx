@@ -1,6 +1,7 @@
 import { AlertCount, AlertMark } from '#components/alerts/marks.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { shortSubject } from '#lib/model/alerts/short-subject.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { alertsPage, pastOf } from './addresses.ts';
@@ -13,23 +14,14 @@ type Alert = EmbedOf<'alerts'>['alerts'][number];
 type Lane = EmbedOf<'alerts'>['lanes'][number];
 
 /** Firing alerts are solid, others are outlined. Critical alerts are taller than warnings. */
-const bandsOf = (lane: Lane): Band[] =>
-  lane.segments.map(({ from, to, value, detail }) => {
-    const isCritical = detail.severity === 'critical';
-    const fill =
-      value === 'suppressed' ? 'var(--st-unknown)' : isCritical ? 'var(--st-down)' : 'var(--st-suspect)';
-    return { from, to, height: isCritical ? 12 : 7, fill, hollow: value !== 'firing' };
-  });
-
-/** The labels that distinguish alerts of the same rule. */
-const subjectOf = (labels: Readonly<Record<string, string>>): string =>
-  labels.node ??
-  labels.cluster ??
-  labels.instance ??
-  Object.entries(labels)
-    .filter(([name]) => name !== 'alertname' && name !== 'severity')
-    .map(([name, value]) => `${name}=${value}`)
-    .join(' ');
+export const alertBand = (
+  { from, to, value }: Omit<Lane['segments'][number], 'detail'>,
+  isCritical: boolean,
+): Band => {
+  const fill =
+    value === 'suppressed' ? 'var(--st-unknown)' : isCritical ? 'var(--st-down)' : 'var(--st-suspect)';
+  return { from, to, height: isCritical ? 12 : 7, fill, hollow: value !== 'firing' };
+};
 
 const Row = ({
   alert,
@@ -55,11 +47,11 @@ const Row = ({
       </span>
       <span className="panel-wide w-36 flex-none">
         <RangeStrip
-          bands={lane === undefined ? [] : bandsOf(lane)}
+          bands={lane?.segments.map((each) => alertBand(each, each.detail.severity === 'critical')) ?? []}
           at={data.at}
           rangeMs={data.rangeMs}
           height={14}
-          label={`${alert.rule} ${subjectOf(alert.labels)}`}
+          label={`${alert.rule} ${shortSubject(alert.labels)}`}
         />
       </span>
     </li>
@@ -99,7 +91,7 @@ export const AlertsPanel = ({ data }: { data: EmbedOf<'alerts'> }) => {
           <Rows
             items={alerts}
             total={total}
-            nameOf={({ rule, labels }) => `${rule} ${subjectOf(labels)}`}
+            nameOf={({ rule, labels }) => `${rule} ${shortSubject(labels)}`}
             nameShare={0.46}
           >
             {(alert, name) => (

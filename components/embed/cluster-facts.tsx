@@ -1,7 +1,7 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
-import { ShortName } from '#components/marks/short-name.tsx';
+import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
@@ -18,29 +18,35 @@ import type { Band } from './range-strip.tsx';
 
 const SUSPECT_FROM = 3;
 
-export const levelBands = (cluster: ClusterRowDto): Band[] =>
-  cluster.summary.strip.map(({ from, to, level }) => ({ from, to, ...LEVEL_SHAPES[level] }));
+const NAME_CHARACTERS = 20;
+
+const MemberName = ({ cluster, node }: { cluster: ClusterRowDto; node: string }) => {
+  const names = useShortNames([node, ...cluster.summary.voters.map((voter) => voter.node)], NAME_CHARACTERS);
+  return (
+    <b>
+      <ShortName name={node} among={names} />
+    </b>
+  );
+};
+
+export const levelBands = (strip: ClusterRowDto['summary']['strip']): Band[] =>
+  strip.map(({ from, to, level }) => ({ from, to, ...LEVEL_SHAPES[level] }));
 
 /** How many more failures the cluster tolerates, and its voters. */
-export const Margin = ({ cluster }: { cluster: ClusterRowDto }) => {
+const Margin = ({ cluster }: { cluster: ClusterRowDto }) => {
   const { quorum, summary } = cluster;
   if (quorum === null) return <span className="text-ink-3">–</span>;
   return (
     <>
       <Tolerance quorum={quorum} />
-      <QuorumPips voters={summary.voters} quorum={quorum} />
+      <span className="panel-minor contents">
+        <QuorumPips voters={summary.voters} quorum={quorum} />
+      </span>
     </>
   );
 };
 
-/** @param among the short names of a column of leaders, which has no room for their terms */
-export const Leader = ({
-  cluster,
-  among,
-}: {
-  cluster: ClusterRowDto;
-  among?: ReadonlyMap<string, string>;
-}) => {
+export const Leader = ({ cluster }: { cluster: ClusterRowDto }) => {
   const lang = useLang();
   const now = usePanelNow();
   const { leader } = cluster;
@@ -48,9 +54,10 @@ export const Leader = ({
   return (
     <>
       <Glyph name="leader" />
-      <b>{among === undefined ? leader.node : <ShortName name={leader.node} among={among} />}</b>
-      {among === undefined && leader.term !== null && (
-        <span className="text-ink-3">
+      <MemberName cluster={cluster} node={leader.node} />
+      {leader.term !== null && (
+        <span className="panel-minor text-ink-3">
+          {' '}
           <TermText term={leader.term} />
           {leader.since !== null && now !== 0 && `, ${sinceSpan(leader.since, lang, now)}`}
         </span>
@@ -65,7 +72,7 @@ export const MostSuspect = ({ cluster }: { cluster: ClusterRowDto }) => {
   if (mostSuspect === null) return <span className="text-ink-3">?</span>;
   return (
     <>
-      <b>{mostSuspect.node}</b>
+      <MemberName cluster={cluster} node={mostSuspect.node} />
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
       <b className={mostSuspect.phi >= SUSPECT_FROM ? 'text-suspect-ink' : ''}>{phiText(mostSuspect.phi)}</b>
       <span className="text-ink-3">/ {phiText(mostSuspect.downLimit)}</span>
@@ -87,14 +94,20 @@ export const ClusterFrame = ({
   const t = useTranslations();
   const { cluster } = data;
   const write = useText();
-  const { title, cause } = cluster.verdict.summary;
+  const { title, cause, subjects } = cluster.verdict.summary;
   return (
     <PanelFrame
       title={cluster.name}
       note={cluster.system}
       href={topologyPage(cluster.id, pastOf(data))}
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      sentence={[title, ...cause].map(write).join(' ')}
+      sentence={write(title)}
+      cause={cause.map(write).join(' ')}
+      names={[
+        cluster.name,
+        ...subjects.map(({ name }) => name),
+        ...cluster.summary.voters.map(({ node }) => node),
+      ]}
     >
       <Values>
         {cluster.quorum !== null && (

@@ -13,13 +13,18 @@ export const ClusterPanel = ({ data }: { data: EmbedOf<'cluster'> }) => {
     <ClusterFrame
       data={data}
       values={
-        <Value label={t('ui.most-suspect')}>
+        <Value isMinor label={t('ui.most-suspect')}>
           <MostSuspect cluster={cluster} />
         </Value>
       }
     >
-      <div className="mt-3">
-        <RangeStrip bands={levelBands(cluster)} at={at} rangeMs={rangeMs} label={t('ui.levels')} />
+      <div className="panel-minor mt-3">
+        <RangeStrip
+          bands={levelBands(cluster.summary.strip)}
+          at={at}
+          rangeMs={rangeMs}
+          label={t('ui.levels')}
+        />
         <RangeAxis at={at} rangeMs={rangeMs} past={past} />
       </div>
     </ClusterFrame>

@@ -5,7 +5,7 @@ import useSWR from 'swr';
 import { LangProvider, useTranslations } from '#components/translations.tsx';
 import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
-import { ApiError, getJson } from '#lib/view/client/http.ts';
+import { ApiError, getAgedJson } from '#lib/view/client/http.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { syncClock } from '#lib/view/client/server-clock.ts';
 
@@ -13,17 +13,28 @@ import { AlertsPanel } from './alerts-panel.tsx';
 import { overviewPage } from './addresses.ts';
 import { ChartPanel } from './chart-panel.tsx';
 import { ClusterPanel } from './cluster-panel.tsx';
+import { FleetPanel } from './fleet-panel.tsx';
 import { PanelFrame, SnapshotProvider } from './frame.tsx';
 import { IncidentsPanel } from './incidents-panel.tsx';
 import { LeaderPanel } from './leader-panel.tsx';
 import { OverviewPanel } from './overview-panel.tsx';
+import { ServicesPanel } from './services-panel.tsx';
 import { SuspicionPanel } from './suspicion-panel.tsx';
+import { TimelinePanel } from './timeline-panel.tsx';
 import { TopologyPanel } from './topology-panel.tsx';
 import { UptimePanel } from './uptime-panel.tsx';
 
 const Panel = ({ data }: { data: EmbedDto }) => {
   switch (data.panel) {
     case 'overview':
+      return null; // only scripts ask for the full answer
+    case 'timeline':
+      return <TimelinePanel data={data} />;
+    case 'fleet':
+      return <FleetPanel data={data} />;
+    case 'services':
+      return <ServicesPanel data={data} />;
+    case 'brief-overview':
       return <OverviewPanel data={data} />;
     case 'status':
       return (
@@ -53,17 +64,21 @@ const Panel = ({ data }: { data: EmbedDto }) => {
 
 interface PanelSnapshot {
   readonly data: EmbedDto;
-  readonly receivedAt: number | null;
+  readonly readAt: number | null;
 }
+
+/** Longer than the server takes to say that it is busy. */
+const TIMEOUT_MS = 10_000;
 
 const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => {
   // An embed has its token. The preview in the Embed dialog needs the reader's session instead.
-  const data = await getJson(address, {
+  const { data, ageMs } = await getAgedJson(address, {
+    signal: AbortSignal.timeout(TIMEOUT_MS),
     credentials: address.startsWith('/embed/') ? 'omit' : 'same-origin',
   });
-  const receivedAt = Date.now();
-  if (!data.past) syncClock(data.at, receivedAt);
-  return { data, receivedAt };
+  const readAt = Date.now() - ageMs;
+  if (!data.past) syncClock(data.at, readAt);
+  return { data, readAt };
 };
 
 interface EmbedPanelProps {
@@ -85,38 +100,42 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
   const isPast = first?.past ?? false;
   const { data, error } = useSWR<PanelSnapshot, Error>(address, readSnapshot, {
     refreshInterval: isPast ? 0 : refreshMs,
-    errorRetryInterval: refreshMs,
+    refreshWhenOffline: true,
+    // By default, the pauses would grow to most of an hour.
+    onErrorRetry: (_cause, _key, _config, retry, options) =>
+      void setTimeout(() => void retry(options), refreshMs),
     revalidateOnFocus: !isPast,
     keepPreviousData: true,
     onError: (cause) => {
       // Gets a new key, but no more often than the panel refreshes.
       if (isUnsigned && isRefusal(cause) && performance.now() > refreshMs) location.reload();
     },
-    ...(first === null ? {} : { fallbackData: { data: first, receivedAt: null } }),
+    ...(first === null ? {} : { fallbackData: { data: first, readAt: null } }),
   });
+  const said = error instanceof ApiError ? error.problem : null;
+  const failure =
+    error === undefined
+      ? null
+      : said?.code === 'too-many-requests'
+        ? t('embed.busy')
+        : (said?.message ?? t('embed.unreachable'));
   if (data === undefined || isRefusal(error))
     return (
       <PanelFrame
         title="Quorate"
         href={overviewPage(null)}
         glyph={error === undefined && problem === null ? null : 'down'}
-        sentence={
-          error === undefined
-            ? (problem ?? t('ui.loading'))
-            : error instanceof TypeError
-              ? t('embed.unreachable')
-              : error.message
-        }
+        sentence={failure ?? problem ?? t('ui.loading')}
       />
     );
   return (
     <SnapshotProvider
       value={{
-        receivedAt: data.receivedAt,
+        readAt: data.readAt,
         pastAt: data.data.past ? data.data.at : null,
         refreshMs,
         isolated: data.data.isolated,
-        isLost: error !== undefined && data.receivedAt !== null,
+        failure,
       }}
     >
       <Panel data={data.data} />

@@ -4,6 +4,7 @@ import { createContext, use } from 'react';
 
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
+import { useShortNames } from '#components/marks/short-name.tsx';
 import { useBrowserClock, useClock } from '#components/shell/use-now.ts';
 import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
@@ -11,12 +12,15 @@ import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
-/** The metadata of a panel's snapshot: when it was received, and which past time it shows, if any. */
+import { useFit } from './use-fit.ts';
+
+/** The metadata of a panel's snapshot: when the server read it, by the browser's clock, and which past time it shows, if any. */
 export interface SnapshotState {
-  readonly receivedAt: number | null;
+  readonly readAt: number | null;
   readonly pastAt: string | null;
   readonly refreshMs: number;
-  readonly isLost: boolean;
+  /** Why the last refresh failed; null: it didn't. */
+  readonly failure: string | null;
   /** That the monitor has no network; null: it has. */
   readonly isolated: TextDto | null;
 }
@@ -37,19 +41,25 @@ const MISSED = 2;
 /** A reference time on another day, so that `clockTime` includes the date. */
 const WITH_DAY = 0;
 
+const isStale = ({ readAt, pastAt, refreshMs, failure }: SnapshotState, now: number): boolean =>
+  pastAt === null && (failure !== null || (readAt !== null && now - readAt > (MISSED + 1) * refreshMs));
+
+/** Longer names in a sentence are shortened. */
+const NAME_CHARACTERS = 24;
+
 const Age = () => {
   const t = useTranslations();
   const lang = useLang();
   const now = useBrowserClock();
   const snapshot = use(SnapshotContext);
   if (now === 0 || snapshot === null) return null;
-  const { receivedAt, pastAt, refreshMs, isLost } = snapshot;
+  const { readAt, pastAt } = snapshot;
   if (pastAt !== null) return <span>{t('embed.at', { day: clockTime(pastAt, lang, WITH_DAY) })}</span>;
-  if (receivedAt === null) return <span>{t('ui.connecting')}</span>;
-  const ageMs = Math.max(0, now - receivedAt);
-  return isLost || ageMs > (MISSED + 1) * refreshMs ? (
+  if (readAt === null) return <span>{t('ui.connecting')}</span>;
+  const ageMs = Math.max(0, now - readAt);
+  return isStale(snapshot, now) ? (
     <b className="text-suspect-ink">
-      {t('ui.stale', { sinceAt: new Date(toServerTime(receivedAt)).toISOString() })}
+      {t('ui.stale', { sinceAt: new Date(toServerTime(readAt)).toISOString() })}
     </b>
   ) : (
     <span>{t('ui.age', { ageMs: Math.round(ageMs / 1000) * 1000 })}</span>
@@ -63,6 +73,8 @@ export const PanelFrame = ({
   href,
   glyph = null,
   sentence,
+  cause = '',
+  names = [],
   children,
 }: {
   title: string;
@@ -71,16 +83,42 @@ export const PanelFrame = ({
   href: string | null;
   glyph?: GlyphName | null;
   sentence: string;
+  /** Follows the sentence where there is room. */
+  cause?: string;
+  /** Of the nodes and clusters that both may mention. */
+  names?: readonly string[];
   children?: React.ReactNode;
 }) => {
   const write = useText();
   const between = useBetween();
-  const isolated = use(SnapshotContext)?.isolated ?? null;
+  const t = useTranslations();
+  const panel = useFit();
+  const snapshot = use(SnapshotContext);
+  const now = useBrowserClock();
+  const short = [...useShortNames(names, NAME_CHARACTERS)].sort(([a], [b]) => b.length - a.length);
+  const shorten = (text: string): string =>
+    short.reduce((shortened, [name, form]) => shortened.replaceAll(name, () => form), text);
+  const doubt =
+    snapshot !== null && isStale(snapshot, now)
+      ? (snapshot.failure ?? t('embed.outdated'))
+      : snapshot?.isolated
+        ? write(snapshot.isolated)
+        : null;
+  const first = doubt ?? sentence;
+  const second = doubt === null ? cause : `${t('ui.last-known-state')}${sentence}`;
+  const mark = doubt === null ? glyph : 'unknown';
   return (
     <div className="panel-box">
-      <section className="panel" role="group" aria-label={title} data-testid="panel">
+      <section
+        ref={panel}
+        data-stale={doubt !== null}
+        className="panel"
+        role="group"
+        aria-label={title}
+        data-testid="panel"
+      >
         <div className="panel-top">
-          <h1>
+          <h1 title={title}>
             {href === null ? (
               title
             ) : (
@@ -90,7 +128,7 @@ export const PanelFrame = ({
             )}
           </h1>
           {note !== null && (
-            <span className="text-ink-3 wrap-anywhere" data-testid="scope">
+            <span className="min-w-0 flex-1 truncate text-ink-3" data-testid="scope">
               {note}
             </span>
           )}
@@ -98,9 +136,17 @@ export const PanelFrame = ({
             <Age />
           </span>
         </div>
-        <p className="panel-says" data-testid="sentence">
-          {glyph !== null && <Glyph name={isolated === null ? glyph : 'unknown'} size={16} />}
-          <span>{isolated === null ? sentence : `${write(isolated)}${between}${sentence}`}</span>
+        <p className="panel-says" data-testid="sentence" title={`${first}${between}${second}`.trim()}>
+          {mark !== null && <Glyph name={mark} size={16} />}
+          <span className="min-w-0">
+            <span className="panel-sentence">{shorten(first)}</span>
+            {second !== '' && (
+              <span className="panel-cause">
+                {between}
+                {shorten(second)}
+              </span>
+            )}
+          </span>
         </p>
         {children}
       </section>
@@ -112,8 +158,17 @@ export const Values = ({ children }: { children: React.ReactNode }) => (
   <dl className="panel-values">{children}</dl>
 );
 
-export const Value = ({ label, children }: { label: string; children: React.ReactNode }) => (
-  <div className="panel-value">
+/** @param isMinor whether a low frame does without it */
+export const Value = ({
+  label,
+  isMinor = false,
+  children,
+}: {
+  label: string;
+  isMinor?: boolean;
+  children: React.ReactNode;
+}) => (
+  <div className={isMinor ? 'panel-value panel-minor' : 'panel-value'}>
     <dt className="text-12 text-ink-3">{label}</dt>
     <dd>{children}</dd>
   </div>

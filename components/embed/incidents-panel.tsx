@@ -39,7 +39,7 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
               <Glyph name={endedAt === null ? severity : isUnmonitored ? 'unknown' : 'up'} />
               <b className="min-w-0 truncate">{name}</b>
               <span className="panel-roomy">{t(`embed.incidents.${severity}`)}</span>
-              <span className="text-ink-3">{now === 0 ? '' : clockTime(since, lang, now)}</span>
+              <span className="panel-roomy text-ink-3">{now === 0 ? '' : clockTime(since, lang, now)}</span>
               <span className="ml-auto">
                 {endedAt === null
                   ? t('embed.uptime.ongoing')

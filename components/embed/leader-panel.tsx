@@ -1,6 +1,5 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
-import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
@@ -11,6 +10,7 @@ import { Leader } from './cluster-facts.tsx';
 import { PanelFrame, Value, Values } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
 import type { Band } from './range-strip.tsx';
+import { Rows } from './rows.tsx';
 
 type Lane = EmbedOf<'leader'>['lanes'][number];
 
@@ -56,8 +56,6 @@ const changesIn = (lanes: readonly Lane[], from: number): number =>
     .flatMap((lane) => lane.segments)
     .filter((segment) => segment.value === 'leader' && Date.parse(segment.from) > from).length;
 
-const NAME_CHARACTERS = 11;
-
 const GLYPH: Readonly<Record<string, GlyphName>> = { one: 'leader', none: 'down', contested: 'claim' };
 
 /** Who leads, since when and with whose support, and the roles of all members over the range. */
@@ -67,9 +65,9 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
   const { leader } = cluster;
   const sentence = useSentence(cluster);
   const agreeing = cluster.members.filter((member) => member.agrees === true).length;
-  const byName = lanes.toSorted((a, b) => compareNaturally(a.subject, b.subject));
   const nodeOf = (lane: Lane): string => lane.subject.slice(cluster.id.length + 1);
-  const names = useShortNames(lanes.map(nodeOf), NAME_CHARACTERS);
+  const leads = (lane: Lane): number => Number(nodeOf(lane) === leader?.node);
+  const sorted = lanes.toSorted((a, b) => leads(b) - leads(a) || compareNaturally(a.subject, b.subject));
   return (
     <PanelFrame
       title={cluster.name}
@@ -77,52 +75,51 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
       href={consensusPage(cluster.id, pastOf(data))}
       glyph={GLYPH[leader?.state ?? ''] ?? 'unknown'}
       sentence={sentence}
+      names={[cluster.name, ...cluster.members.map(({ node }) => node)]}
     >
       <Values>
         <Value label={t('ui.leader')}>
           <Leader cluster={cluster} />
         </Value>
         {leader !== null && (
-          <Value label={t('embed.agree')}>
+          <Value isMinor label={t('embed.agree')}>
             <b>{t('embed.of', { count: agreeing, total: cluster.members.length })}</b>
           </Value>
         )}
         {leader !== null && (
-          <Value label={t('embed.changes')}>
+          <Value isMinor label={t('embed.changes')}>
             <b>{changesIn(lanes, Date.parse(at) - rangeMs)}</b>
           </Value>
         )}
       </Values>
-      {byName.length > 0 && (
-        <div className="mt-3" role="group" aria-label={t('embed.roles')}>
-          <ul>
-            {byName.map((lane) => {
-              const node = nodeOf(lane);
-              const role = cluster.members.find((member) => member.node === node)?.role ?? 'unknown';
+      {sorted.length > 0 && (
+        <>
+          <Rows items={sorted} nameOf={nodeOf} nameShare={0.3} label={t('embed.roles')}>
+            {(lane, name) => {
+              const role = cluster.members.find(({ node }) => node === nodeOf(lane))?.role ?? 'unknown';
               return (
-                <li
-                  key={lane.subject}
-                  className="grid min-h-5 grid-cols-[96px_minmax(0,1fr)] items-center gap-2 text-12"
-                >
-                  <span className="inline-flex items-center gap-1 truncate">
-                    <ShortName name={node} among={names} />
+                <li key={lane.subject}>
+                  <span className="flex w-[36%] flex-none items-center gap-1">
+                    <span className="truncate">{name}</span>
                     {role === 'leader' && <Glyph name="leader" size={10} />}
                   </span>
-                  <RangeStrip
-                    bands={bandsOf(lane)}
-                    at={at}
-                    rangeMs={rangeMs}
-                    height={14}
-                    label={`${node}: ${t(`ui.role.${role}`)}`}
-                  />
+                  <span className="min-w-0 flex-1">
+                    <RangeStrip
+                      bands={bandsOf(lane)}
+                      at={at}
+                      rangeMs={rangeMs}
+                      height={14}
+                      label={`${nodeOf(lane)}: ${t(`ui.role.${role}`)}`}
+                    />
+                  </span>
                 </li>
               );
-            })}
-          </ul>
-          <div className="pl-[104px]">
+            }}
+          </Rows>
+          <div className="@md:ml-[calc(36%+10px)]">
             <RangeAxis at={at} rangeMs={rangeMs} past={past} />
           </div>
-        </div>
+        </>
       )}
     </PanelFrame>
   );

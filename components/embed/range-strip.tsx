@@ -14,6 +14,7 @@ export interface Band {
 }
 
 const WIDTH = 1000;
+const MIN_WIDTH = 6;
 
 /** Segments over the panel's range, at the panel's full width. Gaps are missing observations. */
 export const RangeStrip = ({
@@ -46,9 +47,9 @@ export const RangeStrip = ({
       {bands.map((band) => (
         <rect
           key={`${band.from} ${band.fill}`}
-          x={x(band.from)}
+          x={Math.min(WIDTH - MIN_WIDTH, x(band.from))}
           y={height - band.height}
-          width={Math.max(3, x(band.to) - x(band.from))}
+          width={Math.max(MIN_WIDTH, x(band.to) - x(band.from))}
           height={band.height}
           fill={band.hollow === true ? 'none' : band.fill}
           stroke={band.hollow === true ? band.fill : 'none'}

@@ -1,25 +1,13 @@
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 
+import { useSize } from './use-fit.ts';
+
 const ROW_PX = 28;
 /** Of bold text, on the generous side. */
 const CHARACTER_PX = 8;
-
-/** The size of an element in pixels; infinite until it is measured. */
-const useRoom = () => {
-  const [room, setRoom] = useState({ width: Infinity, height: Infinity });
-  const measure = useCallback((element: HTMLElement | null) => {
-    if (element === null) return undefined;
-    const observer = new ResizeObserver(() =>
-      setRoom({ width: element.clientWidth, height: element.clientHeight }),
-    );
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-  return [room, measure] as const;
-};
 
 /** As many whole rows as the frame has room for, and how many more there are. */
 export const Rows = <Item,>({
@@ -28,6 +16,7 @@ export const Rows = <Item,>({
   nameOf,
   nameShare,
   label,
+  isMinor = false,
   children,
 }: {
   items: readonly Item[];
@@ -37,26 +26,29 @@ export const Rows = <Item,>({
   /** The part of a row's width that its name can count on. */
   nameShare: number;
   label?: string;
+  /** Whether a low frame does without them. */
+  isMinor?: boolean;
   /** Renders the `li` of an item. */
   children: (item: Item, name: React.ReactNode) => React.ReactNode;
 }) => {
   const t = useTranslations();
-  const [{ width, height }, measure] = useRoom();
+  const [size, measure] = useSize();
+  const { width = Infinity, height = Infinity } = size ?? {};
   const [isExpanded, setExpanded] = useState(false);
   const names = useShortNames(items.map(nameOf), Math.floor((width * nameShare) / CHARACTER_PX));
   const wanted = items.length + Number(total > items.length);
   const room = Math.floor(height / ROW_PX);
-  const shown = room >= wanted ? items : items.slice(0, room - 1);
+  const shown = isExpanded || room >= wanted ? items : items.slice(0, Math.max(0, room - 1));
   const more = t('embed.more', { count: total - shown.length });
   return (
     <ul
       ref={measure}
-      className="panel-rows"
+      className={`panel-rows ${isMinor ? 'panel-minor' : ''} ${isExpanded ? 'overflow-y-auto' : ''}`}
       aria-label={label}
-      style={{ height: wanted * ROW_PX, minHeight: (isExpanded ? wanted : Math.min(2, wanted)) * ROW_PX }}
+      style={{ height: wanted * ROW_PX, minHeight: Math.min(2, wanted) * ROW_PX }}
     >
       {shown.map((item) => children(item, <ShortName name={nameOf(item)} among={names} />))}
-      {shown.length < total && (
+      {room > 0 && shown.length < total && (
         <li className="note">
           {shown.length === items.length ? (
             more

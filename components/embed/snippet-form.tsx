@@ -5,21 +5,21 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
-import { LangProvider, useLang, useTranslations } from '#components/translations.tsx';
-import { address } from '#lib/view/api.ts';
+import { useTranslations } from '#components/translations.tsx';
+import { takesCluster } from '#lib/model/rights/panel-scope.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
-import { localeOf } from '#lib/messages/lang.ts';
-import { DAY_MS, parseDuration } from '#lib/model/time.ts';
+import { DAY_MS } from '#lib/model/time.ts';
 import { formatRange, rangePresets } from '#lib/view/time-range.ts';
 
 import { AllowedSites, useSites } from './allowed-sites.tsx';
-import { EmbedPanel } from './embed-panel.tsx';
+import { Preview } from './snippet-preview.tsx';
 import type { EmbedSubject } from './subject.ts';
 import { SnippetHtml } from './snippet-html.tsx';
 import { SnippetList } from './snippet-list.tsx';
-import { Typed } from './snippet-parts.tsx';
+import { Length, Typed } from './snippet-parts.tsx';
 
 const MIN_RANGE_MS = 60_000;
 const MAX_RANGE_MS = 31 * DAY_MS;
@@ -29,21 +29,22 @@ const RANGES = rangePresets(null)
 const REFRESHES = ['5s', '10s', '30s', '1m', '5m'] as const;
 const THEMES = ['light', 'dark', 'auto'] as const;
 const DAYS = [1, 7, 30, 90, 365] as const;
-const WIDTHS = ['280', '320', '480', '640', '800', '100%'] as const;
-const HEIGHTS = ['120', '196', '260', '330', '460'] as const;
 
-/** The height at which each panel fits without being cut off. */
-const HEIGHT: Readonly<Record<EmbedSubject['panel'], (typeof HEIGHTS)[number]>> = {
+/** A height that suits each panel. */
+const HEIGHT: Readonly<Record<EmbedSubject['panel'], string>> = {
   overview: '330',
   status: '460',
   uptime: '330',
   incidents: '260',
-  cluster: '196',
+  cluster: '220',
   topology: '460',
   suspicion: '330',
-  leader: '260',
+  leader: '330',
   alerts: '260',
   chart: '330',
+  timeline: '330',
+  fleet: '460',
+  services: '460',
 };
 
 /** The range of panels that don't begin with six hours. A chart begins with that of the page. */
@@ -67,9 +68,11 @@ const choiceOf = (form: Form): EmbedChoice => {
   const { width: _width, height: _height, ...choice } = form;
   return {
     ...choice,
-    cluster: form.panel === 'overview' || form.panel === 'chart' ? null : form.cluster,
+    cluster: takesCluster(form.panel) ? form.cluster : null,
     node: form.panel === 'suspicion' ? form.node : null,
     query: form.panel === 'chart' ? form.query : null,
+    title: form.panel === 'chart' ? (form.title ?? null) : null,
+    unit: form.panel === 'chart' ? (form.unit ?? null) : null,
   };
 };
 
@@ -96,7 +99,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
           })
         }
       />
-      {panel !== 'overview' && panel !== 'chart' && (
+      {takesCluster(panel) && (
         <Choice
           label={t('ui.cluster')}
           value={form.cluster ?? ''}
@@ -121,11 +124,27 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
         />
       )}
       {panel === 'chart' && (
-        <Typed
-          label={t('embed.expression')}
-          value={form.query ?? ''}
-          onCommit={(query) => change({ query })}
-        />
+        <>
+          <Typed
+            label={t('embed.expression')}
+            value={form.query ?? ''}
+            onCommit={(query) => change({ query })}
+          />
+          <Typed
+            label={t('dashboards.panel-title')}
+            value={form.title ?? ''}
+            onCommit={(title) => change({ title: title.trim() || null })}
+          />
+          <Choice
+            label={t('dashboards.unit')}
+            value={form.unit ?? ''}
+            options={[
+              ['', t('dashboards.unit-auto')],
+              ...UNITS.map((unit) => [unit, t(`embed.unit.${unit}`)] as const),
+            ]}
+            onChange={(unit) => change({ unit: unit || null })}
+          />
+        </>
       )}
     </>
   );
@@ -164,16 +183,18 @@ const How = ({ form, change }: { form: Form; change: Change }) => {
         ]}
         onChange={(next) => change({ lang: next === '' ? null : next })}
       />
-      <Choice
+      <Length
         label={t('embed.width')}
         value={form.width}
-        options={same(WIDTHS)}
+        least={280}
+        mayFill
         onChange={(width) => change({ width })}
       />
-      <Choice
+      <Length
+        key={form.panel}
         label={t('embed.height')}
         value={form.height}
-        options={same(HEIGHTS)}
+        least={120}
         onChange={(height) => change({ height })}
       />
       <Choice
@@ -186,40 +207,6 @@ const How = ({ form, change }: { form: Form; change: Change }) => {
         onChange={(days) => change({ days: days === '' ? null : Number(days) })}
       />
     </>
-  );
-};
-
-/** The panel as the other page will show it. It is rendered directly, without an iframe. */
-const Preview = ({ form }: { form: Form }) => {
-  const t = useTranslations();
-  const own = useLang();
-  const { days: _days, ...choice } = choiceOf(form);
-  const lang = form.lang ?? own;
-  const source = address('/api/embeds/preview', { ...choice, lang });
-  return (
-    <section aria-label={t('embed.preview')}>
-      <h3 className="mb-2 font-head">{t('embed.preview')}</h3>
-      <div className="embed-stage" data-theme={form.theme} lang={localeOf(lang)}>
-        <div
-          className="embed-size"
-          style={{
-            width: form.width.endsWith('%') ? form.width : `${form.width}px`,
-            height: `${form.height}px`,
-          }}
-        >
-          <LangProvider value={lang}>
-            <EmbedPanel
-              key={form.panel}
-              lang={lang}
-              address={source}
-              refreshMs={parseDuration(form.refresh) ?? 10_000}
-              first={null}
-              problem={null}
-            />
-          </LangProvider>
-        </div>
-      </div>
-    </section>
   );
 };
 
@@ -236,6 +223,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
     cluster: subject.cluster ?? null,
     node: subject.node ?? null,
     query: subject.query ?? 'quorate_node_suspicion_phi',
+    title: subject.title || null,
     theme: 'light',
     lang: null,
     range:
@@ -250,7 +238,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
   });
   const change: Change = (changes) => setForm((before) => ({ ...before, ...changes }));
   const choice = choiceOf(form);
-  const named = choice.node ?? choice.cluster ?? choice.query;
+  const named = choice.node ?? choice.cluster ?? choice.title ?? choice.query;
   const title =
     named === null ? t(`embed.panel.${form.panel}`) : `${named}: ${t(`embed.panel.${form.panel}`)}`;
   const base = (status?.embed.externalUrl ?? location.origin + BASE_PATH).replace(/\/$/, '');
@@ -263,7 +251,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
           <AllowedSites {...sites} />
         </div>
         <div className="grid min-w-0 grid-cols-1 content-start gap-5">
-          <Preview form={form} />
+          <Preview choice={choice} width={form.width} height={Number(form.height)} />
           <SnippetHtml
             base={base}
             choice={choice}

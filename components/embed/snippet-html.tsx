@@ -38,11 +38,11 @@ export const SnippetHtml = ({
   const formats = SNIPPET_FORMATS.filter((each) => each !== 'badge' || choice.panel === 'cluster');
   const format = formats.includes(wanted) ? wanted : 'html';
   const mayCreate = useMayEmbed()(choice);
-  const { theme, lang, refresh, ...shown } = choice;
+  const { theme, lang, refresh, title = null, unit = null, ...shown } = choice;
   const content = JSON.stringify(shown);
   const html =
     created?.content === content
-      ? embedSnippet(format, base + created.path, { theme, lang, refresh }, size)
+      ? embedSnippet(format, base + created.path, { theme, lang, refresh, title, unit }, size)
       : null;
   const create = async (): Promise<void> => {
     if (allowSite !== null && !(await allowSite())) return;

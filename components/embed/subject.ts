@@ -6,4 +6,5 @@ export interface EmbedSubject {
   readonly cluster?: string | null;
   readonly node?: string | null;
   readonly query?: string | null;
+  readonly title?: string;
 }

@@ -40,6 +40,7 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
       href={nodePage(row.id, pastOf(data))}
       glyph={shownState(row)}
       sentence={sentence}
+      names={[row.name]}
     >
       <Values>
         <Value label={t('ui.suspicion')}>
@@ -53,22 +54,24 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
           <b>{spanOrUnknown(suspicion.timeToDownMs, lang)}</b>
         </Value>
       </Values>
-      <TimeLines
-        instants={history.map((point) => Date.parse(point.at))}
-        lines={[
-          {
-            name: row.id,
-            values: history.map(({ phi }) => (phi === null ? null : Math.min(phi, top))),
-            colour: 'var(--ink)',
-            dashed: false,
-          },
-        ]}
-        from={to - data.rangeMs}
-        to={to}
-        limits={limits}
-        domain={[0, top]}
-        label={`${t('ui.phi-chart')}: ${phiText(row.phi)}`}
-      />
+      <div className="panel-picture panel-chart">
+        <TimeLines
+          instants={history.map((point) => Date.parse(point.at))}
+          lines={[
+            {
+              name: row.id,
+              values: history.map(({ phi }) => (phi === null ? null : Math.min(phi, top))),
+              colour: 'var(--ink)',
+              dashed: false,
+            },
+          ]}
+          from={to - data.rangeMs}
+          to={to}
+          limits={limits}
+          domain={[0, top]}
+          label={`${t('ui.phi-chart')}: ${phiText(row.phi)}`}
+        />
+      </div>
     </PanelFrame>
   );
 };

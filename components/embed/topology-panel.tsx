@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 
 import { LargeMap } from '#components/fleet/large-map.tsx';
-import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
+import { useShortNames } from '#components/marks/short-name.tsx';
 import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
@@ -12,15 +13,29 @@ import { phiText } from '#lib/view/format/number.ts';
 
 import { ClusterFrame } from './cluster-facts.tsx';
 import { Value } from './frame.tsx';
+import { Picture } from './picture.tsx';
+import { SmallMap } from './small-map.tsx';
 
 const MAX_NAMED_LINKS = 2;
 
-const brokenLinksText = (brokenLinks: ClusterDto['brokenLinks'], more: (count: number) => string): string => {
-  const named = brokenLinks.slice(0, MAX_NAMED_LINKS).map((cut) => `${cut.from} → ${cut.to}`);
-  return [
-    ...named,
-    ...(brokenLinks.length > MAX_NAMED_LINKS ? [more(brokenLinks.length - MAX_NAMED_LINKS)] : []),
-  ].join(', ');
+const NAME_CHARACTERS = 16;
+
+const BrokenLinks = ({ cluster: { brokenLinks, members } }: { cluster: ClusterDto }) => {
+  const t = useTranslations();
+  const names = useShortNames(
+    members.map(({ node }) => node),
+    NAME_CHARACTERS,
+  );
+  if (brokenLinks.length === 0) return <span className="text-ink-3">0</span>;
+  const named = brokenLinks
+    .slice(0, MAX_NAMED_LINKS)
+    .map(({ from, to }) => `${names.get(from) ?? from} → ${names.get(to) ?? to}`);
+  const count = brokenLinks.length - named.length;
+  return (
+    <b className="text-down-ink">
+      {[...named, ...(count > 0 ? [t('embed.more', { count })] : [])].join(', ')}
+    </b>
+  );
 };
 
 /** One cluster as a map with its broken links, and as rows for screen readers. */
@@ -33,28 +48,20 @@ export const TopologyPanel = ({ data }: { data: EmbedOf<'topology'> }) => {
       data={data}
       values={
         cluster.protocol !== 'none' && (
-          <Value label={t('embed.broken-links')}>
-            {cluster.brokenLinks.length === 0 ? (
-              <span className="text-ink-3">0</span>
-            ) : (
-              <Marked
-                glyph="down"
-                ink="text-down-ink"
-                word={brokenLinksText(cluster.brokenLinks, (count) => t('embed.more', { count }))}
-              />
-            )}
+          <Value isMinor label={t('embed.broken-links')}>
+            <BrokenLinks cluster={cluster} />
           </Value>
         )
       }
     >
-      <div className="mt-3">
+      <Picture minWidth={260} small={<SmallMap cluster={cluster} nodes={nodes} />}>
         {isFleet(nodes.size) ? (
           <LargeMap name={cluster.name} members={nodes} />
         ) : (
           <TopologyMap cluster={cluster} nodes={nodes} compact />
         )}
-      </div>
-      <ul className="sr-only">
+      </Picture>
+      <ul className="sr-only top-0">
         {cluster.members.map((member) => (
           <li key={member.node}>
             <Glyph name={shownState(member)} />

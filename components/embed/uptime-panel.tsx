@@ -36,12 +36,18 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
     .toSorted((a, b) => b.from.localeCompare(a.from));
   if (outages.length === 0 || now === 0) return null;
   return (
-    <Rows items={outages} nameOf={({ name }) => name} nameShare={0.33} label={t('embed.uptime.outages')}>
+    <Rows
+      isMinor
+      items={outages}
+      nameOf={({ name }) => name}
+      nameShare={0.33}
+      label={t('embed.uptime.outages')}
+    >
       {({ name, from, to }, short) => (
         <li key={`${name} ${from}`}>
           <Glyph name="down" />
           <b className="truncate">{short}</b>
-          <span className="text-ink-3">{clockTime(from, lang, now)}</span>
+          <span className="panel-roomy text-ink-3">{clockTime(from, lang, now)}</span>
           <span className="ml-auto">
             {to === at
               ? t('embed.uptime.ongoing')
@@ -65,6 +71,7 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
       href={null}
       glyph={glyph}
       sentence={sentence}
+      names={clusters.map(({ name }) => name)}
     >
       <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.33}>
         {({ id, name, level, maintenance, strip, uptime, observedMs }, short) => (

@@ -16,8 +16,8 @@ import { useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { NO_SELECTION } from '#lib/view/selection.ts';
-import { columnKinds, columnsOf, withDependents } from '#lib/view/topology/fleet-grid.ts';
-import type { Column, ColumnKind } from '#lib/view/topology/fleet-grid.ts';
+import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
+import type { Column, ColumnKind } from '#lib/model/clusters/fleet-grid.ts';
 
 import { DOWN, GridRow } from './grid-row.tsx';
 
@@ -47,18 +47,6 @@ const Loss = ({ kind, name }: { kind: ColumnKind; name: string }) => {
       </h2>
       <StopAnswer current={useStopAnswer({ ...NO_SELECTION, [kind]: [name] })} />
     </section>
-  );
-};
-
-/** The largest kind of which a place is down, so that a lost host is a red column, too. */
-const tellingKind = (
-  kinds: readonly ColumnKind[],
-  shown: readonly NodeRowDto[],
-  all: readonly NodeRowDto[],
-): ColumnKind | undefined => {
-  const down = shown.filter(({ state }) => state === 'down');
-  return (
-    kinds.find((kind) => down.length > 1 && columnsOf(down, all, kind, 1)[0]?.isDown === true) ?? kinds[0]
   );
 };
 

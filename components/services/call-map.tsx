@@ -20,6 +20,7 @@ const MAX_CALLS = 40;
 const NAME_CHARS = 32;
 /** Of a box, in pixels: its least width, and what its glyph and padding take. */
 const BOX = { least: 120, around: 48 };
+const MIN_SCALE = 0.75;
 const ARROW = 7;
 
 const Arrow = ({ placed: { points, label }, call }: { placed: PlacedCall; call: CallDto }) => {
@@ -62,19 +63,17 @@ const Arrow = ({ placed: { points, label }, call }: { placed: PlacedCall; call: 
   );
 };
 
-/** Services as boxes, and their calls as arrows from left to right. It shrinks to fit, and scrolls below `minScale`. */
+/** Services as boxes, and their calls as arrows from left to right. It shrinks to fit, and scrolls if that isn't enough. */
 export const CallMap = ({
   workloads,
   calls: all,
-  maxHeight = Infinity,
-  minScale = 0.75,
+  isPicture = false,
 }: {
   workloads: readonly WorkloadDto[];
   /** If there are many, only the first ones are drawn. */
   calls: readonly CallDto[];
-  /** In pixels. */
-  maxHeight?: number;
-  minScale?: number;
+  /** It has its full size and no links, for an embedded panel. */
+  isPicture?: boolean;
 }) => {
   const t = useTranslations();
   const calls = useMemo(() => all.filter(({ from, to }) => from.id !== to.id).slice(0, MAX_CALLS), [all]);
@@ -94,10 +93,17 @@ export const CallMap = ({
       widthOf,
     );
   }, [calls, byId, names]);
-  const zoom = Math.max(minScale, Math.min(1, width / layout.width, maxHeight / layout.height));
+  const zoom = isPicture ? 1 : Math.max(MIN_SCALE, Math.min(1, width / layout.width));
   const byEnds = new Map(calls.map((call) => [`${call.from.id}\n${call.to.id}`, call]));
   return (
-    <div ref={holder} className="scroll-x w-full" role="group" aria-label={t('services.map')} tabIndex={0}>
+    <div
+      ref={holder}
+      className={isPicture ? '' : 'scroll-x w-full'}
+      style={isPicture ? { width: layout.width } : undefined}
+      role="group"
+      aria-label={t('services.map')}
+      tabIndex={isPicture ? undefined : 0}
+    >
       {calls.length < all.length && (
         <p className="note mb-3">{t('services.map-some', { shown: calls.length })}</p>
       )}
@@ -114,12 +120,14 @@ export const CallMap = ({
             const workload = byId.get(id);
             const place = { left: x, top: y, width: boxWidth, height };
             const box = 'absolute flex flex-col justify-center rounded-2 border border-line-2 bg-ground px-3';
-            return workload === undefined ? (
-              <span key={id} className={`${box} border-dashed text-ink-3`} style={place}>
-                {t('services.unknown-caller')}
-              </span>
-            ) : (
-              <Link key={id} href={serviceHref(id)} className={`${box} hover:border-ink`} style={place}>
+            if (workload === undefined)
+              return (
+                <span key={id} className={`${box} border-dashed text-ink-3`} style={place}>
+                  {t('services.unknown-caller')}
+                </span>
+              );
+            const content = (
+              <>
                 <span className="flex items-center gap-2 font-strong">
                   <Glyph name={LEVEL_GLYPH[serviceLevel(workload, all)]} />
                   <span className="truncate">
@@ -129,6 +137,15 @@ export const CallMap = ({
                 <span className="truncate pl-5 text-12 text-ink-3">
                   {workload.kind === null ? workload.namespace : <Replicas workload={workload} />}
                 </span>
+              </>
+            );
+            return isPicture ? (
+              <span key={id} className={box} style={place}>
+                {content}
+              </span>
+            ) : (
+              <Link key={id} href={serviceHref(id)} className={`${box} hover:border-ink`} style={place}>
+                {content}
               </Link>
             );
           })}

@@ -1,5 +1,6 @@
 import { useRef } from 'react';
 
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
@@ -61,6 +62,7 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
         <span className="note">
           {t('services.some-calls', { shown: found.calls.length, count: counts.calls })}
         </span>
+        <EmbedButton panel="services" />
       </div>
       {found.calls.length > 0 && (
         <>

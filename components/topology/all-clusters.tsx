@@ -1,5 +1,6 @@
 import { useState } from 'react';
 
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetGrid } from '#components/fleet-grid/fleet-grid.tsx';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -31,6 +32,7 @@ export const AllClusters = ({ hasServices }: { hasServices: boolean }) => {
           onChange={({ target }) => setSearch(target.value)}
         />
         <span className="note wide">{t('grid.hint')}</span>
+        <EmbedButton panel="fleet" />
       </FleetGrid>
     </>
   );

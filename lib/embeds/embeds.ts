@@ -46,6 +46,7 @@ class TooManyEmbeds extends Error {
 const MAX_EMBEDS = 1000;
 /** Minimum interval between saves that only record uses. */
 const SAVE_USES_MS = 3_600_000;
+const USE_PRECISION_MS = 1000;
 
 /** `<id>.<HMAC-SHA-256>` over the ID and the content (RFC 2104). JSON keeps adjacent fields apart. */
 const tokenOf = (signingKey: string, id: string, content: EmbedContent): string => {
@@ -82,6 +83,7 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
   /** A full disk must not blank a panel. */
   const recordUse = (used: Embed): void => {
     const at = now();
+    if (used.lastUsedAt !== null && Math.abs(at - used.lastUsedAt) < USE_PRECISION_MS) return;
     const isLazy = at - usesSavedAt < SAVE_USES_MS;
     if (!isLazy) usesSavedAt = at;
     objects.changeNow(() => embeds.put({ ...used, lastUsedAt: at }), { isLazy });
@@ -110,7 +112,7 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
     ),
     /** Whether a token was created for exactly this content, and has neither expired nor been revoked. */
     verify: (token: string, content: EmbedContent): boolean => {
-      const embed = embeds.all().find(({ id }) => token.startsWith(`${id}.`));
+      const embed = embeds.get(token.split('.', 1)[0] ?? '');
       if (embed === undefined || !isEqual(token, tokenOf(signingKey(), embed.id, content))) return false;
       if (embed.expiresAt !== null && embed.expiresAt <= now()) return false;
       recordUse(embed);

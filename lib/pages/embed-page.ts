@@ -43,6 +43,7 @@ export const readEmbedPage = async (panel: string, search: Search): Promise<Embe
   }
   const lang = server().langIn(query.get('lang') ?? '') ?? (await readAcceptedLang());
   query.set('lang', lang);
+  query.set('brief', '1');
   const engine = engineOrNull();
   if (server().isUnsigned(query) && engine !== null)
     query.set('frame', server().frameKey(engine, panel, query));

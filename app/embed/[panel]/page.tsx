@@ -11,7 +11,7 @@ interface Props {
 export default async function EmbedRoute({ params, searchParams }: Props) {
   const { theme, isFitted, ...panel } = await readEmbedPage((await params).panel, await searchParams);
   return (
-    <main data-theme={theme} lang={localeOf(panel.lang)} data-fitted={isFitted}>
+    <main data-theme={theme} lang={localeOf(panel.lang)} className={isFitted ? undefined : 'panel-frame'}>
       <EmbedPanel {...panel} />
       {isFitted && <HeightReport />}
     </main>

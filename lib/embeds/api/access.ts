@@ -2,6 +2,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 
 import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from '#lib/http/framing.ts';
 import { isLoopbackHost } from '#lib/http/guard.ts';
+import type { RequestOutline } from '#lib/http/request.ts';
 
 import type { EmbedServices } from './services.ts';
 import { embedContent, hasValidToken } from './token.ts';
@@ -62,13 +63,13 @@ export const dataRefusal = (
   engine: EmbedServices,
   panel: string,
   query: URLSearchParams,
-  request: Request,
+  request: RequestOutline,
 ): EmbedRefusal | null => {
-  const { allowedOrigins, allowUnsigned } = engine.config();
   if (!isUnsigned(query))
-    return mayReadEmbed(request, framingOrigins(engine, query))
+    return isOwnOrigin(request) || mayReadEmbed(request, framingOrigins(engine, query))
       ? pageRefusal(engine, panel, query, request.headers)
       : 'refused';
+  const { allowedOrigins, allowUnsigned } = engine.config();
   const origin = request.headers.get('origin') ?? '';
   const mayRead =
     origin === 'null'

@@ -68,6 +68,8 @@ export const readChart = async (options: EmbedOptions): Promise<EmbedOf<'chart'>
     panel: 'chart',
     ...frameOf(options, iso(at)),
     query,
+    title: options.title,
+    unit: options.unit,
     stepMs: grid.stepMs,
     instants: Array.from({ length: steps }, (_, i) => iso(grid.from + i * grid.stepMs)),
     series:

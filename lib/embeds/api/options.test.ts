@@ -15,6 +15,8 @@ test('uses defaults for missing parameters', () => {
     cluster: null,
     node: null,
     query: null,
+    title: null,
+    unit: null,
     at: null,
     rangeMs: 6 * 3_600_000,
     refreshMs: 10_000,
@@ -29,6 +31,8 @@ test('reads every parameter', () => {
     cluster: 'kv',
     node: 'kv-1',
     query: 'up',
+    title: null,
+    unit: null,
     at: Date.UTC(2026, 0, 31, 12),
     rangeMs: 5_400_000,
     refreshMs: 5000,
@@ -62,4 +66,11 @@ test('returns options within their bounds or a bad-request problem for any input
       }
     }),
   );
+});
+
+test('a chart’s title and unit are checked', () => {
+  const parse = (query: string): unknown => embedOptions(new URLSearchParams(query), 'en');
+  assert.partialDeepStrictEqual(parse('title=Lag&unit=bytes'), { title: 'Lag', unit: 'bytes' });
+  assert.throws(() => parse('unit=miles'), /Use seconds, milliseconds/);
+  assert.throws(() => parse(`title=${'x'.repeat(201)}`), /200 characters at most/);
 });

@@ -4,6 +4,8 @@ import { AT } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -14,6 +16,10 @@ export interface EmbedOptions {
   readonly node: NodeId | null;
   /** PromQL expression for the chart panel. */
   readonly query: string | null;
+  /** Of a chart; null: its expression. */
+  readonly title: string | null;
+  /** Of a chart; null: that of its metrics. */
+  readonly unit: Unit | null;
   /** A past time; null: now. */
   readonly at: Ms | null;
   readonly rangeMs: Ms;
@@ -24,6 +30,7 @@ export interface EmbedOptions {
 const EMBED_THEMES = ['light', 'dark', 'auto'] as const;
 export type EmbedTheme = (typeof EMBED_THEMES)[number];
 
+const MAX_TITLE = 200;
 const RANGE_MS = 6 * 3_600_000;
 const MIN_RANGE_MS = 60_000;
 const MAX_RANGE_MS = 31 * 86_400_000;
@@ -79,12 +86,27 @@ const instantOf = (query: URLSearchParams, lang: Lang): Ms | null => {
 
 const named = (query: URLSearchParams, name: string): string | null => query.get(name) || null;
 
+const titleOf = (query: URLSearchParams, lang: Lang): string | null => {
+  const title = named(query, 'title');
+  if (title === null || title.length <= MAX_TITLE) return title;
+  throw embedProblem('bad-request', 'long-title', { most: String(MAX_TITLE) }, lang, 'title');
+};
+
+const unitOf = (query: URLSearchParams, lang: Lang): Unit | null => {
+  const text = named(query, 'unit');
+  const unit = UNITS.find((known) => known === text) ?? null;
+  if (text !== null && unit === null) throw badOption(lang, 'unit', text, UNITS.join(', '));
+  return unit;
+};
+
 /** Parses the options in an embed URL. Throws a problem in the user's language. */
 export const embedOptions = (query: URLSearchParams, lang: Lang): EmbedOptions => ({
   lang,
   cluster: named(query, 'cluster'),
   node: named(query, 'node'),
   query: named(query, 'query'),
+  title: titleOf(query, lang),
+  unit: unitOf(query, lang),
   at: instantOf(query, lang),
   rangeMs: durationOf(query, lang, 'range', RANGE_MS, [MIN_RANGE_MS, MAX_RANGE_MS], '1m … 31d'),
   refreshMs: durationOf(query, lang, 'refresh', REFRESH_MS, [MIN_REFRESH_MS, MAX_REFRESH_MS], '5s … 1d'),

@@ -1,8 +1,10 @@
 import 'server-only';
 
+import { publicRoute } from '#lib/http/public-read.ts';
 import { LANG, text } from '#lib/http/query.ts';
 import { queryOf } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
 
 import { readBadge } from '../images/badge.ts';
 import { readImage } from '../images/image.ts';
@@ -33,8 +35,12 @@ const OPTIONS = {
   cluster: text('the cluster; needed where there are several'),
   node: text('suspicion: this node only'),
   query: text('chart: a PromQL expression'),
+  title: text('chart: its title; absent: the expression'),
+  unit: text(`chart: ${UNITS.join(', ')}; absent: that of its metrics`),
   range: text('how far back history goes, from 1m to 31d; absent: 6h'),
 };
+
+const BRIEF = { brief: text('1: only what the panel draws; `overview` then answers as `brief-overview`') };
 
 const SIGNED = {
   token: text('of the snippet; it is valid for one panel with its cluster, node, query, range and at'),
@@ -58,7 +64,8 @@ export const embedRoutes = [
   }),
   route('get /api/embeds/preview', {
     summary: 'What a snippet would show',
-    query: { panel: text(EMBED_PANELS.join(', ')), ...OPTIONS },
+    query: { panel: text(EMBED_PANELS.join(', ')), ...OPTIONS, ...BRIEF },
+    isBatched: true,
     answer: EmbedSchema,
     handle: ({ request, query, lang }) => readEmbed(query.panel ?? '', queryOf(request), lang),
   }),
@@ -93,12 +100,12 @@ export const embedRoutes = [
     access: 'administer',
     handle: ({ params }) => live().embeds.sites.remove(params.site),
   }),
-  route('get /embed/{panel}/data', {
+  publicRoute('/embed/{panel}/data', {
     summary: `What an embedded panel shows: ${EMBED_PANELS.join(', ')}. Any origin that may frame us may read it with a token; without one, see embed.allow_unsigned`,
     access: 'embed',
-    query: SIGNED,
+    query: { ...SIGNED, ...BRIEF },
     answer: EmbedSchema,
-    handle: ({ request, params }) => readEmbedFor(request, params.panel),
+    handle: (request, params) => readEmbedFor(request, params.panel),
   }),
   route('get /embed/{panel}/image', {
     summary: 'A panel as a PNG image that any page may show, for the token of the panel',
@@ -111,12 +118,12 @@ export const embedRoutes = [
     answer: 'image/png',
     handle: ({ request, params, lang }) => readImage(params.panel, queryOf(request), lang),
   }),
-  route('get /embed/cluster/badge', {
+  publicRoute('/embed/cluster/badge', {
     summary:
       'The state of a cluster as an SVG image that any page may show, for the token of its panel `cluster`',
     access: 'embed',
     query: SIGNED,
     answer: 'image/svg+xml',
-    handle: ({ request, lang }) => readBadge(queryOf(request), lang),
+    handle: readBadge,
   }),
 ];

@@ -3,7 +3,9 @@ import { z } from 'zod';
 import { AlertSchema, AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { IncidentSchema } from '#lib/incidents/api/schema.ts';
+import { InfrastructureSchema } from '#lib/infrastructure/api/schema.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
+import { UNITS } from '#lib/model/series/unit.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import {
   ClusterRowSchema,
@@ -27,6 +29,9 @@ export const EMBED_PANELS = [
   'leader',
   'alerts',
   'chart',
+  'timeline',
+  'fleet',
+  'services',
 ] as const;
 export type EmbedPanelName = (typeof EMBED_PANELS)[number];
 
@@ -70,6 +75,33 @@ const publicIncidents = {
   /** Of all in the range, also those that aren't listed. */
   counts: z.object({ ongoing: z.number(), total: z.number() }),
 };
+
+/** What is said about all clusters. */
+const headline = z.object({
+  level: z.enum(LEVELS),
+  title: TextSchema,
+  cause: z.array(TextSchema),
+  /** The names that these sentences may contain. */
+  names: z.array(z.string()),
+});
+
+const briefCluster = ClusterRowSchema.pick({ id: true, name: true }).extend({
+  level: z.enum(LEVELS),
+  quorum: ClusterRowSchema.shape.quorum.unwrap().pick({ margin: true, voters: true }).nullable(),
+});
+
+/** How the fleet map marks members, worst first. */
+export const MEMBER_MARKS = [
+  'down',
+  'cut-off',
+  'suspect',
+  'recovering',
+  'degraded',
+  'unknown',
+  'maintenance',
+  'leader',
+  'up',
+] as const;
 
 /** `GET /embed/<panel>/data`: each panel gets only the data that it draws. */
 export const EmbedSchema = z.discriminatedUnion('panel', [
@@ -129,6 +161,9 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     panel: z.literal('chart'),
     ...frame,
     query: z.string(),
+    title: z.string().nullable(),
+    /** The unit that was asked for; null: it follows from `units`. */
+    unit: z.enum(UNITS).nullable(),
     stepMs: z.number(),
     /** Timestamps of the points. Each series has one value per timestamp; null: no sample. */
     instants: z.array(instant),
@@ -143,9 +178,57 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     total: z.number(),
     warnings: z.array(z.string()),
   }),
+  z.object({
+    panel: z.literal('timeline'),
+    ...frame,
+    /** Of all alerts that fired in the range, also those that aren't listed. */
+    counts: z.object({ critical: z.number(), firing: z.number(), total: z.number() }),
+    /** Nothing is listed or counted, because the range has too many alerts. */
+    hasTooManyAlerts: z.boolean(),
+    /** Firing ones first, then those that ended last. */
+    alerts: z.array(
+      AlertSchema.pick({ id: true, rule: true, severity: true, state: true }).extend({
+        subject: z.string(),
+        periods: z.array(z.object({ from: instant, to: instant, value: z.string() })),
+      }),
+    ),
+  }),
+  z.object({
+    panel: z.literal('fleet'),
+    ...frame,
+    headline,
+    total: z.number(),
+    /** Zones, racks or hosts. An empty name stands for all other places. */
+    columns: z.array(z.object({ name: z.string(), isDown: z.boolean() })),
+    /** Worst first. Each has a cell for each column. */
+    rows: z.array(
+      briefCluster.extend({
+        cells: z.array(z.array(z.object({ mark: z.enum(MEMBER_MARKS), count: z.number() }))),
+      }),
+    ),
+  }),
+  InfrastructureSchema.pick({ counts: true, workloads: true, calls: true }).extend({
+    panel: z.literal('services'),
+    ...frame,
+  }),
+  /** The panel `overview` with `brief=1`. */
+  z.object({
+    panel: z.literal('brief-overview'),
+    ...frame,
+    headline,
+    counts: NodesSchema.shape.counts,
+    total: z.number(),
+    healthy: z.number(),
+    rows: z.array(
+      briefCluster.extend({
+        leader: z.string().nullable(),
+        strip: ClusterRowSchema.shape.summary.shape.strip,
+      }),
+    ),
+  }),
 ]);
 export type EmbedDto = z.infer<typeof EmbedSchema>;
-export type EmbedOf<Name extends EmbedPanelName> = Extract<EmbedDto, { panel: Name }>;
+export type EmbedOf<Name extends EmbedDto['panel']> = Extract<EmbedDto, { panel: Name }>;
 
 const option = z.string().max(500).nullish();
 
@@ -156,6 +239,9 @@ export const SnippetRequestSchema = z.strictObject({
   node: option,
   /** PromQL expression, for `chart`. */
   query: z.string().max(4000).nullish(),
+  /** Of a `chart`. */
+  title: option,
+  unit: z.enum(UNITS).nullish(),
   range: option,
   refresh: option,
   /** A past time (RFC 3339); absent: now. */

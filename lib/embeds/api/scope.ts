@@ -1,5 +1,6 @@
 import { joinScopes, matchersScope } from '#lib/model/rights/cluster-scope.ts';
 import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
+import { takesCluster } from '#lib/model/rights/panel-scope.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import { parsePromql, PromqlError, restrictExpr, selectorsIn } from '#lib/query/promql/promql.ts';
 
@@ -23,8 +24,8 @@ type Shown = { readonly [Key in 'cluster' | 'query']?: EmbedContent[Key] | undef
   'panel'
 >;
 
-/** The clusters that a panel shows. The overview shows all, whatever its parameter `cluster` says. */
+/** The clusters that a panel shows. */
 export const scopeOfPanel = ({ panel, cluster, query }: Shown): ClusterScope => {
   if (panel === 'chart') return scopeOfQuery(query ?? '');
-  return panel === 'overview' || !cluster ? null : [cluster];
+  return !takesCluster(panel) || !cluster ? null : [cluster];
 };

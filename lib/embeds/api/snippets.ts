@@ -18,6 +18,9 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
   const { panel, days, ...options } = request;
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(options)) if (value) query.set(name, value);
+  for (const name of ['title', 'unit'])
+    if (panel !== 'chart' && query.has(name))
+      throw new Problem('bad-request', `${name}: only the panel chart has one`, name);
   await inTime(readEmbed(panel, query, lang));
   const expiresAt = days == null ? null : Date.now() + days * DAY_MS;
   const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt);

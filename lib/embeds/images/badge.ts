@@ -1,11 +1,19 @@
 import 'server-only';
 
+import { countAnonymous } from '#lib/http/anonymous-rates.ts';
+import { langOf, queryOf } from '#lib/http/request.ts';
+import type { RequestOutline } from '#lib/http/request.ts';
+import { cachedBody } from '#lib/http/response-cache.ts';
+import type { SharedBody } from '#lib/http/shared-body.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { toMarkup } from '#lib/model/strings/markup.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 
-import { observedLevel, readSignedEmbed } from '../api/embed.ts';
+import { readEmbed, requireToken } from '../api/embed.ts';
+import { embedOptions } from '../api/options.ts';
+import { observedLevel } from '../api/panels.ts';
+import { embedContent } from '../api/token.ts';
 
 /** The inks of the light theme: white text on them has a contrast of at least 4.5. */
 const FILLS: Readonly<Record<Level, string>> = {
@@ -41,14 +49,26 @@ const badge = (name: string, state: string, fill: string): string => {
 `;
 };
 
-/** The state of one cluster as an image, for the same token as its panel. */
-export const readBadge = async (query: URLSearchParams, lang: Lang): Promise<Response> => {
-  const data = await readSignedEmbed('cluster', query, lang);
+const drawBadge = async (query: URLSearchParams, lang: Lang): Promise<string> => {
+  const data = await readEmbed('cluster', query, lang);
   if (data.panel !== 'cluster') throw new Error(`the panel is ${data.panel}`); // for the type
   const { name, verdict, summary } = data.cluster;
   const level = observedLevel(verdict.level, summary.strip, data.at);
   const state = renderText({ code: `ui.level.${level}`, params: {} }, lang);
-  return new Response(badge(name, state, FILLS[level]), {
-    headers: { 'content-type': 'image/svg+xml; charset=utf-8', 'cache-control': 'no-cache, max-age=0' },
-  });
+  return badge(name, state, FILLS[level]);
+};
+
+/** The state of one cluster as an image, for the same token as its panel. */
+export const readBadge = (request: RequestOutline): Promise<SharedBody> => {
+  const query = queryOf(request);
+  const lang = langOf(request, query);
+  requireToken('cluster', query, lang);
+  embedOptions(query, lang); // the error of an invalid option must not be kept for other readers
+  const key = [embedContent('cluster', query), lang];
+  return cachedBody(
+    key,
+    'image/svg+xml; charset=utf-8',
+    () => drawBadge(query, lang),
+    () => countAnonymous('computed'),
+  );
 };

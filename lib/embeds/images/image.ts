@@ -64,7 +64,14 @@ export const readImage = async (panel: string, query: URLSearchParams, wanted: L
       waiting.splice(waiting.indexOf(content), 1);
     }
   };
-  const key = JSON.stringify([content, look, wanted]);
+  const key = JSON.stringify([
+    content,
+    look,
+    wanted,
+    query.get('title'),
+    query.get('unit'),
+    query.get('brief'),
+  ]);
   const image = images.get(key) ?? draw();
   if (!images.has(key)) images.set(key, image);
   try {

@@ -9,7 +9,7 @@ import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { embedProblem } from '../api/options.ts';
-import { observedLevel } from '../api/embed.ts';
+import { observedLevel } from '../api/panels.ts';
 import type { EmbedDto, EmbedOf } from '../api/schema.ts';
 
 /** What the image of a panel shows, without its layout. */
@@ -259,7 +259,7 @@ const alertsSection = ({ counts, alerts }: EmbedOf<'alerts'>, t: Translate): Sec
 };
 
 const chartSection = (
-  { query, instants, series, total, warnings }: EmbedOf<'chart'>,
+  { query, title, unit, instants, series, total, warnings }: EmbedOf<'chart'>,
   t: Translate,
 ): Section => {
   const differs = (name: string): boolean => new Set(series.map(({ labels }) => labels[name])).size > 1;
@@ -269,14 +269,85 @@ const chartSection = (
   });
   const cut = total > series.length ? [t('embed.series-cut', { shown: series.length, count: total })] : [];
   return {
-    title: t('embed.chart'),
+    title: unit === null ? t('embed.chart') : `${t('embed.chart')} · ${t(`embed.unit.${unit}`)}`,
     tone: null,
-    sentence: query,
+    sentence: visible(title ?? query),
     ...(total === 0
       ? { notes: [t('embed.series-none')] }
       : { chart: { instants, lines }, notes: [...cut, ...warnings.slice(0, 3)] }),
   };
 };
+
+const timelineSection = (
+  { counts, alerts, hasTooManyAlerts, rangeMs }: EmbedOf<'timeline'>,
+  t: Translate,
+): Section => ({
+  title: t('embed.panel.timeline'),
+  tone: hasTooManyAlerts ? 'unknown' : counts.critical > 0 ? 'down' : counts.firing > 0 ? 'suspect' : 'ok',
+  sentence: hasTooManyAlerts ? t('embed.timeline-too-many') : t('embed.timeline', { ...counts, rangeMs }),
+  rows: alerts.slice(0, MAX_ROWS).map(({ rule, subject, severity, state, periods }) => ({
+    tone: state === 'firing' ? severityTone(severity) : state === 'resolved' ? 'ok' : 'unknown',
+    name: `${rule} ${subject}`,
+    middle: periods.map(({ from, to, value }) => ({
+      from,
+      to,
+      tone: value === 'firing' ? severityTone(severity) : 'unknown',
+      height: 0.7,
+    })),
+    value: t(`alerts.${state === 'firing' ? severity : state}`),
+  })),
+  notes: moreOf(counts.total - MAX_ROWS, t),
+});
+
+const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Translate): Section => {
+  const { level, title, cause } = data.headline;
+  const places = data.panel === 'fleet' ? data.columns.map(({ name }) => name || t('grid.elsewhere')) : [];
+  const troubles = (cells: EmbedOf<'fleet'>['rows'][number]['cells']): string[] =>
+    cells.flatMap(([worst], i) =>
+      worst === undefined || worst.mark === 'up' || worst.mark === 'leader'
+        ? []
+        : `${places[i]}: ${worst.count} ${t(worst.mark === 'cut-off' ? 'grid.cut-off' : `ui.state.${worst.mark}`)}`,
+    );
+  return {
+    title: t(data.panel === 'fleet' ? 'embed.panel.fleet' : 'ui.overview'),
+    tone: LEVELS[level].tone,
+    sentence: [title, ...cause].map(({ text }) => text).join(' '),
+    rows: data.rows.slice(0, MAX_ROWS).map((row) => ({
+      tone: LEVELS[row.level].tone,
+      name: row.name,
+      middle: 'cells' in row ? troubles(row.cells).join(', ') : levelBands(row.strip),
+      value: t(`ui.level.${row.level}`),
+    })),
+    notes: moreOf(data.total - MAX_ROWS, t),
+  };
+};
+
+const servicesSection = ({ counts, calls, workloads }: EmbedOf<'services'>, t: Translate): Section => ({
+  title: t('embed.panel.services'),
+  tone:
+    counts.failing + counts.degraded > 0
+      ? 'suspect'
+      : counts.unknown > 0 || workloads.length === 0
+        ? 'unknown'
+        : 'ok',
+  sentence: workloads.length === 0 ? t('embed.services-none') : t('services.counts', counts),
+  rows: [
+    ...workloads
+      .filter(({ isDegraded }) => isDegraded)
+      .map(({ name, ready, desired }): Row => ({
+        tone: ready === 0 ? 'down' : 'suspect',
+        name,
+        middle: '',
+        value: t('services.replicas', { ready, desired }),
+      })),
+    ...calls.map(({ from, to, isFailing, currentErrorShare: share, requestsPerSecond }): Row => ({
+      tone: isFailing ? 'suspect' : requestsPerSecond === null ? 'unknown' : 'ok',
+      name: from.name || t('services.unknown-caller'),
+      middle: `→ ${to.name}`,
+      value: isFailing ? t('services.share-failing', { share: `${Math.round(100 * (share ?? 1))}%` }) : '',
+    })),
+  ],
+});
 
 const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
   switch (data.panel) {
@@ -298,6 +369,13 @@ const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
       return [leaderSection(data, t)];
     case 'alerts':
       return [alertsSection(data, t)];
+    case 'timeline':
+      return [timelineSection(data, t)];
+    case 'fleet':
+    case 'brief-overview':
+      return [fleetSection(data, t)];
+    case 'services':
+      return [servicesSection(data, t)];
     case 'chart':
       return [chartSection(data, t)];
   }

@@ -21,8 +21,10 @@ interface Snippet {
 }
 type Pair = readonly [name: string, value: string];
 
+const showsAll = (panel: EmbedPanelName): boolean => ['overview', 'fleet', 'services'].includes(panel);
+
 const optionsOf = (panel: EmbedPanelName, cluster: Cluster): Readonly<Record<string, string>> => {
-  if (panel === 'overview') return {};
+  if (showsAll(panel)) return {};
   if (panel === 'chart')
     return { query: `quorate_node_state{node${cluster === 'orders' ? '=' : '!'}~"orders.*"}`, range: '5m' };
   return { cluster, range: '5m' };
@@ -80,7 +82,7 @@ export const checkPanelTokens = async (
   pages: readonly string[] = [],
 ): Promise<Tally> => {
   const own = await Promise.all(
-    EMBED_PANELS.filter((panel) => panel !== 'overview').map((panel) => create(editor, panel, 'orders')),
+    EMBED_PANELS.filter((panel) => !showsAll(panel)).map((panel) => create(editor, panel, 'orders')),
   );
   const others = await Promise.all(EMBED_PANELS.map((panel) => create(editor, panel, 'billing')));
   for (const { panel, token, options } of others)
@@ -88,7 +90,7 @@ export const checkPanelTokens = async (
       const response = await nobody(
         `GET /embed/${panel}/data?${[...options, ['token', token] as const].map(plain).join('&')}`,
       );
-      return response.ok && hasLeak(await response.text(), true);
+      return response.ok && (panel === 'services' || hasLeak(await response.text(), true));
     });
 
   const wish = fc.constantFrom<Pair>(

@@ -38,15 +38,20 @@ const problemOf = async (response: Response): Promise<ApiError> => {
   return new ApiError(response.status, problem, problem?.message ?? `${response.url}: ${response.status}`);
 };
 
-/** GETs JSON from our own API. */
-export const getJson = async <Answer>(
+/** GETs JSON from our own API, and how long the server had kept it. */
+export const getAgedJson = async <Answer>(
   address: Address<Answer>,
   options: RequestInit = {},
-): Promise<Answer> => {
+): Promise<{ data: Answer; ageMs: number }> => {
   const response = await fetch(withBasePath(address), options);
   if (!response.ok) throw await problemOf(response);
-  return (await response.json()) as Answer; // same build on both ends
+  const data = (await response.json()) as Answer; // same build on both ends
+  return { data, ageMs: 1000 * Number(response.headers.get('age')) };
 };
+
+/** GETs JSON from our own API. */
+export const getJson = async <Answer>(address: Address<Answer>, options: RequestInit = {}): Promise<Answer> =>
+  (await getAgedJson(address, options)).data;
 
 /**
  * Sends a change to our own API.

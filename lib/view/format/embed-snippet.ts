@@ -1,5 +1,6 @@
 import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 import { toMarkup } from '#lib/model/strings/markup.ts';
 
 /** The look of an embedded panel. The author of the page can change it without a new snippet. */
@@ -8,6 +9,9 @@ interface EmbedStyle {
   /** Null: the language of the visitor's browser. */
   readonly lang: Lang | null;
   readonly refresh: string;
+  /** Of a chart. */
+  readonly title?: string | null;
+  readonly unit?: Unit | null;
 }
 
 /** The content and look of an embedded panel. Null: not in the URL. */
@@ -33,9 +37,9 @@ const PAGE = /^([^?]*)\/embed\/([^/?]+)/;
 /** The URL of a panel's page, with its look. */
 const styled = (address: string, look: EmbedStyle): URL => {
   const url = new URL(address);
-  for (const name of ['theme', 'lang', 'refresh'] as const) {
+  for (const name of ['theme', 'lang', 'refresh', 'title', 'unit'] as const) {
     const value = look[name];
-    if (value === null) url.searchParams.delete(name);
+    if (value == null) url.searchParams.delete(name);
     else url.searchParams.set(name, value);
   }
   return url;

@@ -1,11 +1,10 @@
-import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
-import { placeOf } from '#lib/model/clusters/place.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
-import { compareNaturally } from '#lib/model/strings/natural.ts';
-import type { NodeRowDto } from '#lib/status/schema.ts';
+import { compareNaturally } from '../strings/natural.ts';
+import { PLACE_LABELS } from './failure-domain.ts';
+import { placeOf } from './place.ts';
+import { shownState } from './shown.ts';
 
 export type ColumnKind = (typeof PLACE_LABELS)[number];
-type Node = Pick<NodeRowDto, 'id' | 'labels' | 'place' | 'state' | 'flags'>;
+type Node = Parameters<typeof placeOf>[0] & Parameters<typeof shownState>[0];
 
 /** A zone, rack or host on the fleet map. */
 export interface Column {
@@ -76,4 +75,16 @@ export const withDependents = <
     add([...ancestors].at(-1) ?? cluster, 0);
   }
   return [...depths].map(([cluster, depth]) => ({ cluster, depth }));
+};
+
+/** The largest kind of which a place is down, so that a lost host is a red column, too. */
+export const tellingKind = (
+  kinds: readonly ColumnKind[],
+  shown: readonly Node[],
+  all: readonly Node[],
+): ColumnKind | undefined => {
+  const down = shown.filter(({ state }) => state === 'down');
+  return (
+    kinds.find((kind) => down.length > 1 && columnsOf(down, all, kind, 1)[0]?.isDown === true) ?? kinds[0]
+  );
 };

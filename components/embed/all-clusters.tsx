@@ -1,0 +1,60 @@
+import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { useText, useTranslations } from '#components/translations.tsx';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
+
+import { overviewPage, pastOf, topologyPage } from './addresses.ts';
+import { PanelFrame } from './frame.tsx';
+
+type Data = EmbedOf<'fleet' | 'brief-overview'>;
+
+/** A panel about all clusters, which begins with the worst that has happened. */
+export const AllClustersFrame = ({
+  title,
+  data,
+  children,
+}: {
+  title: string;
+  data: Data;
+  children: React.ReactNode;
+}) => {
+  const t = useTranslations();
+  const write = useText();
+  const { headline, rows } = data;
+  return (
+    <PanelFrame
+      title={title}
+      note={t('ui.all-clusters')}
+      href={overviewPage(pastOf(data))}
+      glyph={LEVEL_GLYPH[headline.level]}
+      sentence={write(headline.title)}
+      cause={headline.cause.map(write).join(' ')}
+      names={[...headline.names, ...rows.map(({ name }) => name)]}
+    >
+      {children}
+    </PanelFrame>
+  );
+};
+
+/** The start of a cluster's row. */
+export const ClusterLink = ({
+  row,
+  data,
+  children,
+}: {
+  row: Data['rows'][number];
+  data: Data;
+  children: React.ReactNode;
+}) => (
+  <span className="flex w-[40%] flex-none items-center gap-1.5">
+    <Glyph name={LEVEL_GLYPH[row.level]} />
+    <a
+      className="truncate font-head hover:underline"
+      href={withBasePath(topologyPage(row.id, pastOf(data)))}
+      target="_blank"
+      rel="noopener"
+    >
+      {children}
+    </a>
+  </span>
+);

@@ -1,0 +1,71 @@
+import dynamic from 'next/dynamic';
+
+import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Replicas } from '#components/services/replicas.tsx';
+import { useTroubleText } from '#components/services/service-text.ts';
+import { useTranslations } from '#components/translations.tsx';
+import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { serviceLevel } from '#lib/view/topology/service-state.ts';
+
+import { pastOf, servicesPage } from './addresses.ts';
+import { PanelFrame } from './frame.tsx';
+import { Picture } from './picture.tsx';
+import { Rows } from './rows.tsx';
+import { useSize } from './use-fit.ts';
+
+const CallMap = dynamic(async () => (await import('#components/services/call-map.tsx')).CallMap, {
+  ssr: false,
+});
+
+const WORST_FIRST = ['lost', 'degraded', 'unknown', 'healthy'];
+
+/** Services and their calls as a map, or as a list where that would be too small to read. */
+export const ServicesPanel = ({ data }: { data: EmbedOf<'services'> }) => {
+  const t = useTranslations();
+  const { workloads, calls, counts } = data;
+  const { headline, detail } = useTroubleText()(data, 1);
+  const [map, measure] = useSize();
+  const sorted = workloads
+    .map((workload) => ({ ...workload, level: serviceLevel(workload, calls) }))
+    .sort((a, b) => WORST_FIRST.indexOf(a.level) - WORST_FIRST.indexOf(b.level));
+  const list = (
+    <Rows items={sorted} total={counts.workloads} nameOf={({ name }) => name} nameShare={0.55}>
+      {(workload, name) => (
+        <li key={workload.id}>
+          <Glyph name={LEVEL_GLYPH[workload.level]} />
+          <b className="flex-1 truncate">{name}</b>
+          <span className="panel-roomy text-ink-3">
+            <Replicas workload={workload} />
+          </span>
+          {t(`ui.level.${workload.level}`)}
+        </li>
+      )}
+    </Rows>
+  );
+  const calm =
+    workloads.length === 0
+      ? 'embed.services-none'
+      : counts.unknown > 0
+        ? 'services.none-known'
+        : 'services.well';
+  return (
+    <PanelFrame
+      title={t('embed.panel.services')}
+      href={servicesPage(pastOf(data))}
+      glyph={headline !== null ? 'degraded' : calm === 'services.well' ? 'up' : 'unknown'}
+      sentence={headline ?? t(calm)}
+      cause={detail}
+      names={workloads.map(({ name }) => name)}
+    >
+      {calls.length === 0 ? (
+        list
+      ) : (
+        <Picture minWidth={map?.width ?? 1} small={list}>
+          <div ref={measure} className="mx-auto w-max min-w-px">
+            <CallMap workloads={workloads} calls={calls} isPicture />
+          </div>
+        </Picture>
+      )}
+    </PanelFrame>
+  );
+};

@@ -1,0 +1,63 @@
+import 'server-only';
+
+import { promptOr } from '#lib/http/prompt.ts';
+import { readIncidents } from '#lib/incidents/api/incidents.ts';
+import { columnKinds, columnsOf, tellingKind } from '#lib/model/clusters/fleet-grid.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import { readClusters, readNodes } from '#lib/status/read.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+
+import { briefCluster, headlineOf, MAX_CLUSTERS } from './brief.ts';
+import { frameOf } from './options.ts';
+import type { EmbedOptions } from './options.ts';
+import { MEMBER_MARKS } from './schema.ts';
+import type { EmbedOf } from './schema.ts';
+
+const MAX_COLUMNS = 5;
+
+const markOf = (node: NodeRowDto, { leader, summary }: ClusterRowDto): (typeof MEMBER_MARKS)[number] => {
+  const state = shownState(node);
+  if (state !== 'up') return state;
+  if (summary.voters.some((voter) => voter.node === node.id && voter.isCutOff)) return 'cut-off';
+  return leader?.state === 'one' && leader.node === node.id ? 'leader' : 'up';
+};
+
+/** The fleet map: how many members of each cluster are in which state, by zone, rack or host. */
+export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>> => {
+  const when = { lang: options.lang, at: options.at };
+  const [{ at, clusters }, { nodes: all }, open] = await Promise.all([
+    readClusters(when),
+    readNodes({ ...when, limit: Infinity }),
+    promptOr(
+      readIncidents({ ...when, state: ['open'], q: null, cursor: null, cluster: null, limit: 20 }),
+      null,
+    ),
+  ]);
+  const shown = clusters.slice(0, MAX_CLUSTERS);
+  const members = new Map(shown.map(({ id }): [string, NodeRowDto[]] => [id, []]));
+  for (const node of all) for (const { id } of node.clusters) members.get(id)?.push(node);
+  const nodes = [...members.values()].flat();
+  const kind = tellingKind(columnKinds(nodes), nodes, all) ?? 'zone';
+  const columns = columnsOf(nodes, all, kind, MAX_COLUMNS);
+  const columnOf = (node: NodeRowDto): string =>
+    columns.find(({ name }) => name === placeOf(node)[kind])?.name ?? '';
+  if (nodes.some((node) => columnOf(node) === '')) columns.push({ name: '', isDown: false });
+  return {
+    panel: 'fleet',
+    ...frameOf(options, at),
+    headline: headlineOf(clusters, options.lang, open?.incidents),
+    total: clusters.length,
+    columns,
+    rows: shown.map((cluster) => {
+      const placed = Map.groupBy(members.get(cluster.id) ?? [], columnOf);
+      const cells = columns.map(({ name }) => {
+        const marked = Object.groupBy(placed.get(name) ?? [], (node) => markOf(node, cluster));
+        return MEMBER_MARKS.map((mark) => ({ mark, count: marked[mark]?.length ?? 0 })).filter(
+          ({ count }) => count > 0,
+        );
+      });
+      return { ...briefCluster(cluster), cells };
+    }),
+  };
+};

@@ -1,0 +1,308 @@
+import 'server-only';
+
+import { readAlerts } from '#lib/alerting/api/alerts.ts';
+import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
+import { uptimeOf } from '#lib/model/clusters/uptime.ts';
+import { iso } from '#lib/http/dto.ts';
+import { readIncidents } from '#lib/incidents/api/incidents.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
+import { LEVELS } from '#lib/model/clusters/node.ts';
+import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
+import { isPlanned } from '#lib/model/clusters/shown.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { readCluster, readClusters, readNode, readNodes, readTimeline } from '#lib/status/read.ts';
+import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
+
+import { readChart } from './chart.ts';
+import { readFleet } from './fleet.ts';
+import { embedProblem, frameOf } from './options.ts';
+import type { EmbedOptions } from './options.ts';
+import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema.ts';
+import { live } from './services.ts';
+import { readAlertTimeline } from './timeline.ts';
+
+const MAX_NODES = 12;
+const MAX_SERVICES = 60;
+const MAX_ALERTS = 20;
+const MAX_OUTAGES = 10;
+const MAX_INCIDENTS = 20;
+const PHI_BUCKETS = 300;
+/** φ is stored every 15 s even if nothing changes, so a bucket of 30 s is empty only if nothing was measured. */
+const MIN_BUCKET_MS = 30_000;
+/** The node's own data has φ at full rate this far back. */
+const FULL_RATE_MS = 5 * 60_000;
+
+type Lanes = TimelineDto['lanes'];
+
+const readOptions = ({ lang, at }: EmbedOptions) => ({ lang, at });
+
+const lanesBefore = async (
+  options: EmbedOptions,
+  at: string,
+  kind: 'level' | 'role',
+  cluster: ClusterId | null,
+): Promise<Lanes> => {
+  const to = Date.parse(at);
+  return (await readTimeline({ from: to - options.rangeMs, to, cluster, node: null, kinds: [kind] })).lanes;
+};
+
+const stripOf = (cluster: ClusterRowDto, lanes: Lanes): ClusterRowDto['summary']['strip'] =>
+  (lanes.find((lane) => lane.subject === cluster.id)?.segments ?? []).flatMap(({ from, to, value }) => {
+    const level = LEVELS.find((known) => known === value);
+    return level === undefined ? [] : [{ from, to, level }];
+  });
+
+/**
+ * The level of a cluster, as far as it is observed. While the monitor is offline, the strip ends earlier, and the last
+ * level may no longer be true.
+ */
+export const observedLevel = (level: Level, strip: ClusterRowDto['summary']['strip'], at: string): Level =>
+  strip.at(-1)?.to === at ? level : 'unknown';
+
+/** Replaces the status strip of each cluster with one over the requested range. */
+const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRowDto[] =>
+  clusters.map((cluster) => ({
+    ...cluster,
+    summary: { ...cluster.summary, strip: stripOf(cluster, lanes) },
+  }));
+
+/** The cluster named in the URL. The name is optional if there is only one cluster. */
+export const rowOf = async (options: EmbedOptions): Promise<ClusterRowDto> => {
+  const { clusters } = await readClusters(readOptions(options));
+  const id = options.cluster ?? (clusters.length === 1 ? clusters[0]?.id : undefined);
+  if (id === undefined) throw embedProblem('bad-request', 'name-cluster', {}, options.lang, 'cluster');
+  const row = clusters.find((cluster) => cluster.id === id);
+  if (row === undefined)
+    throw embedProblem('not-found', 'unknown-cluster', { name: id }, options.lang, 'cluster');
+  return row;
+};
+
+const clusterOf = async (options: EmbedOptions): Promise<ClusterId> => (await rowOf(options)).id;
+
+const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>> => {
+  const [{ at, clusters }, { counts }] = await Promise.all([
+    readClusters(readOptions(options)),
+    readNodes({ ...readOptions(options), limit: 1 }),
+  ]);
+  const lanes = await lanesBefore(options, at, 'level', null);
+  return { panel: 'overview', ...frameOf(options, at), counts, clusters: withStrips(clusters, lanes) };
+};
+
+/** Whether some of a cluster's nodes are in maintenance, or all; nothing if something has failed besides. */
+export const maintenanceOf = (
+  { verdict, summary }: ClusterRowDto,
+  level: Level,
+): { maintenance?: 'partial' | 'down' } => {
+  if (summary.nodes.maintenance === 0 || (level !== 'healthy' && !isPlanned({ ...verdict, level })))
+    return {};
+  return { maintenance: findingIn(verdict, 'all-in-maintenance') === undefined ? 'partial' : 'down' };
+};
+
+/** What users of the clusters may know: no names of nodes, no causes. */
+const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => {
+  const { at, clusters } =
+    options.cluster === null
+      ? await readClusters(readOptions(options))
+      : await rowOf(options).then((row) => ({ at: row.at, clusters: [row] }));
+  const lanes = await lanesBefore(options, at, 'level', options.cluster);
+  return {
+    panel: 'uptime',
+    ...frameOf(options, at),
+    clusters: clusters.map((cluster) => {
+      const strip = stripOf(cluster, lanes);
+      const { share, observedMs, outages } = uptimeOf(
+        (lanes.find(({ subject }) => subject === cluster.id)?.segments ?? []).map((segment) => ({
+          ...segment,
+          from: Date.parse(segment.from),
+          to: Date.parse(segment.to),
+        })),
+      );
+      const level = observedLevel(cluster.verdict.level, strip, at);
+      return {
+        id: cluster.id,
+        name: cluster.name,
+        level,
+        ...maintenanceOf(cluster, level),
+        strip,
+        uptime: share,
+        observedMs,
+        outages: outages.slice(0, MAX_OUTAGES).map(({ from, to }) => ({ from: iso(from), to: iso(to) })),
+      };
+    }),
+  };
+};
+
+/** The incidents of the range that concern clusters. A panel of one cluster names no others. */
+const readPublicIncidents = async (options: EmbedOptions): Promise<EmbedOf<'incidents'>> => {
+  const cluster = options.cluster === null ? null : await clusterOf(options);
+  const all = { state: null, q: null, cursor: null, limit: Infinity };
+  const { at, incidents } = await readIncidents({ ...readOptions(options), ...all, cluster });
+  const from = Date.parse(at) - options.rangeMs;
+  const shown = incidents
+    .filter(
+      ({ clusters, endedAt }) => clusters.length > 0 && (endedAt === null || Date.parse(endedAt) >= from),
+    )
+    .map(({ severity, since, endedAt, isUnmonitored, clusters }) => ({
+      severity,
+      since,
+      endedAt,
+      isUnmonitored,
+      clusters: clusters.flatMap(({ id, name }) => (cluster === null || id === cluster ? name : [])),
+    }));
+  return {
+    panel: 'incidents',
+    ...frameOf(options, at),
+    incidents: shown.slice(0, MAX_INCIDENTS),
+    counts: { ongoing: shown.filter(({ endedAt }) => endedAt === null).length, total: shown.length },
+  };
+};
+
+/** The panel `status` consists of the panels `uptime` and `incidents`. */
+const readStatusPage = async (options: EmbedOptions): Promise<EmbedOf<'status'>> => {
+  const [uptime, { incidents, counts }] = await Promise.all([
+    readUptime(options),
+    readPublicIncidents(options),
+  ]);
+  return { ...uptime, panel: 'status', incidents, counts };
+};
+
+const readVerdict = async (options: EmbedOptions): Promise<EmbedOf<'cluster'>> => {
+  const row = await rowOf(options);
+  const [cluster] = withStrips([row], await lanesBefore(options, row.at, 'level', row.id));
+  return { panel: 'cluster', ...frameOf(options, row.at), cluster: cluster ?? row };
+};
+
+const readTopology = async (options: EmbedOptions): Promise<EmbedOf<'topology'>> => {
+  const id = await clusterOf(options);
+  const [cluster, { nodes }] = await Promise.all([
+    readCluster(id, readOptions(options)),
+    readNodes({ ...readOptions(options), cluster: id, sort: 'name', limit: Infinity }),
+  ]);
+  return { panel: 'topology', ...frameOf(options, cluster.at), cluster, nodes };
+};
+
+/** The highest φ per bucket; null if a bucket has no measurement. A point at the end of a bucket belongs to it. */
+const bucketed = (
+  points: readonly { readonly at: Ms; readonly phi: number | null }[],
+  from: Ms,
+  to: Ms,
+): { at: string; phi: number | null }[] => {
+  const bucketMs = Math.max(MIN_BUCKET_MS, (to - from) / PHI_BUCKETS);
+  const highest = new Map<number, number>();
+  for (const { at, phi } of points) {
+    const bucket = Math.ceil((at - from) / bucketMs) - 1;
+    if (phi !== null) highest.set(bucket, Math.max(phi, highest.get(bucket) ?? 0));
+  }
+  return Array.from({ length: Math.ceil((to - from) / bucketMs) }, (_, bucket) => ({
+    at: iso(Math.round(from + (bucket + 0.5) * bucketMs)),
+    phi: highest.get(bucket) ?? null,
+  }));
+};
+
+const phiHistory = async (node: NodeDto, options: EmbedOptions) => {
+  if (options.rangeMs <= FULL_RATE_MS) {
+    const from = Date.parse(node.at) - options.rangeMs;
+    return node.phiHistory.filter((point) => Date.parse(point.at) >= from);
+  }
+  const to = Date.parse(node.at);
+  const from = to - options.rangeMs;
+  return bucketed(await live().past.phi(node.id, from, to), from, to);
+};
+
+const readSuspicion = async (options: EmbedOptions): Promise<EmbedOf<'suspicion'>> => {
+  const cluster = options.cluster === null ? null : await clusterOf(options);
+  const mostSuspect = await readNodes({
+    ...readOptions(options),
+    cluster,
+    sort: 'suspicion',
+    limit: options.node === null ? MAX_NODES : Infinity,
+  });
+  const common = {
+    panel: 'suspicion',
+    ...frameOf(options, mostSuspect.at),
+    counts: mostSuspect.counts,
+  } as const;
+  if (options.node === null) return { ...common, nodes: mostSuspect.nodes, node: null };
+  const row = mostSuspect.nodes.find((each) => each.id === options.node);
+  if (row === undefined)
+    throw embedProblem('not-found', 'unknown-node', { name: options.node }, options.lang, 'node');
+  const node = await readNode(options.node, readOptions(options));
+  const { suspicion, certainty } = node;
+  return {
+    ...common,
+    nodes: [row],
+    node: { suspicion, certainty, history: await phiHistory(node, options) },
+  };
+};
+
+const readLeader = async (options: EmbedOptions): Promise<EmbedOf<'leader'>> => {
+  const id = await clusterOf(options);
+  const cluster = await readCluster(id, readOptions(options));
+  const lanes = await lanesBefore(options, cluster.at, 'role', id);
+  return { panel: 'leader', ...frameOf(options, cluster.at), cluster, lanes };
+};
+
+const readAlertBands = async (options: EmbedOptions): Promise<EmbedOf<'alerts'>> => {
+  const cluster = options.cluster === null ? null : await clusterOf(options);
+  const { at, counts, alerts } = await readAlerts({
+    ...readOptions(options),
+    state: null,
+    cluster,
+    incident: null,
+    limit: MAX_ALERTS,
+    cursor: null,
+  });
+  const { resolved: _resolved, ...open } = counts;
+  const range = { from: Date.parse(at) - options.rangeMs, to: Date.parse(at) };
+  // Alerts about a member don't name its cluster, so lanes are matched by alert ID.
+  const { lanes, hasTooManyAlerts } = await readTimeline({
+    ...range,
+    cluster: null,
+    node: null,
+    kinds: ['alert'],
+  });
+  return {
+    panel: 'alerts',
+    ...frameOf(options, at),
+    counts: open,
+    alerts: alerts.map(({ id, rule, labels, severity, state, since, value, limit }) => ({
+      id,
+      rule,
+      labels,
+      severity,
+      state,
+      since,
+      value,
+      limit,
+    })),
+    lanes: lanes.filter((lane) => alerts.some((alert) => alert.id === lane.subject)),
+    hasTooManyAlerts,
+  };
+};
+
+const readServices = async (options: EmbedOptions): Promise<EmbedOf<'services'>> => {
+  const all = { workload: null, node: null, only: null, q: null, rangeMs: null };
+  const { at, counts, workloads, calls } = await readInfrastructure({
+    ...all,
+    at: options.at,
+    limit: MAX_SERVICES,
+  });
+  return { panel: 'services', ...frameOf(options, at), counts, workloads, calls };
+};
+
+/** Reads the data of each panel. */
+export const READERS: Readonly<Record<EmbedPanelName, (options: EmbedOptions) => Promise<EmbedDto>>> = {
+  overview: readOverview,
+  status: readStatusPage,
+  uptime: readUptime,
+  incidents: readPublicIncidents,
+  cluster: readVerdict,
+  topology: readTopology,
+  suspicion: readSuspicion,
+  leader: readLeader,
+  alerts: readAlertBands,
+  chart: readChart,
+  timeline: readAlertTimeline,
+  fleet: readFleet,
+  services: readServices,
+};

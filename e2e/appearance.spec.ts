@@ -24,6 +24,7 @@ const PATHS = [
   `/alerts?${PAST}`,
   '/incidents',
   '/dashboards',
+  '/status-pages',
   '/explore?expr=quorate_node_suspicion_phi',
   '/traces',
   '/incidents/1',

@@ -75,6 +75,26 @@ const OTHERS: Readonly<Record<string, (client: Client) => Promise<Read[]>>> = {
     await client.text('POST /api/rotations', { name: 'weekly', receivers: ids, ...shifts });
     return [['/api/rotations', 'rotations id name receivers starts every timeZone']];
   },
+  'status-pages': async (client) => {
+    const draft = {
+      slug: 'shop',
+      title: 'Shop',
+      isPublished: true,
+      components: [{ cluster: 'kv', name: 'Orders' }],
+    };
+    const { id } = await client.json<{ id: string }>('POST /api/status-pages', draft);
+    const updates = [{ state: 'identified', text: 'A disk has failed.' }];
+    await client.text('POST /api/status-notices', {
+      page: id,
+      title: 'Slow orders',
+      clusters: ['kv'],
+      updates,
+    });
+    return [
+      ['/api/status-pages', 'pages id slug title isPublished days components cluster name'],
+      ['/api/status-notices', 'notices id page title clusters updates at state text'],
+    ];
+  },
   'rules/groups/{group}': async (client) => {
     await client.text('PUT /api/rules/groups/shop', { intervalMs: 2000 });
     return [['/api/rules/groups/shop', 'name version intervalMs']];

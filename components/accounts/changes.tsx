@@ -27,6 +27,8 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   dashboards: 'audit.dashboard',
   embeds: 'audit.snippet',
   'embed-sites': 'audit.site',
+  'status-pages': 'audit.status-page',
+  'status-notices': 'audit.status-notice',
   incidents: 'audit.incident',
   users: 'audit.account',
   tokens: 'audit.token',

@@ -14,6 +14,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { UnknownIncident } from '#components/shell/unknown.tsx';
 import { useNow } from '#components/shell/use-now.ts';
+import { PublicUpdate } from '#components/status-pages/public-update.tsx';
 import { SummaryLead } from '#components/summary/summary.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
@@ -85,6 +86,7 @@ const Actions = ({ incident, refresh }: { incident: IncidentPageDto; refresh: ()
       <Owner incident={incident} refresh={refresh} />
       {isActive && <SilenceButton alerts={active} label="silences.silence" />}
       {state === 'ending' && !isPast && mayClose && <Button onClick={close}>{t('incidents.close')}</Button>}
+      {!isPast && <PublicUpdate incident={incident} />}
       <ReportButtons incident={incident} />
     </div>
   );

@@ -36,6 +36,7 @@ import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
 import { configStatusOf } from '#lib/settings/status.ts';
 import { openSites } from '#lib/sites/service/sites.ts';
+import { openStatusPages } from '#lib/status-pages/status-pages.ts';
 import { openAddedTargets } from '#lib/targets/added-targets.ts';
 import { live } from '#lib/targets/api/services.ts';
 import { createTargetCommands } from '#lib/targets/commands.ts';
@@ -250,6 +251,7 @@ export const startEngine = async (
     record,
   });
   const added = openAddedTargets(objects, systemClock.wall);
+  const statusPages = openStatusPages(objects, systemClock.wall);
   const embeds = openEmbeds(objects, systemClock.wall);
   /** The configuration from the file and the sample cluster. Targets added in the UI can't reuse its names. */
   const given = (): Config => {
@@ -316,6 +318,7 @@ export const startEngine = async (
     demo: sample,
     targets,
     embeds,
+    statusPages,
     accounts,
     audit,
     backups: createBackups(

@@ -17,6 +17,7 @@ import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { SiteServices } from '#lib/sites/api/services.ts';
+import type { StatusPageServices } from '#lib/status-pages/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
@@ -27,6 +28,7 @@ import type { RemoteServices } from './services.ts';
 export interface Engine
   extends
     MaintenanceServices,
+    StatusPageServices,
     EmbedServices,
     SiteServices,
     StatusServices,

@@ -28,6 +28,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
   open: [
     'get /-/healthy',
     'get /-/ready',
+    'get /status/{slug}',
+    'get /status/{slug}/data',
+    'get /status/{slug}/feed',
     'get /api/session',
     'post /api/session',
     'post /api/session/passkey/options',

@@ -84,7 +84,9 @@ const sentText = async (request: Request): Promise<string | null> => {
 };
 
 const nameIn = (state: unknown): string | null => {
-  const name = isObject(state) ? (state.name ?? state.panel ?? state.origin ?? state.comment) : null;
+  const name = isObject(state)
+    ? (state.name ?? state.panel ?? state.origin ?? state.comment ?? state.title)
+    : null;
   return typeof name === 'string' && name !== '' ? name : null;
 };
 

@@ -12,7 +12,7 @@ import { superviseHttpServer } from '#lib/http/server.ts';
 
 import { setEngine } from '../handle.ts';
 import type { Engine } from '../handle.ts';
-import { engine, objectiveDraft, receiverDraft, ruleDraft } from '../testdata/engine.ts';
+import { engine, objectiveDraft, pageDraft, receiverDraft, ruleDraft } from '../testdata/engine.ts';
 import { handle, isApiPath } from './router.ts';
 import { routes } from './routes.ts';
 
@@ -46,6 +46,8 @@ const silence = { matchers: ['job="x"'], endsAt: span.to, createdBy: 'me', comme
 const rotation = {
   ...{ name: 'x', receivers: ['x'], starts: '2026-01-05T09:00', every: 'week', timeZone: 'UTC' },
 };
+const update = { state: 'resolved', text: 'x' };
+const notice = { page: 'x', title: 'x', updates: [update] };
 const credential = { id: 'x', rawId: 'x', type: 'public-key' };
 /** What each route needs besides its path, whose parameters are all `x`. */
 const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?: unknown }>> = {
@@ -138,6 +140,11 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /api/dashboards/grafana': { body: { panels: [{ type: 'text' }] } },
   'post /api/routing/preview': { body: { alerts: [] } },
   'post /api/embed-sites': { body: { origin: 'wiki.example' } },
+  'post /api/status-pages': { body: pageDraft },
+  'put /api/status-pages/{page}': { body: pageDraft },
+  'post /api/status-notices': { body: notice },
+  'put /api/status-notices/{notice}': { body: notice },
+  'post /api/status-notices/{notice}/updates': { body: update },
   'post /api/embeds': { body: { panel: 'overview' } },
   '/api/embeds/preview': { query: 'panel=overview' },
   '/embed/{panel}/data': { query: 'token=token' },

@@ -43,6 +43,7 @@ import { prometheusSearchRoutes } from '#lib/query/api/search.ts';
 import { seriesRoutes } from '#lib/query/api/series.ts';
 import { replicaRoutes } from '#lib/replicas/api/routes.ts';
 import { siteRoutes } from '#lib/sites/api/routes.ts';
+import { statusPageRoutes } from '#lib/status-pages/api/routes.ts';
 import { demoRoutes } from '#lib/status/demo-routes.ts';
 import { processRoutes } from '#lib/status/process-routes.ts';
 import { statusRoutes } from '#lib/status/prometheus-routes.ts';
@@ -86,6 +87,7 @@ const pageRoutes = [
   ...objectiveRoutes,
   ...observerRoutes,
   ...embedRoutes,
+  ...statusPageRoutes,
   ...siteRoutes,
   ...dashboardRoutes,
   ...accountRoutes,

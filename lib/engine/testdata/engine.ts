@@ -242,6 +242,10 @@ const target: AddedTarget = {
   addedAt: AT,
   actor: null,
 };
+const stamp = { id: 'x', version: 1, changedAt: '2026-01-31T12:00:00.000Z' };
+export const pageDraft = { slug: 'x', title: 'x', components: [{ cluster: 'x', name: 'x' }] };
+const statusPage = { ...pageDraft, ...stamp, description: '', isPublished: true, days: 7 };
+const notice = { ...stamp, page: 'x', title: 'x', clusters: [], window: null, incident: null, updates: [] };
 const embed = {
   id: 'x',
   panel: 'overview',
@@ -503,6 +507,11 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     list: () => [savedView],
     save: async () => savedView,
     remove: async () => undefined,
+  },
+  statusPages: {
+    page: () => statusPage, pages: () => [statusPage], notices: () => [notice], revision: () => 0,
+    createPage: async () => statusPage, editPage: async () => statusPage, removePage: async () => undefined,
+    createNotice: async () => notice, editNotice: async () => notice, addUpdate: async () => notice, removeNotice: async () => undefined,
   },
   embeds: {
     sites: { list: () => [], allow: async (origin) => ({ id: 'x', origin }), remove: async () => undefined },

@@ -21,6 +21,8 @@ const KINDS_OF_PEOPLE = new Set([
   'saved_view',
   'embed',
   'embed_site',
+  'status_page',
+  'status_notice',
   'alias',
 ]);
 

@@ -1,0 +1,119 @@
+import { useState } from 'react';
+
+import { Button } from '#components/marks/button.tsx';
+import { Choice } from '#components/marks/choice.tsx';
+import { Field } from '#components/marks/field.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useTranslations } from '#components/translations.tsx';
+import type { PageDraft, StatusPage } from '#lib/status-pages/api/schema.ts';
+import { request } from '#lib/view/client/http.ts';
+
+import { ChangeForm, PublicText } from './change-form.tsx';
+
+type Components = PageDraft['components'];
+
+const DAYS = [7, 14, 30, 60, 90];
+const EMPTY: PageDraft = {
+  slug: '',
+  title: '',
+  description: '',
+  isPublished: true,
+  days: 14,
+  components: [],
+};
+
+const slugOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .match(/[a-z\d]+/g)
+    ?.join('-')
+    .slice(0, 63) ?? '';
+
+/** Public names begin empty, because Quorate's own names often contain hosts. */
+const ComponentFields = ({
+  chosen,
+  onChange,
+}: {
+  chosen: Components;
+  onChange: (chosen: Components) => void;
+}) => {
+  const t = useTranslations();
+  const { clusters } = useSnapshot();
+  const others = clusters
+    .filter(({ id }) => !chosen.some(({ cluster }) => cluster === id))
+    .toSorted((a, b) => a.name.localeCompare(b.name));
+  return (
+    <>
+      {chosen.map(({ cluster, name }, i) => (
+        <div key={cluster} className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2 wrap-anywhere">
+          <Field label={t('status.public-name', { name: cluster })}>
+            <input
+              className="field"
+              required
+              maxLength={200}
+              value={name}
+              onChange={({ target }) => onChange(chosen.with(i, { cluster, name: target.value }))}
+            />
+          </Field>
+          <Button
+            aria-label={`${t('ui.watch.remove')} ${cluster}`}
+            onClick={() => onChange(chosen.toSpliced(i, 1))}
+          >
+            {t('ui.watch.remove')}
+          </Button>
+        </div>
+      ))}
+      <Choice
+        label={t('status.add')}
+        value=""
+        options={[['', '…'], ...others.map(({ id, name }) => [id, name] as const)]}
+        onChange={(cluster) => onChange([...chosen, { cluster, name: '' }])}
+      />
+    </>
+  );
+};
+
+/** Creates a status page, or edits one. */
+export const PageForm = ({ page, onDone }: { page?: StatusPage; onDone: () => void }) => {
+  const t = useTranslations();
+  const [before] = useState(page);
+  const [body, setBody] = useState<PageDraft>(page ?? EMPTY);
+  const change = (changes: Partial<PageDraft>): void => setBody({ ...body, ...changes });
+  const followsTitle = before === undefined && body.slug === slugOf(body.title);
+  const send = (): Promise<unknown> =>
+    before === undefined
+      ? request('post /api/status-pages', { body })
+      : request('put /api/status-pages/{page}', { page: before.id, version: before.version, body });
+  return (
+    <ChangeForm action={t('ui.rules.save')} send={send} onDone={onDone}>
+      <PublicText
+        label={t('dashboards.panel-title')}
+        value={body.title}
+        onChange={(title) => change({ title, slug: followsTitle ? slugOf(title) : body.slug })}
+      />
+      <PublicText label={t('status.slug')} value={body.slug} onChange={(slug) => change({ slug })} />
+      <PublicText
+        label={t('status.description')}
+        rows={2}
+        value={body.description}
+        onChange={(description) => change({ description })}
+      />
+      <ComponentFields chosen={body.components} onChange={(components) => change({ components })} />
+      <Choice
+        label={t('status.days')}
+        value={String(body.days)}
+        options={[...new Set([...DAYS, body.days])].map((days) => [String(days), String(days)])}
+        onChange={(days) => change({ days: Number(days) })}
+      />
+      <p className="note">{t('status.days-note')}</p>
+      <label className="flex items-center gap-2">
+        <input
+          type="checkbox"
+          checked={body.isPublished}
+          onChange={({ target }) => change({ isPublished: target.checked })}
+        />
+        {t('status.publish')}
+      </label>
+    </ChangeForm>
+  );
+};

@@ -50,6 +50,7 @@ const PROOFS: Readonly<
     needsKafka: true,
   },
   'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
+  viewers: { args: ['bench/viewers.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
   year: { args: ['bench/year.ts'], isMarkdown: true },

@@ -12,9 +12,10 @@ import { createCors } from '#lib/http/cors.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
-import { retryHeaders } from '#lib/http/problem.ts';
+import { Problem, retryHeaders } from '#lib/http/problem.ts';
 import { withoutPrefix } from '#lib/http/prometheus/prefix.ts';
 import { unready } from '#lib/http/prometheus/unready.ts';
+import { sendProblem } from '#lib/http/public-read.ts';
 import { holdingBody, SMALL_BODY_BYTES } from '#lib/http/request.ts';
 import { acceptTail } from '#lib/logs/api/loki/web-socket.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
@@ -28,6 +29,9 @@ import { handle, isApiPath } from './router.ts';
 const HEARTBEATS = /^\/api\/heartbeats(?:\/|$)/;
 /** Jobs may know Quorate by any name. The secret in the path is their permission. */
 const PINGS = /^\/api\/ping\//;
+
+/** `URL` reads it as a slash and proxies don't, so it could lead out of a path that a proxy publishes. */
+const BACKSLASH = /^[^?]*\\/;
 
 const corsHeaders = createCors(flags().corsOrigin);
 
@@ -114,6 +118,10 @@ const hasLargeBody = ({ headers }: IncomingMessage): boolean =>
  */
 export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse): boolean => {
   incoming.url = withoutPrefix(withoutBasePath(incoming.url ?? ''));
+  if (BACKSLASH.test(incoming.url)) {
+    sendProblem(outgoing, COMMON_HEADERS, new Problem('bad-request', 'write a backslash in a path as %5C'));
+    return true;
+  }
   if (respondDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
   if (
     !isApiPath(incoming.url.split('?', 1)[0] ?? '') &&

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { Client } from 'undici';
 import { z } from 'zod';
 
 import { respondToApi } from '#lib/engine/api/listener.ts';
@@ -142,4 +143,15 @@ test('a withdrawn page is gone at once, even while its preview is cached', async
   for (const each of PATHS) assert.equal((await get(each)).status, 404);
   await root(`DELETE ${path}`, { version: 2 });
   assert.deepEqual(await (await root('GET /api/status-notices')).json(), { notices: [] });
+});
+
+test('no path below /status/ leads to the API', async (t) => {
+  const client = new Client(`http://${server.address}`);
+  t.after(() => client.destroy());
+  const { statusCode } = await client.request({
+    method: 'HEAD',
+    path: '/status/..\\api\\nodes',
+    headers: asRoot,
+  });
+  assert.equal(statusCode, 400);
 });

@@ -6,6 +6,7 @@ import type { Product } from '#bench/harness/product.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { shopMetrics } from '#lib/infrastructure/testdata/istio.ts';
+import { embedSnippet } from '#lib/view/format/embed-snippet.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';
@@ -13,6 +14,7 @@ import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
 import { startSite } from './servers.ts';
+import type { Site } from './servers.ts';
 import { startFleet } from './simulated-fleet.ts';
 import type { Fleet } from './simulated-fleet.ts';
 
@@ -35,6 +37,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 const running = new AsyncDisposableStack();
 let fleet: Fleet;
 let product: Product;
+let site: Site;
 let host: Page;
 let reader: Page;
 let isMeshFailing = false;
@@ -42,7 +45,7 @@ let isMeshFailing = false;
 test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
   fleet = running.adopt(await startFleet([5, 3, 3, 3, 3, 3], [6]), async (own) => void (await own.stop()));
-  const site = running.adopt(await startSite(), (own) => own.close());
+  site = running.adopt(await startSite(), (own) => own.close());
   let calls = 0;
   let failed = 0;
   const mesh = await serveMetrics(() =>
@@ -120,6 +123,7 @@ const checkSizes = async (state: string): Promise<void> => {
     await expect.poll(faults, { message: `${state}, ${size.join(' × ')}` }).toEqual([]);
     const map = frameOf('topology').getByTestId(width > 600 ? 'map' : 'small-map');
     await expect(map.locator('svg').first()).toBeVisible();
+    await expect(frameOf('fleet').locator('[data-cluster]').first()).toBeVisible();
     await saveScreenshot(host, `panels ${state} ${width}`);
   }
 };
@@ -151,6 +155,24 @@ test('during a zone outage', async () => {
   await expect(frameOf('fleet').getByTestId('sentence')).toContainText('us-east-1b');
   await expect(frameOf('fleet').getByTitle('us-east-1b: 1 down')).toHaveCount(5);
   await checkSizes('zone');
+});
+
+test('as web components, panels take the height of their pictures', async ({ page }) => {
+  const elements = ['topology', 'services', 'chart'].map(async (panel) => {
+    const address = product.url + (await createSnippet(product.url, panel, OPTIONS[panel]));
+    const look = { theme: 'dark', lang: 'zh', refresh: '5s', title: 'Lag' } as const;
+    return embedSnippet('element', address, look, { width: '', height: '', title: panel });
+  });
+  site.put(
+    '/elements',
+    `<!doctype html><body style="display: grid; grid-template-columns: 1fr 1fr">${(await Promise.all(elements)).join('')}`,
+  );
+  await page.goto(`${site.crossSite}/elements`);
+  const frame = (panel: string): FrameLocator => page.frameLocator(`iframe[title=${panel}]`);
+  await expect(frame('topology').getByTestId('map')).toBeInViewport({ ratio: 0.99 });
+  await expect(frame('services').getByRole('group').getByRole('group')).toBeInViewport({ ratio: 0.99 });
+  await expect(frame('chart').getByTestId('sentence')).toHaveText('Lag');
+  await saveScreenshot(page, 'web components');
 });
 
 test('the dialog previews any size', async ({ page }) => {

@@ -12,7 +12,7 @@ import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
-import { useFit } from './use-fit.ts';
+import { useFit, useSize } from './use-fit.ts';
 
 /** The metadata of a panel's snapshot: when the server read it, by the browser's clock, and which past time it shows, if any. */
 export interface SnapshotState {
@@ -44,8 +44,8 @@ const WITH_DAY = 0;
 const isStale = ({ readAt, pastAt, refreshMs, failure }: SnapshotState, now: number): boolean =>
   pastAt === null && (failure !== null || (readAt !== null && now - readAt > (MISSED + 1) * refreshMs));
 
-/** Longer names in a sentence are shortened. */
-const NAME_CHARACTERS = 24;
+/** How many characters a name in a sentence may have: about half a line. */
+const nameLength = (widthPx: number): number => Math.max(24, Math.floor(widthPx / 18));
 
 const Age = () => {
   const t = useTranslations();
@@ -93,9 +93,12 @@ export const PanelFrame = ({
   const between = useBetween();
   const t = useTranslations();
   const panel = useFit();
+  const [size, measure] = useSize();
   const snapshot = use(SnapshotContext);
   const now = useBrowserClock();
-  const short = [...useShortNames(names, NAME_CHARACTERS)].sort(([a], [b]) => b.length - a.length);
+  const short = [...useShortNames(names, nameLength(size?.width ?? 0))].sort(
+    ([a], [b]) => b.length - a.length,
+  );
   const shorten = (text: string): string =>
     short.reduce((shortened, [name, form]) => shortened.replaceAll(name, () => form), text);
   const doubt =
@@ -108,7 +111,7 @@ export const PanelFrame = ({
   const second = doubt === null ? cause : `${t('ui.last-known-state')}${sentence}`;
   const mark = doubt === null ? glyph : 'unknown';
   return (
-    <div className="panel-box">
+    <div ref={measure} className="panel-box">
       <section
         ref={panel}
         data-stale={doubt !== null}

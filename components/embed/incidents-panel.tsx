@@ -6,6 +6,8 @@ import { clockTime } from '#lib/view/format/time.ts';
 import { PanelFrame, usePanelNow } from './frame.tsx';
 import { Rows } from './rows.tsx';
 
+const MAX_NAMED = 2;
+
 /** For users of the clusters: when each had trouble, and for how long. Names no nodes and no causes. */
 export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'> }) => {
   const t = useTranslations();
@@ -31,11 +33,15 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
         <Rows
           items={incidents}
           total={counts.total}
-          nameOf={({ clusters }) => clusters.join(', ')}
+          nameOf={({ clusters }) =>
+            clusters.length > MAX_NAMED
+              ? t('embed.uptime.many', { count: clusters.length })
+              : clusters.join(', ')
+          }
           nameShare={0.33}
         >
           {({ severity, since, endedAt, isUnmonitored, clusters }, name) => (
-            <li key={`${since} ${clusters.join()}`} data-incident={severity}>
+            <li key={`${since} ${clusters.join()}`} data-incident={severity} title={clusters.join(', ')}>
               <Glyph name={endedAt === null ? severity : isUnmonitored ? 'unknown' : 'up'} />
               <b className="min-w-0 truncate">{name}</b>
               <span className="panel-roomy">{t(`embed.incidents.${severity}`)}</span>

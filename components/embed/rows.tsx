@@ -5,7 +5,7 @@ import { useTranslations } from '#components/translations.tsx';
 
 import { useSize } from './use-fit.ts';
 
-const ROW_PX = 28;
+const ROW_PX = 26;
 /** Of bold text, on the generous side. */
 const CHARACTER_PX = 8;
 

@@ -35,11 +35,11 @@ export const TimelinePanel = ({ data }: { data: EmbedOf<'timeline'> }) => {
           const label = `${rule} ${subject}: ${t(`alerts.${word}`)}`;
           return (
             <li key={id} data-alert={id} data-state={state} title={label}>
-              <span className="flex w-[min(50%,320px)] flex-none items-center gap-1.5">
+              <span className="flex w-[min(65%,280px)] flex-none items-center gap-1.5">
                 <Glyph name={word === 'resolved' ? 'up' : word} />
                 <span className="truncate">
                   <b>{name}</b>{' '}
-                  <span className="panel-roomy text-ink-2">
+                  <span className="text-ink-2">
                     <ShortName name={subject} among={subjects} />
                   </span>
                 </span>
@@ -55,7 +55,7 @@ export const TimelinePanel = ({ data }: { data: EmbedOf<'timeline'> }) => {
           );
         }}
       </Rows>
-      <div className="@md:ml-[calc(min(50%,320px)+10px)]">
+      <div className="@xl:ml-[calc(min(65%,280px)+10px)]">
         <RangeAxis at={at} rangeMs={rangeMs} past={past} />
       </div>
     </PanelFrame>

@@ -1,7 +1,7 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 
 /** What a panel gives up when its frame is too low, the least important first. `panel.css` says what each means. */
-const DETAILS = ['minor', 'values', 'axis', 'long-cause', 'cause', 'third-line', 'room', 'second-line'];
+const DETAILS = ['long-cause', 'minor', 'values', 'axis', 'cause', 'third-line', 'room', 'second-line'];
 
 const fit = (panel: HTMLElement): void => {
   const fitsWithout = (details: readonly string[]): boolean => {

@@ -318,6 +318,7 @@ export const startEngine = async (
     demo: sample,
     targets,
     embeds,
+    allowedOrigins: () => configManager.current().embed.allowedOrigins,
     statusPages,
     accounts,
     audit,

@@ -19,7 +19,7 @@ export const isUnsigned = (query: URLSearchParams): boolean => (query.get('token
 export const framingOrigins = (engine: EmbedServices, query: URLSearchParams): readonly string[] => {
   const isSigned = !isUnsigned(query) && query.getAll('token').length === 1;
   const sites = isSigned ? engine.embeds.sites.list() : [];
-  return [...engine.config().allowedOrigins, ...sites.map(({ origin }) => origin)];
+  return [...engine.allowedOrigins(), ...sites.map(({ origin }) => origin)];
 };
 
 /**

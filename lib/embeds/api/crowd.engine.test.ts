@@ -10,6 +10,7 @@ import { serve } from '#lib/engine/testdata/servers.ts';
 import { MARKER, sendWith, startTwoClusters, succeed } from '#lib/engine/testdata/two-clusters.ts';
 import { ANONYMOUS_RATES, countAnonymous } from '#lib/http/anonymous-rates.ts';
 
+import { withAnonymousLimits } from '../../../bin/anonymous-pages.ts';
 import { EmbedSchema, NewSnippetSchema } from './schema.ts';
 
 const SECRET = 'root-secret-0123456789';
@@ -19,7 +20,14 @@ const quorate = await startQuorate({
 auth: { accounts: true, tokens: [{ name: root, token_file: root, scope: administer }] }`,
   files: { root: SECRET },
 });
-const server = await serve((request, response) => void respondToApi(request, response));
+let renders = 0;
+const pages = withAnonymousLimits(
+  async ({ headers }, response) =>
+    void response.end(`${(renders += 1)} ${headers.authorization ?? 'nobody'}`),
+);
+const server = await serve(
+  (request, response) => void (respondToApi(request, response) || pages(request, response)),
+);
 after(async () => {
   await server.stop();
   await quorate.stop();
@@ -76,7 +84,19 @@ test('nothing that is cached reaches a token that may not see it', async () => {
   assert.equal((await get(billing.data, { 'sec-fetch-site': 'cross-site' })).status, 403);
 });
 
-test('nor does a shared read reach a role that may not see it', async () => {
+test('the HTML of a snippet is rendered once, without its first reader’s rights, and kept from those who may not see it', async (t) => {
+  const { id, data } = await snippet({ panel: 'overview' });
+  const now = performance.now();
+  t.mock.method(performance, 'now', () => now);
+  const html = async (headers = {}): Promise<string> =>
+    (await get(data.replace('/data', ''), headers)).text();
+  assert.deepEqual([await html(asRoot), await html()], ['1 nobody', '1 nobody']);
+  assert.equal(await html({ 'sec-fetch-site': 'cross-site' }), '2 nobody');
+  await root(`DELETE /api/embeds/${id}`);
+  assert.equal(await html(), '3 nobody');
+});
+
+test('no shared read reaches a role that may not see it', async () => {
   const body = { name: 'orders', scope: 'read', cluster: 'orders', days: null };
   const { token } = await succeed(root, NewTokenSchema, 'POST /api/tokens', { body });
   const readers = [root, sendWith(send, { authorization: `Bearer ${token}` }), send];
@@ -122,6 +142,7 @@ test('past their rates, anonymous readers get 429, while others are served', asy
   setEngine({ ...engine, accounts: { ...engine.accounts, authenticate } });
   for (const [kind, paths] of [
     ['computed', [data, '/api/clusters', '/api/v1/query?query=1']],
+    ['rendered', [data.replace('/data', ''), '/nodes']],
     ['cached', [data, '/status/acme']],
   ] as const) {
     now += 60_000;
@@ -131,7 +152,15 @@ test('past their rates, anonymous readers get 429, while others are served', asy
       assert.deepEqual([status, headers.get('retry-after')], [429, '10'], path);
     }
     assert.equal((await get('/api/clusters', asRoot)).status, 200);
+    assert.equal((await get('/nodes', asRoot)).status, 200);
+    assert.equal((await get('/login')).status, 200);
     now += 100;
     assert.equal((await get(data)).status, 200);
   }
+  const left = new AbortController();
+  t.after(() => left.abort());
+  const stream = async (reader = send): Promise<number> =>
+    (await reader('GET /api/stream', { signal: left.signal })).status;
+  for (let i = 0; i < 150; i += 1) assert.equal(await stream(), 200);
+  assert.deepEqual([await stream(), await stream(root)], [429, 200]);
 });

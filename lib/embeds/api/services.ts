@@ -7,6 +7,8 @@ import type { Embeds } from '../embeds.ts';
 /** What embedded panels need of the running engine. */
 export interface EmbedServices extends AccountServices, QueryServices {
   readonly embeds: Embeds;
+  /** As in `config`, which is too much work for each request. */
+  allowedOrigins(): readonly string[];
 }
 
 export const live = runningServices<EmbedServices>;

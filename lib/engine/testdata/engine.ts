@@ -513,6 +513,9 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     createPage: async () => statusPage, editPage: async () => statusPage, removePage: async () => undefined,
     createNotice: async () => notice, editNotice: async () => notice, addUpdate: async () => notice, removeNotice: async () => undefined,
   },
+  allowedOrigins() {
+    return this.config().allowedOrigins;
+  },
   embeds: {
     sites: { list: () => [], allow: async (origin) => ({ id: 'x', origin }), remove: async () => undefined },
     list: () => [embed],

@@ -11,11 +11,12 @@ import { createSnippet, dataOf } from '../e2e/frames.ts';
 import { startFleet } from '../e2e/simulated-fleet.ts';
 import { startProduct } from './harness/product.ts';
 import { eventually } from './harness/wait.ts';
-import { cpuOf } from './prometheus/peers.ts';
+import { cpuByThread } from './prometheus/peers.ts';
 
 /**
- * What a crowd costs, with 30 clusters and one zone down. CPU time is that of the whole process, less what it takes
- * without readers. Requests come at the rate of 10,000 panels that refresh every 10 s, accept gzip, and send no ETag.
+ * What a crowd costs, with 30 clusters and one zone down. CPU time is that of all threads but those that monitor,
+ * whose work varies by more than the readers cost. Nothing else is subtracted.
+ * Requests come at the rate of 10,000 panels that refresh every 10 s, accept gzip, and send no ETag.
  */
 const PER_SECOND = 1000;
 const SECONDS = 5;
@@ -23,10 +24,10 @@ const OVERVIEW_SECONDS = 10;
 const MAX_CPU_RATIO = 5;
 const MAX_SLOWDOWN = 2;
 
-const keptAlive = new Agent({ keepAlive: true, maxSockets: 64 });
+const MONITORING = /watch|data|store/;
 
 /** @param agent false: a new connection. @returns the body as it was sent. @throws unless the status is 200 */
-const read = async (url: string, agent: Agent | false = keptAlive): Promise<Buffer> => {
+const read = async (url: string, agent: Agent | false = false): Promise<Buffer> => {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     get(url, { agent, headers: { 'accept-encoding': 'gzip' } }, resolve).on('error', reject);
   });
@@ -39,28 +40,38 @@ const read = async (url: string, agent: Agent | false = keptAlive): Promise<Buff
   return Buffer.concat(parts);
 };
 
-let failures = 0;
+const failures: string[] = [];
 
 /** Requests the addresses in turn at a fixed rate, whether or not the server keeps up. */
-const crowd = async (urls: readonly string[], seconds: number, agent?: false): Promise<void> => {
+const crowd = async (urls: readonly string[], seconds: number, keepAlive = true): Promise<void> => {
+  const agent = keepAlive && new Agent({ keepAlive, maxSockets: 64 });
   const start = performance.now();
   const sent: Promise<unknown>[] = [];
   while (sent.length < seconds * PER_SECOND)
     if (sent.length > ((performance.now() - start) * PER_SECOND) / 1000) await sleep(1);
-    else sent.push(read(urls[sent.length % urls.length] ?? '', agent).catch(() => (failures += 1)));
+    else
+      sent.push(
+        read(urls[sent.length % urls.length] ?? '', agent).catch((cause: unknown) =>
+          failures.push(String(cause)),
+        ),
+      );
   await Promise.all(sent);
+  if (agent) agent.destroy();
 };
 
-/** In seconds. @param idle the share of a core that doesn't count */
+/** In seconds. */
 const cpuDuring = async (
   { pid = 0 }: { pid?: number | undefined },
   work: () => Promise<void>,
-  idle = 0,
 ): Promise<number> => {
-  const before = cpuOf({ pid });
-  const start = performance.now();
+  const used = (): number =>
+    [...cpuByThread({ pid })].reduce(
+      (sum, [name, seconds]) => sum + (MONITORING.test(name) ? 0 : seconds),
+      0,
+    );
+  const before = used();
   await work();
-  return cpuOf({ pid }) - before - (idle * (performance.now() - start)) / 1000;
+  return used() - before;
 };
 
 /** The median and the 90th percentile of a page's load time, in ms. */
@@ -68,7 +79,7 @@ const loadTimes = async (url: string, seconds: number): Promise<{ median: number
   const times: number[] = [];
   for (const end = performance.now() + seconds * 1000; performance.now() < end; await sleep(200)) {
     const start = performance.now();
-    await read(url, false);
+    await read(url);
     times.push(performance.now() - start);
   }
   times.sort((a, b) => a - b);
@@ -123,7 +134,7 @@ console.log('| Request | Sent, kB | CPU, ms | Bare Node.js, ms | Ratio |\n| --- 
 for (const [name, url] of Object.entries({ ...panels, ...pages })) {
   const body = await read(url);
   await fetch(bareUrl, { method: 'PUT', body: new Uint8Array(body) });
-  const own = await cpuDuring(product.process, () => crowd([url], SECONDS), idle);
+  const own = await cpuDuring(product.process, () => crowd([url], SECONDS));
   const least = await cpuDuring(bare, () => crowd([bareUrl], SECONDS));
   console.log(
     `| ${name} | ${(body.length / 1000).toFixed(1)} | ${perRequest(own)} | ${perRequest(least)} | ${(own / least).toFixed(1)} |`,
@@ -145,6 +156,6 @@ for (const key of ['median', 'p90'] as const)
     `| ${key} | ${alone[key].toFixed(0)} | ${crowded[key].toFixed(0)} | ${(crowded[key] / alone[key]).toFixed(1)} |`,
   );
 console.log(
-  `\nWithout readers, Quorate took ${(100 * idle).toFixed(0)}% of a core. ${failures} requests failed or were refused.`,
+  `\nWithout readers, these threads took ${(100 * idle).toFixed(0)}% of a core. ${failures.length} requests failed. ${failures[0] ?? ''}`,
 );
-if (failures > 0 || !(crowded.median <= MAX_SLOWDOWN * alone.median)) process.exitCode = 1;
+if (failures.length > 0 || !(crowded.median <= MAX_SLOWDOWN * alone.median)) process.exitCode = 1;

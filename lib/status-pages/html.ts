@@ -49,7 +49,7 @@ const notice = (
 <p class="text">${text}</p></div>`,
   );
   return markup`<article id="${id}"><h3>${title}</h3>
-${window !== null && markup`<p>${time(window.startsAt)} – ${time(window.endsAt)}</p>`}
+${window !== null && markup`<p>${time(window.startsAt)} &ndash; ${time(window.endsAt)}</p>`}
 <p class="note">${components.join(', ')}</p>${written}</article>`;
 };
 

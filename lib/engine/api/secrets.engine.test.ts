@@ -13,6 +13,7 @@ import { SilenceSchema } from '#lib/alerting/silences/api/schema.ts';
 import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { EventsSchema } from '#lib/events/api/schema.ts';
 import { TargetsSchema } from '#lib/metrics/api/schema.ts';
+import { PageSchema } from '#lib/status-pages/api/schema.ts';
 import { HeartbeatTargetsSchema } from '#lib/status/schema.ts';
 
 import { answer, eventually, read, send, startQuorate } from '../testdata/quorate.ts';
@@ -123,7 +124,17 @@ const searchRoutes = async (
     z.object({ paths: z.record(z.string(), z.record(z.string(), z.unknown())) }),
     'GET /api/openapi.json',
   );
+  const { id: page, slug } = await read(PageSchema, 'POST /api/status-pages', {
+    body: {
+      slug: crypto.randomUUID(),
+      title: 'x',
+      isPublished: true,
+      components: [{ cluster: 'beats', name: 'x' }],
+    },
+  });
   const inPath: Readonly<Record<string, string>> = {
+    page,
+    slug,
     ...ids,
     cluster: 'beats',
     node: 'beat',

@@ -61,7 +61,8 @@ export const respondAsEtcd = async (port: number): Promise<Respond> => {
   await etcd.stop();
   return (members, index, path) => {
     const body = recorded.get(`${index} ${path}`) ?? '{}';
-    if (path.endsWith('/status')) return body.toString().replaceAll(/(?<=Index":")\d+/g, String(logIndex()));
+    if (path.endsWith('/status'))
+      return body.toString().replaceAll(/(?<=(?:Index|revision)":")\d+/g, String(logIndex()));
     if (!path.endsWith('/list')) return body;
     return etcd.members.reduce(
       (text, { name, address }, i) =>

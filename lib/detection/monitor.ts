@@ -201,7 +201,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       case 'series':
         if (fromSeries.take(input.readings, at)) planning.outdate();
         follow(at);
-        return fromSeries.read(input.readings, at);
+        return fromSeries.read(input.readings, at).forEach((group) => registry.changed.add(group));
       case 'symptoms':
         return symptoms.take(input.symptoms, at);
       case 'restored':

@@ -12,6 +12,7 @@ const MEASURES: ReadonlySet<string> = new Set([
   'appliedIndex',
   'firstIndex',
   'lastIndex',
+  'revision',
   'pending',
   'fsync',
   'fsyncP99Ms',

@@ -135,7 +135,7 @@ test('evaluates a cluster with a new member list by its new members only', () =>
   assert.notEqual(registry.groups.get('kv'), before);
   respond('status', (i) => ({ header: { member_id: `${i}` }, leader: '1', raftTerm: '2', raftIndex: '9' }));
   const events = pending();
-  clusterEvaluator.round({ wall: 1000, mono: 10_000 }, false); // long after the first snapshot was due
+  clusterEvaluator.round({ wall: 1000, mono: 6000 }, false); // long after the first snapshot was due
   assert.equal(pending(), events);
 });
 

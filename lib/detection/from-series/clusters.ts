@@ -119,7 +119,9 @@ export const createSeriesClusters = (
       }
       return whole;
     },
-    read: (readings: readonly SeriesReading[], now: Instant): void => {
+    /** @returns the clusters of which something is new */
+    read: (readings: readonly SeriesReading[], now: Instant): Set<Group> => {
+      const changed = new Set<Group>();
       for (const reading of readings) {
         const group = groups.get(ids.get(keyOf(reading)) ?? '');
         if (group === undefined) continue;
@@ -131,10 +133,13 @@ export const createSeriesClusters = (
         for (const { instance, text, at } of members) {
           // Roles that we see for the first time haven't just changed, so nobody needs to confirm them.
           if (before === undefined) feed(group, instance, text, Math.min(oldest, at), now);
-          if (before?.get(instance) !== at + text) feed(group, instance, text, at, now);
+          if (before?.get(instance) === at + text) continue;
+          feed(group, instance, text, at, now);
+          changed.add(group);
         }
         fed.set(group, new Map(members.map(({ instance, at, text }) => [instance, at + text])));
       }
+      return changed;
     },
     save: (): Readonly<Record<string, string>> =>
       known.size === 0 ? {} : { [SAVED]: JSON.stringify([...known.values()]) },

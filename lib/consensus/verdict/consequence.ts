@@ -43,6 +43,14 @@ const SHORT: Readonly<Record<string, MessageCode>> = {
   'verdict.nodes-both': 'verdict.nodes-down',
 } satisfies Partial<Record<MessageCode, MessageCode>>;
 
+/** What these verdicts say besides their short form. */
+const REST: Readonly<Record<string, MessageCode>> = {
+  'verdict.place-gone': 'why.place-gone',
+  'verdict.write-fails': 'why.write-fails',
+  'verdict.requests-fail': 'why.requests-fail',
+  'verdict.stalled': 'why.stalled',
+} satisfies Partial<Record<MessageCode, MessageCode>>;
+
 /** Where these are lacking, "has lost quorum" wouldn't say what clients notice. */
 const NO_QUORUM = ['metadata', 'controllers', 'sentinels', 'servers', 'standby', 'component', 'lease'];
 /** With a plain majority, these add only the numbers that the quorum marks show. */
@@ -59,7 +67,8 @@ export const consequenceOf = ({ code, params }: Text): Text => {
 /** What to say below the consequence, so that nothing of the sentence is lost; null: nothing. */
 export const detailOf = (sentence: Text): Text | null => {
   const { code, params } = sentence;
-  if (code === 'verdict.place-gone') return { code: 'why.place-gone', params };
+  const rest = REST[code];
+  if (rest !== undefined) return { code: rest, params };
   if (code === 'verdict.at-risk' && params.lack === 'majority' && (params.reach ?? 'up') !== 'up')
     return { code: 'why.in-reach', params };
   const isCounted =

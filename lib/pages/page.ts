@@ -2,6 +2,7 @@ import 'server-only';
 
 import { headers } from 'next/headers';
 import { connection } from 'next/server';
+import { cache } from 'react';
 
 import type { SessionDto } from '#lib/accounts/api/schema.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
@@ -54,18 +55,20 @@ const mayRead = async (): Promise<boolean> => {
 };
 
 /** Data to show before the live stream's first frame; null while the engine starts, or if the reader must log in. */
-export const readFirst = async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto } | null> => {
-  if (!(await mayRead())) return null;
-  try {
-    const [status, clusters] = await Promise.all([
-      server().readStatus({ lang }),
-      server().readClusters({ lang }),
-    ]);
-    return { status, clusters };
-  } catch {
-    return null;
-  }
-};
+export const readFirst = cache(
+  async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto } | null> => {
+    if (!(await mayRead())) return null;
+    try {
+      const [status, clusters] = await Promise.all([
+        server().readStatus({ lang }),
+        server().readClusters({ lang }),
+      ]);
+      return { status, clusters };
+    } catch {
+      return null;
+    }
+  },
+);
 
 /**
  * The worst services and the busiest hosts, so that the first headline already includes their problems.

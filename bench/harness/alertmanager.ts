@@ -9,6 +9,7 @@ export const hasAlertmanager = (): boolean => !isMissing('prometheus-alertmanage
 export const ALERTMANAGER_URL = 'http://monitor.example';
 
 export interface Alertmanager {
+  readonly pid: number;
   readonly url: string;
   /** Has its `alertmanager.yml`. */
   readonly folder: string;

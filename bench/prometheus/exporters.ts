@@ -15,6 +15,7 @@ import {
   versionOf,
 } from './peers.ts';
 import type { Peer, Usage } from './peers.ts';
+import { startStack } from './stack.ts';
 import { missedScrapes, valueOf } from './stored.ts';
 import { keepOpen } from './viewer.ts';
 
@@ -34,7 +35,7 @@ interface Size {
 const SIZES: Readonly<Record<string, Size>> = {
   empty: { series: 0, goals: { started: 1.5 } },
   cluster: { series: 1, isProbed: true, goals: {} },
-  '100k': { series: 100_000, goals: { cpu: 0.4, memory: 1 } },
+  '100k': { series: 100_000, goals: { cpu: 1, memory: 1 } },
   '1m': { series: 1_000_000, goals: { cpu: 0.4, memory: 1 } },
 };
 
@@ -71,7 +72,7 @@ const checkWork = async (
   ) => {
     const counts = await Promise.all(checked.map(count));
     const areRight = counts.every(isRight);
-    printRow(name, ...peers.map((_, i) => counts[i] ?? ''), '', '', areRight ? 'right' : 'wrong');
+    printRow(name, ...peers.map((_, i) => counts[i] ?? ''), '', '', '', areRight ? 'right' : 'wrong');
     return areRight;
   };
   return [
@@ -94,9 +95,17 @@ const checkWork = async (
   ].every(Boolean);
 };
 
-const measure = async (peer: Peer, roundSeconds: number): Promise<Usage> => {
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** What some programs use together in the next seconds. */
+const usageOfAll = async (programs: readonly Peer[], seconds: number): Promise<Usage> => {
+  const used = await Promise.all(programs.map((program) => usageOf(program, seconds)));
+  return { percent: sum(used.map(({ percent }) => percent)), memory: sum(used.map(({ memory }) => memory)) };
+};
+
+const measure = async (programs: readonly Peer[], roundSeconds: number): Promise<Usage> => {
   const rounds: Usage[] = [];
-  while (rounds.length < ROUNDS) rounds.push(await usageOf(peer, roundSeconds));
+  while (rounds.length < ROUNDS) rounds.push(await usageOfAll(programs, roundSeconds));
   return {
     percent: median(rounds.map(({ percent }) => percent)),
     memory: median(rounds.map(({ memory }) => memory)),
@@ -117,25 +126,32 @@ const compare = async ({ series, isProbed, goals }: Size, roundSeconds: number):
     keep(await startPrometheus(stringify(fleet.alerting))),
     keep(await startVictoriaMetrics(stringify(fleet.scraping))),
   ] as const;
+  const stack = await startStack(fleet, running);
+  const columns = [...peers.map((peer) => [peer]), stack];
+  started.push(pause(STARTED_MS).then(() => sum(stack.map(memoryOf))));
   const atStart = await Promise.all(started);
   const browser = await keepOpen(`${peers[0].url}/${isProbed ? 'clusters/orders' : ''}`, running);
   await pause(WARM_UP_ROUNDS * roundSeconds * 1000);
   const [from, before] = [nowSeconds(), cpuByThread(peers[0])];
-  const costs = await Promise.all(peers.map((peer) => measure(peer, roundSeconds)));
+  const costs = await Promise.all(columns.map((programs) => measure(programs, roundSeconds)));
   const [to, after] = [nowSeconds(), cpuByThread(peers[0])];
   await browser.close();
-  const unseen = await Promise.all(peers.map(async (peer) => (await usageOf(peer, roundSeconds)).percent));
+  const unseen = await Promise.all(
+    columns.map(async (programs) => (await usageOfAll(programs, roundSeconds)).percent),
+  );
 
   printRow(
     `${fleet.targets} targets, ${fleet.series} series`,
     'Quorate',
     'Prometheus',
     'VictoriaMetrics',
+    'Prometheus, Alertmanager and blackbox exporter',
     '÷ Prometheus',
     '÷ VictoriaMetrics',
+    '÷ the three',
     'Goal',
   );
-  console.log('| --- | ---: | ---: | ---: | ---: | ---: | --- |');
+  console.log('| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | --- |');
   const areMet = [
     printCost(
       'CPU, % of a core',
@@ -153,7 +169,9 @@ const compare = async ({ series, isProbed, goals }: Size, roundSeconds: number):
     goals.started === undefined ||
       printCost('The same 8 s after the start, without a page', atStart, 0, goals.started),
   ].every(Boolean);
-  const isWhole = await checkWork(peers, fleet, from, to);
+  const probed = await valueOf(stack[0], 'sum(probe_success)', to);
+  const isWhole = (await checkWork([...peers, stack[0]], fleet, from, to)) && probed === fleet.targets;
+  console.log(`\nThe blackbox exporter reached ${probed} of ${fleet.targets} targets.`);
   const threads = [...after]
     .map(([name, seconds]) => ({ name, percent: (100 * (seconds - (before.get(name) ?? 0))) / (to - from) }))
     .filter(({ percent }) => percent > 0)

@@ -3,6 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
+import { defaultNode } from './choose-node.js';
+
 const { env } = process;
 const root = path.join(import.meta.dirname, '..');
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global';
@@ -25,23 +27,30 @@ const npm = (folder, command, ...args) => {
 
 /**
  * For a git URL, npm passes `--global` on to the install in its temporary clone. That puts a link to the clone where
- * the package belongs, and the clone is deleted later. So the link is replaced with a folder that has the dependencies.
- * @returns {void}
+ * the package belongs, and the clone is deleted later. So the link is replaced with a folder.
+ * @returns {string | null} the folder, which lacks its dependencies; null: there was no such link
  */
 const replaceLinkToClone = () => {
   const lib = process.platform === 'win32' ? '' : 'lib';
   const target = path.join(env.npm_config_global_prefix ?? '', lib, 'node_modules/quorate');
-  if (!existsSync(target) || realpathSync(target) !== root) return;
+  if (!existsSync(target) || realpathSync(target) !== root) return null;
   rmSync(target);
-  mkdirSync(target);
+  mkdirSync(target, { recursive: true });
   for (const file of ['package.json', 'package-lock.json'])
     copyFileSync(path.join(root, file), path.join(target, file));
-  npm(target, 'ci', '--omit=dev', '--include=optional');
+  return target;
+};
+
+/** @returns {void} */
+const build = () => {
+  const target = isTemporaryClone && isGlobal ? replaceLinkToClone() : null;
+  // Through the link, the user's install has unpacked parts of packages into the clone, so the clone's can't be trusted.
+  if (target !== null || !existsSync(path.join(root, 'node_modules/esbuild'))) npm(root, 'ci');
+  defaultNode();
+  npm(root, 'run', 'build', '--', '--if-changed');
+  if (target !== null) npm(target, 'ci', '--omit=dev', '--include=optional');
 };
 
 // In its clone, npm runs this twice: for its own install there, and then for the user's command.
-if (isTemporaryClone ? env.INIT_CWD !== root : isGlobal || env.npm_command === 'pack') {
-  if (!existsSync(path.join(root, 'node_modules/esbuild'))) npm(root, 'ci');
-  npm(root, 'run', 'build', '--', '--if-changed');
-  if (isTemporaryClone && isGlobal) replaceLinkToClone();
-}
+if (isTemporaryClone ? env.INIT_CWD !== root : isGlobal || env.npm_command === 'pack') build();
+else if (!isTemporaryClone) defaultNode();

@@ -1,5 +1,14 @@
-import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,8 +27,21 @@ const root = path.join(import.meta.dirname, '..');
 const NOBODY = 65_534;
 const MB = 1024 * 1024;
 
+/** A user's environment: without what `npm run` adds, above all the bundled Node.js. */
+const env = {
+  ...process.env,
+  ...Object.fromEntries(
+    Object.keys(process.env)
+      .filter((name) => /^(npm_|INIT_CWD$|NODE$|NODE_COMPILE_CACHE$)/.test(name))
+      .map((name) => [name, undefined]),
+  ),
+  PATH: process.env.PATH?.split(path.delimiter)
+    .filter((entry) => !entry.includes('node_modules'))
+    .join(path.delimiter),
+};
+
 const run = (program: string, ...args: string[]): string =>
-  execFileSync(program, args, { cwd: root, encoding: 'utf8' }).trim();
+  execFileSync(program, args, { cwd: root, env, encoding: 'utf8' }).trim();
 
 const healthy = (product: Product, id: string): Promise<boolean> =>
   eventually(`${id} is healthy`, async () =>
@@ -44,12 +66,16 @@ const pack = (): string => {
 for (const [name, sourceOf] of Object.entries({
   'a tarball': pack,
   'a git URL': () => `git+${pathToFileURL(root).href}`,
+  'a checkout': () => {
+    run('git', 'clone', '--quiet', root, path.join(folder, 'checkout'));
+    return path.join(folder, 'checkout');
+  },
 }))
   test(`installed from ${name}, it runs as an ordinary user, and a new installation keeps the data`, async ({
     page,
   }) => {
     test.skip(noEtcd !== null, noEtcd ?? '');
-    test.setTimeout(900_000); // from git, npm builds it
+    test.setTimeout(900_000); // except from a tarball, npm builds it
     const [prefix, home] = [path.join(folder, 'prefix'), path.join(folder, 'home')];
     mkdirSync(home);
     chmodSync(home, 0o777);
@@ -61,24 +87,21 @@ for (const [name, sourceOf] of Object.entries({
     expect(run(command, '--version')).toContain(`(${run('git', 'rev-parse', '--short=8', 'HEAD')})`);
 
     const etcd = await startEtcd();
-    const start = (options: ProductOptions): Promise<Product> =>
+    const start = (node: string, options: ProductOptions): Promise<Product> =>
       startProduct({
         config: `clusters: [{ name: orders, system: etcd, seeds: ["${etcd.members[0]?.address}"] }]`,
         dataDir: path.join(home, 'data'),
         isConfigApart: true,
         installed: {
-          node: path.join(
-            prefix,
-            `lib/node_modules/quorate/node_modules/node-linux-${process.arch}/bin/node`,
-          ),
-          spawn: { cwd: home, ...(process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {}) },
+          node,
+          spawn: { cwd: home, env, ...(process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {}) },
         },
         command: [command],
         ...options,
       });
     let product: Product | undefined;
     try {
-      product = await start({ demo: true });
+      product = await start('node', { demo: true });
       for (const id of ['orders', 'kv']) await healthy(product, id);
       const embed = await product.change<NewSnippetDto>('POST /api/embeds', {
         panel: 'cluster',
@@ -96,8 +119,10 @@ for (const [name, sourceOf] of Object.entries({
       expect(existsSync(path.join(home, 'data/state.db'))).toBe(true);
 
       install(pack());
-      // As with an older Node.js, the command stays as the parent of the server.
-      product = await start({ command: ['--import=data:text/javascript,delete process.execve', command] });
+      const ownNode = path.join(folder, 'node');
+      cpSync(process.execPath, ownNode);
+      product = await start(ownNode, { env: { QUORATE_NODE: ownNode } });
+      expect(readlinkSync(`/proc/${product.process.pid}/exe`)).toBe(ownNode);
       const kept = await product.get<EventsDto>('/api/events?cluster=orders');
       expect(kept.events.map(({ id }) => id)).toEqual(expect.arrayContaining(events.map(({ id }) => id)));
       expect(await product.stop()).toBe(0);
@@ -106,3 +131,28 @@ for (const [name, sourceOf] of Object.entries({
       await etcd.stop();
     }
   });
+
+test('without a Node.js that will do, one line says what to do', () => {
+  for (const file of [
+    'package.json',
+    'dist/quorate.js',
+    'bin/launch.js',
+    'bin/become.js',
+    'bin/choose-node.js',
+  ])
+    cpSync(path.join(root, file), path.join(folder, file));
+  const launch = (QUORATE_NODE: string) =>
+    spawnSync('node', [path.join(folder, 'bin/launch.js')], {
+      env: { ...env, QUORATE_NODE },
+      encoding: 'utf8',
+    });
+  expect(launch('/no/node')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^quorate: QUORATE_NODE is "\/no\/node".*unset it\n$/),
+  });
+  test.skip(Number.parseInt(run('node', '--version').slice(1), 10) >= 24, 'the system’s Node.js is recent');
+  expect(launch('')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^quorate: its own Node.js is missing.*--include=optional.*\n$/),
+  });
+});

@@ -43,7 +43,10 @@ export interface ProductOptions {
   /** Node's arguments before the options; absent: the production build. */
   readonly command?: readonly string[];
   /** Runs an installed package, which must find `dataDir` by itself. */
-  readonly installed?: { readonly node: string; readonly spawn: Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'> };
+  readonly installed?: {
+    readonly node: string;
+    readonly spawn: Pick<SpawnOptions, 'cwd' | 'uid' | 'gid' | 'env'>;
+  };
 }
 
 /** Starts the product as a user would, on a free loopback port, and waits until it is ready. */
@@ -64,7 +67,11 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
     cwd: root,
     ...options.installed?.spawn,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off', ...options.env },
+    env: {
+      ...(options.installed?.spawn.env ?? process.env),
+      QUORATE_DEFAULT_CANARIES: 'off',
+      ...options.env,
+    },
   });
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));

@@ -4,14 +4,14 @@ import { LRUCache } from 'lru-cache';
 
 import type { Text } from '#lib/model/text.ts';
 
-import en from './en.json' with { type: 'json' };
+import { inEnglish } from './english.ts';
 import type { Lang } from './lang.ts';
 import { createTranslator } from './translator.ts';
 import type { Translate } from './translator.ts';
 import zh from './zh.json' with { type: 'json' };
 
 const TRANSLATORS: Readonly<Record<Lang, Translate>> = {
-  en: createTranslator('en', en),
+  en: inEnglish,
   zh: createTranslator('zh', zh),
 };
 

@@ -2,9 +2,8 @@ import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
 import type { Summary } from '#lib/events/projection.ts';
-import { renderText } from '#lib/messages/render.ts';
+import { inEnglish } from '#lib/messages/english.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
-import type { Text } from '#lib/model/text.ts';
 import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Notification } from '../alert-group.ts';
@@ -29,8 +28,6 @@ export type StoredMessage = WebhookPayload & Pick<NotificationLogEntry, 'integra
 
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
-
-const inEnglish = (text: Text): string => renderText(text, 'en');
 
 /** The alerts of an incident share its summary. */
 const withSummary = (message: WebhookPayload, summary: Summary | undefined): WebhookPayload => {

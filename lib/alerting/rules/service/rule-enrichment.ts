@@ -1,5 +1,4 @@
-import en from '#lib/messages/en.json' with { type: 'json' };
-import { createTranslator } from '#lib/messages/translator.ts';
+import { inEnglish } from '#lib/messages/english.ts';
 
 import type { Enrich } from '../alerting.ts';
 import { createEnrich } from '../enrich.ts';
@@ -7,4 +6,4 @@ import type { EnrichOptions } from '../enrich.ts';
 
 /** Enriches alerts in English, the language of the built-in rules. */
 export const enrichInEnglish = (options: Omit<EnrichOptions, 'render'>): Enrich =>
-  createEnrich({ ...options, render: createTranslator('en', en) });
+  createEnrich({ ...options, render: inEnglish });

@@ -175,6 +175,7 @@ const send = ({ method, path, successor, body, form, access }: Route, sent: Sent
   const query = sent.query ?? needed.query ?? '';
   const address = path
     .replace('{panel}', 'overview')
+    .replace('{rule}/overrides', 'ready-NodeDown/overrides')
     .replace('{trace}', 'a')
     .replace('{namespace}', 'ui')
     .replace('{signal}', '0')

@@ -179,9 +179,8 @@ const group: RuleGroupView = {
   file: null,
   version: 1,
   evaluation: null,
-  rules: [
-    {
-      rule: { ...ruleDraft, id: 'x', source: 'ui', file: null, version: 1 },
+  rules: ([{ id: 'x', source: 'ui' }, { id: 'ready-NodeDown', name: 'NodeDown', source: 'builtin' }] as const).map((own) => ({
+      rule: { ...ruleDraft, ...own, file: null, version: 1 },
       health: 'ok',
       error: null,
       evaluatedAt: AT,
@@ -189,8 +188,7 @@ const group: RuleGroupView = {
       alerts: [],
       changedAt: AT,
       actor: 'local',
-    },
-  ],
+    })),
 };
 const rules: RulesView = { at: AT, groups: [group], problems: [] };
 const version = { id: 'x', version: 1, change: 'created', at: AT, actor: 'local' } as const;

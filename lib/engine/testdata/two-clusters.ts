@@ -105,7 +105,7 @@ export const silenceDraft = (...matchers: string[]) => ({
   comment: '',
 });
 
-const maintenanceDraft = (cluster: Cluster) => ({ node: [`${cluster}-1`], force: true });
+const maintenanceDraft = (cluster: Cluster) => ({ node: [`${cluster}-1`], force: true, hold: true });
 
 let rules = 0;
 export const ruleDraft = (labels: object) => ({

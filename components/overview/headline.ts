@@ -1,4 +1,4 @@
-import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
+import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
@@ -25,7 +25,6 @@ export const hasNews = ({ verdict }: ClusterRowDto): boolean =>
 interface Headline {
   readonly level: Level;
   readonly sentence: string;
-  readonly cause: string;
   /** What to say besides the summary. */
   readonly lede: string;
 }
@@ -58,11 +57,10 @@ export const useHeadline = (
   const t = useTranslations();
   const lang = useLang();
   const write = useText();
-  const between = useBetween();
   const [worst] = worstFirst(clusters);
   if (worst === undefined) return null;
   const { level, summary } = worst.verdict;
-  const said = { level, sentence: write(summary.title), cause: summary.cause.map(write).join(between) };
+  const said = { level, sentence: write(summary.title) };
   if (clusters.length === 1 && isLargeGroup(worst)) return { ...said, lede: t('fleet.no-quorum') };
   if (hasNews(worst)) return { ...said, lede: '' };
   const checks = clusters.filter((each) => isCheck(each) && !ofHosts.includes(each)).length;
@@ -88,7 +86,6 @@ export const useHeadline = (
   return {
     level,
     sentence: all,
-    cause: '',
     lede:
       weakest === undefined
         ? ''

@@ -20,6 +20,7 @@ export const alertRoutes = [
     summary: 'Alerts, the most urgent first',
     query: ALERTS_QUERY,
     answer: AlertsSchema,
+    isBatched: true,
     handle: ({ query, lang }) => readAlerts({ ...query, lang }),
   }),
   route('get /api/alerts/{alert}/notifications', {

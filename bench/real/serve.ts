@@ -20,6 +20,7 @@ const { hostname, port } = new URL(`http://${values.listen}`);
 
 createServer((request, response) => {
   const { method = 'GET', url } = request;
+  delete request.headers['accept-encoding']; // the response is passed on as text
   const headers = Object.entries(request.headers).map(([name, value]): [string, string] => [
     name,
     String(value),

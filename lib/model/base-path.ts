@@ -24,7 +24,7 @@ export const withoutBasePath = (target: string, base: string = BASE_PATH): strin
 const SEGMENTS = /^(?:\/[a-z\d][\w-]*)*$/i;
 /** With one of our own paths as the sub-path, a request wouldn't show whether a proxy has removed it. */
 const OWN_PATHS = [
-  /^\/(?:alerts|clusters|dashboards|embed|explore|incidents|login|logs|nodes|respond|rules|runbooks|services|settings|status-pages|topology|traces)(?:\/|$)/,
+  /^\/(?:alerts|clusters|dashboards|embed|explore|incidents|login|logs|nodes|respond|rules|runbooks|services|settings|topology|traces)(?:\/|$)/,
   /^\/(?:api|config|federate|graph|loki|metrics|otlp|query|targets|tsdb-status|v1|version|zipkin)(?:\/|$)/,
 ];
 

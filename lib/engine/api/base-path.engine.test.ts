@@ -18,6 +18,11 @@ test('no page or route can be the sub-path', () => {
     [...pages, ...routes.map((route) => route.path)].map((each) => each.split('/')[1] ?? ''),
   );
   names.delete('prometheus'); // its routes are also at the root
+  // Releases accepted these as sub-paths before they were pages.
+  for (const name of ['hosts', 'status', 'status-pages']) {
+    assert.equal(parseBasePath(name), `/${name}`);
+    names.delete(name);
+  }
   for (const name of names) assert.throws(() => parseBasePath(name), /QUORATE_BASE_PATH/, name);
 });
 

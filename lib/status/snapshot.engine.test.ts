@@ -84,7 +84,7 @@ test('a past time shows what was shown live at that time', async () => {
     ...idle,
     history: createHistoryReads(reader),
     past: createPastService(async (...which) => runSync(samples.select(...which))),
-    alerts: alerting.alerts,
+    alerts: { ...alerting.alerts, silences: async () => alerting.alerts.silences() },
     detection: { ...idle.detection, changesSince: async (version: number) => monitor.changesSince(version) },
   };
   setEngine(remote as unknown as Engine);

@@ -96,7 +96,7 @@ test('after a reload, an instance reports its clusters and alerts; with stalled 
   );
   const { counts, clusters } = await site();
   assert.deepEqual([counts.nodes.down, clusters[0]?.url], [1, 'https://edge.example/clusters/web']);
-  assert.match(clusters[0]?.text ?? '', /没有正常的节点/);
+  assert.match(clusters[0]?.text ?? '', /已宕机/);
   const found = await read(SitesSchema, 'GET /api/sites?q=WEB');
   assert.deepEqual([found.sites.map(({ name }) => name), found.hub?.error], [['self'], null]);
 

@@ -128,7 +128,7 @@ test('built-in rules can only be switched off and on, and rules from files are c
       `PUT ${path}`,
       409,
       'read-only',
-      'it can be disabled, or copied and edited',
+      'it can be disabled, given overrides, or copied and edited',
       { version: 1, body: draft },
     ],
     [`DELETE ${path}`, 409, 'read-only', 'built in', { version: 1 }],

@@ -1,5 +1,6 @@
-import { mkdir } from 'node:fs/promises';
+// Takes the pictures of the manual from the sample cluster, in about five minutes. Run it on an idle machine.
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { chromium } from '@playwright/test';
 
@@ -7,119 +8,71 @@ import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
-import { createSnippet } from '../e2e/frames.ts';
-import { pushFleet } from '../e2e/pushed-fleet.ts';
+import { openPage } from '../e2e/open-page.ts';
 
-/**
- * Takes screenshots of all pages, or only the named ones, in every theme and width, with one member down and one
- * broken link: `node bin/shoot.ts DIR [PAGE …]`.
- */
-const [folder = 'docs/screenshots/all', ...wanted] = process.argv.slice(2);
-const out = path.resolve(folder);
-const isWanted = (name: string): boolean => wanted.length === 0 || wanted.includes(name);
-const PAGES = {
-  overview: '/',
-  topology: '/topology?cluster=kv&node=',
-  matrix: '/topology?cluster=kv&view=matrix',
-  table: '/topology?cluster=kv&view=table',
-  node: '/nodes/',
-  nodes: '/nodes',
-  targets: '/settings/targets',
-  notifications: '/settings/notifications',
-  consensus: '/clusters/kv',
-  alerts: '/alerts',
-  incidents: '/incidents',
-  incident: '/incidents/1',
-  rules: '/rules',
-  rule: '/rules/ready-NodeDown',
-  explore: `/explore?range=1h&expr=${encodeURIComponent('quorate_node_suspicion_phi{node=~"kv-.*"}')}`,
-  'explore-stacked': `/explore?range=1h&draw=stacked&expr=${encodeURIComponent('rate(service_requests_total[1m])')}&expr=up`,
-  'explore-values': '/explore?view=table&expr=up',
-  traces: '/traces?range=1h',
-  logs: '/logs?range=1h',
-  'logs-patterns': '/logs?range=1h&view=patterns',
-  instances: '/settings/instances',
-  senders: '/settings/senders',
-  'rule-new': '/rules/new?from=ready-QuorumAtRisk',
-} as const;
+const FOLDER = path.join(import.meta.dirname, '../docs/screenshots');
+/** The length of each calm period and of each fault in the history. */
+const PERIOD_MS = 25_000;
+const DRAWN_MS = 2000;
 
-const empty = await startProduct();
-const product = await startProduct({ demo: true });
-/** A monitor with a thousand pushing nodes. Later, nodes in one rack go silent one by one. */
-const startLarge = async () => {
-  const monitor = await startProduct({
-    config: 'heartbeats:\n  - name: edge-fleet\n    push: { interval: 1s }\n',
-  });
-  const fleet = pushFleet(monitor, { nodes: 1000, perRack: 25, racksPerZone: 10 });
-  return { product: monitor, fleet };
+await using running = new AsyncDisposableStack();
+const product = running.adopt(
+  await startProduct({ demo: true }),
+  async (started) => void (await started.stop()),
+);
+const browser = running.use(
+  await chromium.launch({ executablePath: process.env.PLAYWRIGHT_CHROMIUM_PATH ?? '/usr/bin/chromium' }),
+);
+const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+
+/** @param name that of the file, which ends with its theme */
+const shoot = async (name: string, address: string, prepare?: () => Promise<unknown>): Promise<void> => {
+  await page.emulateMedia({ colorScheme: name.endsWith('dark') ? 'dark' : 'light' });
+  await openPage(page, product.url + address);
+  await prepare?.();
+  await sleep(DRAWN_MS);
+  await page.screenshot({ path: path.join(FOLDER, `${name}.png`) });
 };
-const large = isWanted('fleet') ? await startLarge() : null;
-const browser = await chromium.launch({
-  executablePath: process.env.PLAYWRIGHT_CHROMIUM_PATH ?? '/usr/bin/chromium',
-});
-try {
-  await mkdir(out, { recursive: true });
-  const cluster = await eventually('kv is healthy', async () => {
-    const now = await product.get<ClusterDto>('/api/clusters/kv');
-    return now.verdict.level === 'healthy' ? now : null;
+
+/** Ends all faults, and lets a calm period pass. @returns the members, the leader first */
+const calm = async (): Promise<string[]> => {
+  await product.change('DELETE /api/demo/faults');
+  await sleep(PERIOD_MS);
+  return eventually('kv has a leader', async () => {
+    const { leader, members } = await product.get<ClusterDto>('/api/clusters/kv');
+    return leader?.node == null ? null : [...new Set([leader.node, ...members.map(({ node }) => node)])];
   });
-  await new Promise((resolve) => setTimeout(resolve, 60_000)); // so that the charts have data
-  const others = cluster.members.map((member) => member.node).filter((node) => node !== cluster.leader?.node);
-  const [a = '', b = '', c = ''] = others;
-  const fault = (body: object) =>
-    fetch(`${product.url}/api/demo/faults`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(body),
-    });
-  await fault({ kind: 'kill', node: a });
-  await fault({ kind: 'partition', node: b, peer: c, direction: 'to' });
-  await eventually(
-    'the cut is seen',
-    async () => (await product.get<ClusterDto>('/api/clusters/kv')).brokenLinks.length === 1,
-  );
-  for (const node of large?.fleet.rack(27).slice(0, 14) ?? []) {
-    large?.fleet.silence([node]);
-    await new Promise((resolve) => setTimeout(resolve, 700));
-  }
-  const embed = await createSnippet(product.url, 'cluster', 'cluster=kv');
-  for (const theme of ['light', 'dark'])
-    for (const [width, lang] of [
-      [1440, 'en'],
-      [390, 'en'],
-      [1440, 'zh'],
-    ] as const) {
-      const context = await browser.newContext({ viewport: { width, height: 900 } });
-      const page = await context.newPage();
-      const shoot = async (base: string, name: string, at: string): Promise<void> => {
-        await context.addCookies([
-          { name: 'theme', value: theme, url: base },
-          { name: 'lang', value: lang, url: base },
-        ]);
-        await page.goto(base + at);
-        await page.waitForTimeout(1500);
-        await page.screenshot({
-          path: path.join(out, `${name}-${theme}-${width}${lang === 'en' ? '' : `-${lang}`}.png`),
-        });
-      };
-      for (const [name, at] of Object.entries(PAGES))
-        if (isWanted(name))
-          await shoot(product.url, name, at.endsWith('=') || at.endsWith('nodes/') ? at + c : at);
-      if (isWanted('embed')) await shoot(product.url, 'embed', `${embed}&theme=${theme}`);
-      if (isWanted('faults')) {
-        await page.goto(product.url);
-        await page.keyboard.press('f');
-        await page.waitForTimeout(1500);
-        await page.screenshot({
-          path: path.join(out, `faults-${theme}-${width}${lang === 'en' ? '' : `-${lang}`}.png`),
-        });
-      }
-      if (isWanted('start')) await shoot(empty.url, 'start', '/');
-      if (large !== null) await shoot(large.product.url, 'fleet', '/');
-      await context.close();
-    }
-} finally {
-  await browser.close();
-  await large?.fleet.stop();
-  await Promise.all([product.stop(), empty.stop(), large?.product.stop()]);
-}
+};
+
+/** Starts faults, and lets them last for a period. */
+const inject = async (...faults: object[]): Promise<void> => {
+  for (const fault of faults) await product.change('POST /api/demo/faults', fault);
+  await sleep(PERIOD_MS);
+};
+
+await eventually('the sample runs', () => product.get('/api/clusters/kv'));
+const [frozen = ''] = await calm();
+await inject({ kind: 'stop', node: frozen });
+await shoot('node-light', `/nodes/${frozen}`);
+await shoot('trace-light', '/traces?only=failed', () => page.locator('[data-trace] a').first().click());
+
+const members = await calm();
+await inject(
+  ...members
+    .slice(0, 2)
+    .flatMap((node) =>
+      members.slice(2).map((peer) => ({ kind: 'partition', node, peer, direction: 'both' })),
+    ),
+);
+await shoot('topology-dark', '/topology?cluster=kv');
+await shoot('rule-builder-light', '/rules/new');
+
+await inject({ kind: 'kill', node: (await calm()).at(-1) });
+await shoot('overview-light', '/');
+await shoot('consensus-light', '/clusters/kv');
+await shoot(
+  'explore-dark',
+  `/explore?range=5m&expr=${encodeURIComponent('rate(service_requests_total[1m])')}`,
+);
+await shoot('alerts-light', '/alerts');
+await shoot('embed-light', '/alerts', () => page.getByRole('button', { name: 'Embed' }).last().click());

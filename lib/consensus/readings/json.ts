@@ -1,8 +1,11 @@
 import type { JsonValue } from './rules.ts';
 
+/** Shorter integers lose no digits, and neither do quoted ones, such as etcd's IDs. */
+const LONG_NUMBER = /(?<!["\d])\d{16}/;
+
 /** Parses JSON without losing digits of large integers. @throws SyntaxError */
 export const parseJson = (text: string): JsonValue =>
-  (/\d{16}/.test(text) // shorter integers lose no digits, and a reviver makes parsing ten times slower
+  (LONG_NUMBER.test(text) // a reviver makes parsing ten times slower
     ? JSON.parse(text, (_key: string, value: unknown, context?: { source?: string }) =>
         typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? '')
           ? context?.source

@@ -24,16 +24,21 @@ const open = (host: string, { path, body }: Request, isOnce = false): (() => voi
   const head = `${body === undefined ? 'GET' : 'POST'} ${path} HTTP/1.1\r\nhost: ${host}\r\n`;
   const request = Buffer.from(`${head}content-length: ${body?.length ?? 0}\r\n\r\n${body ?? ''}`);
   let text = '';
+  let isWaiting = false;
   const socket = connect(spec.port, host).on('data', (chunk) => {
     text += chunk.toString();
     const received = text.slice(text.indexOf('\r\n\r\n') + 4);
     if (received.length < Number(/content-length: (\d+)/.exec(text)?.[1])) return;
     text = '';
+    isWaiting = false;
     if (path === '/metrics') received.split('\n');
     else JSON.parse(received);
     if (isOnce) socket.destroy();
   });
-  return () => void (text === '' && socket.write(request));
+  return () => {
+    if (!isWaiting) socket.write(request);
+    isWaiting = true;
+  };
 };
 
 const clientCheck = spec.system === 'etcd' ? ETCD_READ : { path: '/heartbeat', intervalMs: 5000 };

@@ -19,7 +19,7 @@ const pageOf = (id: string): string =>
 
 export const systemsPage = (): string =>
   page('Systems', [
-    'Each page has a configuration, what Quorate reads, and the settings that decide whether the system accepts writes. Versions that aren’t listed were never tried. With `system: auto`, the default, Quorate detects the system.',
+    'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. Versions that aren’t listed were never tried. With `system: auto`, the default, Quorate detects the system.',
     table(
       ['System', '`system`', 'Tried on a real cluster'],
       SYSTEMS.toSorted((a, b) => a.id.localeCompare(b.id, 'en')).map(({ id, name }) => [
@@ -28,7 +28,8 @@ export const systemsPage = (): string =>
         id in TRIED ? (TRIED[id] ?? '**never**') : 'the sample cluster',
       ]),
     ),
-    'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](own-services.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
+    'Quorate’s requests may add lines to a system’s log. How many was measured only where the page says so.',
+    'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
   ]);
 
 const withRunbook = (alert: string): string =>

@@ -40,7 +40,7 @@ keys:
   heartbeats.*.pull.body_json: Values that the response must have, by paths such as `checks.0.status`.
   heartbeats.*.pull.max_response_time: A slower response fails. The time includes connecting.
   heartbeats.*.tcp: Probe by opening a connection. It has no settings, so write `{}`.
-  heartbeats.*.push: The nodes [send heartbeats](../systems/own-services.md#pushed-heartbeats) themselves.
+  heartbeats.*.push: The nodes [send heartbeats](../heartbeats.md#pushed-heartbeats) themselves.
   heartbeats.*.push.interval: How often they send one.
   heartbeats.*.push.closed: Accept only the job’s targets. Otherwise a node is added with its first heartbeat.
   heartbeats.*.push.token_file: A file with the bearer token that senders need.

@@ -8,10 +8,14 @@ import { promisify } from 'node:util';
 import { parse } from 'yaml';
 
 import { exampleProblems, schemaProblems } from './examples.ts';
-import { brokenLinks, yamlBlocks } from './markdown.ts';
+import { inlineProblems } from './inline-examples.ts';
+import { brokenLinks, inlineYaml, yamlBlocks } from './markdown.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const pages = globSync(['*.md', '{docs,deploy}/**/*.md', '{bench,demo,lib}/**/DESIGN.md'], { cwd: root });
+
+/** How the examples for Kubernetes and Ansible begin. They are checked only as YAML. */
+const FOREIGN_FILE = /^(?:apiVersion|- nonResourceURLs|- hosts):/;
 
 const read = (name: string): string | null => {
   const file = path.join(root, name);
@@ -47,19 +51,54 @@ test('missing files and headings are found, but not in code', () => {
   );
 });
 
-test('every example of configuration or rules loads, and the JSON Schema accepts it', (context) => {
+test('every example of configuration or rules loads, and the JSON Schema accepts it', () => {
   const examples = pages.flatMap((page) =>
     yamlBlocks(read(page) ?? '').map(({ line, text }) => ({
       at: `${page}:${line}`,
+      text,
       problems: exampleProblems(text),
     })),
   );
-  const others = examples.filter(({ problems }) => problems === null).map(({ at }) => at);
-  context.diagnostic(`${examples.length} examples; checked only as YAML: ${others.join(', ')}`);
-  assert.ok(examples.length - others.length > 50);
+  assert.ok(examples.length > 50);
   assert.deepEqual(
-    examples.filter(({ problems }) => problems !== null && problems.length > 0),
+    examples.filter(({ text, problems }) =>
+      problems === null ? !FOREIGN_FILE.test(text) : problems.length > 0,
+    ),
     [],
+  );
+});
+
+test('every setting that the manual quotes within a sentence loads', () => {
+  const examples = pages
+    .filter((page) => !page.endsWith('DESIGN.md'))
+    .flatMap((page) => inlineYaml(read(page) ?? '').map((text) => ({ page, text })));
+  assert.ok(examples.length > 50);
+  assert.deepEqual(
+    examples.flatMap(({ page, text }) =>
+      inlineProblems(text).map((problem) => `${page}: ${text}: ${problem}`),
+    ),
+    [],
+  );
+});
+
+test('wrong settings within a sentence are found', () => {
+  for (const [sentence, problem] of [
+    ['Add `heartbeats: [{ name: a,\nscheme: https }]`.', /unknown key scheme/],
+    ['Set `storage.retention.tim: 1d`.', /unknown key tim/],
+    ['Set `group_wait: soon`.', /valid duration/],
+    ['Add `{ action: drop, regexp: a }`.', /unknown key regexp/],
+    ['Set `shceme: https`.', /unknown key shceme/],
+    ['Set `seeds: [a`.', /YAMLParseError/],
+  ] as const)
+    assert.match(String(inlineYaml(sentence).flatMap(inlineProblems)), problem);
+});
+
+test('the index links to every page of the manual', () => {
+  const index = read('docs/README.md') ?? '';
+  const names = globSync(['*.md', 'reference/*.md'], { cwd: path.join(root, 'docs') });
+  assert.deepEqual(
+    names.filter((name) => !index.includes(`](${name})`)),
+    ['README.md'],
   );
 });
 
@@ -69,6 +108,7 @@ test('wrong examples of each kind are found', () => {
     ['route: { group_wait: soon }', /valid duration/],
     ['slack_configs: [{ chanel: a }]', /unknown key chanel/],
     ['- { alert: A, expr: "nothing(up)" }', /nothing/],
+    ['tls_server_config: { crt_file: a }', /crt_file/],
     ['image: [', /YAMLParseError/],
   ] as const)
     assert.match(String(exampleProblems(text)), problem);

@@ -8,6 +8,7 @@ import { parseAllDocuments, stringify } from 'yaml';
 import { checkExpr } from '#lib/alerting/rules/expr.ts';
 import { readRuleFile } from '#lib/alerting/rules/file.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
+import { webKeys } from '#lib/config/web-config.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { rootKeys } from '#lib/settings/schema.ts';
 
@@ -75,6 +76,8 @@ const problemsOf = (value: unknown): string[] | null => {
   if ('route' in value || Array.isArray(value.receivers)) return configProblems({ notify: value });
   if (isMapping(value.config)) return configProblems(value.config); // values of the Helm chart
   if (keys.some((key) => key in rootKeys.shape)) return configProblems(value);
+  if (keys.some((key) => key in webKeys.shape))
+    return webKeys.safeParse(value).error?.issues.map(({ message }) => message) ?? [];
   if ('members' in value) return configProblems({ clusters: [{ name: 'example', ...value }] });
   if (keys.some((key) => key in httpKeys || /(?:_sd|static|relabel)_configs$/.test(key)))
     return configProblems({ scrape_configs: [{ job_name: 'example', ...value }] });

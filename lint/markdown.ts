@@ -13,6 +13,12 @@ export const yamlBlocks = (page: string): { line: number; text: string }[] =>
       text: body.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
     }));
 
+/** The code within sentences and tables that begins like a setting: `a_key: value`, or the same in braces. */
+export const inlineYaml = (page: string): string[] =>
+  [...page.replaceAll(FENCED, '').matchAll(/`([^`]+)`/g)]
+    .map(([, code = '']) => code.replaceAll(/\s+/g, ' '))
+    .filter((code) => /^(?:\{ ?)?[a-z][a-z\d_.]*: \S/.test(code));
+
 /** The anchors that GitHub gives to the headings. */
 const anchorsOf = (page: string): string[] =>
   [...page.replaceAll(FENCED, '').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>

@@ -210,7 +210,7 @@ test('without its user’s row, a session or link lets nobody in, and the other 
   const [session, link] = [sessions.open(anna, CLIENT), await users.invite(anna.id)];
   const ben = await users.create('Ben', 'viewer');
   using db = new DatabaseSync(path.join(opened.folder, 'objects.db'));
-  db.exec("DELETE FROM user WHERE value ->> 'role' = 'administrator'"); // as in docs/accounts.md
+  db.exec("DELETE FROM user WHERE value ->> 'role' = 'administrator'");
   const restarted = await opened.start();
   assert.deepEqual(restarted.authenticate({ session, authorization: null })?.permissions, []);
   assert.equal(await codeOf(() => restarted.users.invitation(link)), 'invalid-token');

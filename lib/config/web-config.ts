@@ -69,7 +69,7 @@ const header = z
   .regex(/^[ -~]*$/, 'must be one line of ASCII')
   .default('');
 /** A protection that Quorate lacks is an error: with a warning, the port would be more open than the file says. */
-const webKeys = z.strictObject({
+export const webKeys = z.strictObject({
   tls_server_config: tlsKeys.optional(),
   http_server_config: z
     .strictObject({

@@ -4,14 +4,14 @@ import { test } from 'node:test';
 import { AT_ONCE, createTaskFailures } from './task-failures.ts';
 
 /** The seconds at which a task that fails at these seconds is reported. */
-const reportedAt = (seconds: number[], timing = {}) => {
+const reportedAt = (seconds: number[], timing = {}, cause = new Error('refused')) => {
   let now = 0;
   const reported: number[] = [];
   const failed = createTaskFailures(
     () => now * 1000,
     () => reported.push(now),
   );
-  for (now of seconds) failed('copying', new Error('refused'), timing);
+  for (now of seconds) failed('copying', cause, timing);
   return reported;
 };
 
@@ -26,4 +26,11 @@ test('a task that has recovered begins anew', () => {
 
 test('a failure that no retry mends is reported at once', () => {
   assert.deepEqual(reportedAt([5], AT_ONCE), [5]);
+});
+
+test('waiting for a thread that starts is no warning, but is reported if it lasts', (t) => {
+  const warn = t.mock.method(console, 'warn');
+  const starting = Object.assign(new Error('starting'), { code: 'not-ready' });
+  assert.deepEqual(reportedAt([0, 10, 20, 30], {}, starting), [30]);
+  assert.equal(warn.mock.callCount(), 0);
 });

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TroubleReport } from '#lib/model/trouble.ts';
@@ -32,7 +33,9 @@ export const createTaskFailures = (now: () => Ms, report: (trouble: TroubleRepor
     const since = isNew ? at : known.since;
     failing.set(task, { since, until: at + lastsMs });
     if (at - since >= patienceMs) report({ kind: 'task', subject: task, reason, lastsMs });
-    else if (isNew) console.warn(`${task} failed, and is tried again: ${reason}`);
+    // Threads start side by side, so waiting briefly for another is normal.
+    else if (isNew && codeOf(cause) !== 'not-ready')
+      console.warn(`${task} failed, and is tried again: ${reason}`);
   };
 };
 

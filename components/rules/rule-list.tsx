@@ -87,7 +87,7 @@ const Row = ({ rule, bulk }: { rule: Listed; bulk: Bulk }) => {
   const { now, since } = useTimes();
   const { glyph, code, ink } = stateOf(rule);
   const { severity = '–', owner = '–' } = { ...rule.settings.labels, ...rule.labels };
-  const count = rule.alerts.firing + rule.alerts.pending;
+  const count = rule.alerts.firing || rule.alerts.pending;
   const why = rule.error ?? rule.warning;
   const isTuned = [...(rule.overrides ?? []), ...(rule.builtin?.given ?? [])].length > 0;
   return (

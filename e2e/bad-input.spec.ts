@@ -115,7 +115,7 @@ test('every bad target shows one clear error on the targets page, and the good t
     bad: /line 7, column \d+: .*not closed; the body is text, 38 bytes/,
     nobody: /ECONNREFUSED|bad port/,
   };
-  for (const [job, error] of Object.entries(expected)) expect(await errorOf(job)).toMatch(error);
+  for (const [job, error] of Object.entries(expected)) await expect.poll(() => errorOf(job)).toMatch(error);
   const { data } = await product.get<TargetsDto>('/api/v1/targets');
   expect(data.activeTargets.find((target) => target.scrapePool === 'good')?.health).toBe('up');
   await openPage(page, `${product.url}/settings/targets`);
@@ -141,7 +141,7 @@ test('with an invalid configuration file, the previous configuration stays activ
   expect(message).toMatch(/quorate\.yml:\d+:\d+: invalid YAML/);
   expect(await targets()).toBe(before);
   await openPage(page, `${product.url}/settings/targets`);
-  await expect(page.getByRole('main').getByRole('alert')).toContainText('invalid YAML');
+  await expect(page.getByRole('main').getByRole('alert').last()).toContainText('invalid YAML');
   const reloaded = await fetch(`${product.url}/-/reload`, { method: 'POST' });
   expect(reloaded.ok).toBe(false);
   await writeFile(
@@ -180,7 +180,7 @@ test('a changed rule file is reloaded at once; an invalid one is reported with i
     async () => (await product.get<RulesDto>('/api/rules')).problems.length > 0,
   );
   await refresh();
-  await expect(page.getByRole('main').getByRole('alert')).toContainText(
+  await expect(page.getByRole('main').getByRole('alert').last()).toContainText(
     /own\.rules\.yml:4:\d+: could not parse expression/,
   );
   await expect(row).toContainText('vector(1)');

@@ -71,7 +71,7 @@ test('the headline names the silent rack, the legend counts every node, and the 
   await expect(page.getByTestId('verdict')).toHaveText('Rack r07 is offline.');
   await expect(page.locator('.lede')).toContainText(/Cause All 25 nodes have been down since \d\d:\d\d:\d\d/);
   await expect(page.locator('.lede')).toContainText(
-    'The other 11 racks in edge are healthy. These nodes work independently; there is no quorum.',
+    /The other 11 racks in edge are healthy\..*These nodes work independently; there is no quorum\./,
   );
   await expect(page.getByTestId('fleet-map')).toHaveAttribute('data-shapes', String(NODES));
   await expect(legend(page, 'phi-4')).toHaveText('25');

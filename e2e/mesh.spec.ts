@@ -86,7 +86,7 @@ test('failing calls lead from the Overview to the deepest service, its charts an
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => layoutFaultsOf(page)).toEqual([]);
   expect(await faultsOf(page)).toEqual([]);
-  await page.getByRole('link', { name: 'Create a rule' }).click();
+  await page.getByRole('link', { name: 'Create alert' }).first().click();
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_service_error_ratio{service="shop/paymentservice"} > 0.05',
   );

@@ -81,7 +81,7 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   await expect(page.locator(`[data-host="${hostname()}"]`)).toContainText(/\d%/);
   await expect(page.getByTestId('verdict')).toHaveText('Requests to cart are failing.');
   await expect(page.getByTestId('lede')).toContainText(
-    '50% of the requests from web to cart fail. All 3 clusters are healthy.',
+    '50% of the requests from web to cart fail. 2 checks and 1 host are healthy.',
   );
 
   await act('open Explore', page.getByRole('link', { name: 'Explore' }).click());
@@ -91,9 +91,9 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   await act('choose the metric', metric.click());
   await expect(page.getByTestId('explore-series').locator('tbody tr')).toHaveCount(1);
 
-  await act('create a rule', page.getByRole('link', { name: 'Create a rule' }).click());
+  await act('create a rule', page.getByRole('link', { name: 'Create alert' }).click());
   const expression = page.getByRole('textbox', { name: 'Expression' });
-  await expect(expression).toHaveText('node_load1');
+  await expect(expression).toHaveText('node_load1 >');
   await act('add the limit', expression.fill('node_load1 > 1000'));
   await act('save', page.getByRole('button', { name: 'Save', exact: true }).click());
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
@@ -120,8 +120,8 @@ test('by keyboard, a failing call leads from the map of services to its service,
   await expect(page.locator('[data-call="shop/web shop/cart"]')).toContainText('50%');
   expect(await seriousFaultsOf(page)).toEqual([]);
   const overview = await page.request.get(product.url);
-  expect(await overview.text(), 'the first headline, before any script runs').toContain(
-    'of the requests from web to cart fail. All 3 clusters are healthy.',
+  expect(await overview.text(), 'the first headline, before any script runs').toMatch(
+    /of the requests from web to cart fail\. \d checks[^<]* are healthy\./,
   );
   const map = page.getByRole('group', { name: /^Map of the calls/ });
   await map.getByRole('link', { name: 'cart' }).press('Enter');

@@ -11,7 +11,7 @@ import { readResults, record, RESULTS } from './verify/results.ts';
 const CACHE = path.resolve('node_modules/.cache');
 const CORES = availableParallelism();
 /** Ends a process that hangs outside of a test. */
-const STEP_MS = 3_600_000;
+const STEP_MS = 4_200_000;
 const NODE_TEST = [
   'node',
   '--test',

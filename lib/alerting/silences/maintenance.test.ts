@@ -64,6 +64,7 @@ test('a node’s maintenance explains its own alerts, not those of its host or o
 test('it explains a small margin only while nothing else has failed', () => {
   assert.ok(isWithheld({ alertname: 'QuorumAtRisk', cluster: 'own' }));
   assert.ok(!isWithheld({ alertname: 'QuorumAtRisk', cluster: 'own' }, { down: ['a', 'b'] }));
+  assert.ok(isWithheld({ alertname: 'MembersDisconnected', cluster: 'own' }));
   assert.ok(!isWithheld({ alertname: 'NoLeader', cluster: 'own' }));
 });
 

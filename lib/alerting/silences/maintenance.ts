@@ -23,6 +23,7 @@ const AFTERMATH_MS: Ms = 180_000;
 /** The built-in alerts of a cluster that say no more than that a member is away. */
 const OF_ABSENCE = new Set([
   'QuorumAtRisk',
+  'MembersDisconnected',
   'MemberUnreadable',
   'ElasticsearchClusterYellow',
   'KafkaUnderReplicatedPartitions',

@@ -30,7 +30,7 @@ export const tested = (
           /\{\{ (?:or )?\$labels\.(\w+)(?: \$labels\.\w+)? \}\}/g,
           (_all, name: string) => labels[name] ?? '',
         )
-        .replace(/\{\{[^}]*\$value[^}]*\}\}/g, value),
+        .replace(/\{\{ if [^}]*\$value.*\{\{ end \}\}|\{\{[^}]*\$value[^}]*\}\}/g, value),
     );
   const input = Object.entries(series).flatMap(([name, values]) => [
     `      - series: ${quoted(name)}`,

@@ -21,6 +21,7 @@ export const CERTIFICATE_RULES = [
       quietAt: '4m',
       firesAt: '6m',
       labels: { certificate: 'server', target: 'kv-1' },
+      value: 'expires soon',
     },
   ),
 ];

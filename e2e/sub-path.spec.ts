@@ -164,6 +164,7 @@ notify:
       const examples: Record<string, string | undefined> = {
         cluster: 'kv',
         node: 'kv-1',
+        host: 'host-a',
         incident: '1',
         rule: 'ready-NodeDown',
         service: 'shop',

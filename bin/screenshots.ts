@@ -1,4 +1,4 @@
-// Takes the pictures of the manual from the sample cluster, in about five minutes. Run it on an idle machine.
+// Takes the pictures of the manual from the sample cluster, in about three minutes. Run it on an idle machine.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -65,7 +65,10 @@ await inject(
     ),
 );
 await shoot('topology-dark', '/topology?cluster=kv');
-await shoot('rule-builder-light', '/rules/new');
+await shoot(
+  'rule-builder-light',
+  `/rules/new?expr=${encodeURIComponent('quorate_member_applied_lag{cluster="kv"} > 20')}`,
+);
 
 await inject({ kind: 'kill', node: (await calm()).at(-1) });
 await shoot('overview-light', '/');
@@ -75,4 +78,7 @@ await shoot(
   `/explore?range=5m&expr=${encodeURIComponent('rate(service_requests_total[1m])')}`,
 );
 await shoot('alerts-light', '/alerts');
-await shoot('embed-light', '/alerts', () => page.getByRole('button', { name: 'Embed' }).last().click());
+await shoot('embed-light', '/alerts', async () => {
+  await page.getByRole('button', { name: 'Embed' }).last().click();
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Range' }).selectOption({ index: 0 });
+});

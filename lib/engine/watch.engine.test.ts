@@ -3,6 +3,7 @@ import { mock, test } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
 
 import type { WatchPeer } from '#lib/detection/service/peers.ts';
+import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
@@ -314,6 +315,49 @@ test('waits for the stored state while samples load, but not for ever', async ()
     await remote.expectPast(); // `data` has crashed, and loads again
     run(31_000);
     assert.equal(watch.state.nodes.size, 1);
+  } finally {
+    end();
+    port2.close();
+  }
+});
+
+test('a node that adds itself is stored, whichever input plans it, and also if the first write fails', async () => {
+  const { watch, run, end } = play('heartbeats: [{ name: batch, push: { interval: 1h } }]', () =>
+    assert.fail(),
+  );
+  const { port1, port2 } = new MessageChannel();
+  const writes: string[] = [];
+  const putPools = (pools: object): void => {
+    const text = JSON.stringify(pools);
+    if (text.includes('worker') && writes.push(text) === 1) throw new Error('the database is away');
+  };
+  try {
+    watch.attach('data', port1);
+    const { remote } = link<WatchPeer>(port2, { putPools, ingest: () => undefined });
+    const runAndDeliver = async (ms: Ms): Promise<void> => {
+      run(ms);
+      await remote.measured([]); // the write has arrived
+      await remote.measured([]); // and so has its result
+    };
+    await remote.restore({ projection: projectionToJson(emptyProjection), pools: {}, lastAliveAt: null });
+    await runAndDeliver(5000);
+    const heartbeat = {
+      node: 'worker',
+      incarnation: null,
+      seq: null,
+      intervalMs: null,
+      labels: {},
+      arrivedAt: 0,
+    };
+    await watch.services.detection.push([heartbeat], ['batch']);
+    const { observers } = watch.services;
+    // A first report can't be dated, so only the second counts.
+    for (let i = 0; i < 2; i += 1) observers.follow(observers.hear('standby', observers.report(), true));
+    assert.equal(watch.state.nodes.size, 1, 'planned between two ticks');
+    for (const expected of [1, 2, 2]) {
+      await runAndDeliver(15_000);
+      assert.equal(writes.length, expected);
+    }
   } finally {
     end();
     port2.close();

@@ -13,6 +13,7 @@ import { createWatchMetrics } from '#lib/detection/service/metrics.ts';
 import { serveNodeNames } from '#lib/detection/service/node-names.ts';
 import { createPlannedProber } from '#lib/detection/service/planned-prober.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
+import { createSaving } from '#lib/detection/service/saving.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
 import { createStartup } from '#lib/detection/service/startup.ts';
@@ -60,9 +61,6 @@ const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes
 const RESTORE_WAIT_MS = 5000;
 /** For a takeover, and while many samples load: without the stored state, it would forget which nodes are down. */
 const LONG_RESTORE_WAIT_MS = 60_000;
-const KEEP_MS = 3_600_000;
-/** Nodes that add themselves by pushing must outlast a crash, but thousands may come one by one. */
-const KEEP_PUSHED_MS = 3000;
 const STOP_MS = 1000;
 
 const restoreWaitMs = ({ isObserver = false, isReplica = false }: WatchOptions): number => {
@@ -121,10 +119,9 @@ export const createWatch = (
   proberOf: typeof createPlannedProber = createPlannedProber,
   outbox = createOutbox(options.boot),
 ) => {
-  const { isObserver = false, isInterim = false, observations = null } = options;
+  const { isObserver = false, isInterim = false, isStandby = false, observations = null } = options;
   let config = options.config;
   let discovered = new Map(options.found);
-  let keepAt = clock.mono() + KEEP_MS;
 
   const monitor = createMonitor({
     network: { resolved: resolvedNames, ownHosts: ownHosts() },
@@ -148,7 +145,7 @@ export const createWatch = (
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {
       // A new plan may have a new cluster, which must outlast a crash.
-      if (step({ kind: 'series', readings }).probes !== null && startup.hasPast()) void keepLearned();
+      if (step({ kind: 'series', readings }).probes !== null && startup.hasPast()) void saving.now();
     },
   });
   const now = (): Instant => ({ wall: clock.wall(), mono: clock.mono() });
@@ -168,13 +165,16 @@ export const createWatch = (
       taskFailed(task, cause, RARE_TASK);
     }
     if (!isObserver) outbox.add(effects.events, effects.series);
-    if (effects.probes !== null) probes.sync(effects.probes);
+    if (effects.probes !== null) {
+      probes.sync(effects.probes);
+      if (startup.hasPast() && config.heartbeats.some(({ push }) => push !== null)) saving.soon();
+    }
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
       else probes.soon(key, afterMs, fresh);
     for (const { cluster, members, missing, dropped } of effects.listed)
       contain(cluster, () => {
-        if (seeds.follow(cluster, members, missing, dropped)) void keepLearned();
+        if (seeds.follow(cluster, members, missing, dropped)) void saving.now();
       });
     return effects;
   };
@@ -199,15 +199,14 @@ export const createWatch = (
     onForeignMember: (...member) => void step(unreadableMember(...member)),
   });
 
-  const keepLearned = (): Promise<boolean> => {
-    keepAt = clock.mono() + KEEP_MS;
-    return delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
-  };
+  const store = (): Promise<boolean> =>
+    delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
+  const saving = createSaving(clock.mono, isObserver || isInterim || isStandby ? null : store);
   const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
-    learned: () => void (startup.hasPast() && keepLearned()),
+    learned: () => void (startup.hasPast() && saving.now()),
     assigned: (assigned) => control.configure({ ...config, ...assigned }, []),
   });
-  observers.service.listen(options.isStandby !== true);
+  observers.service.listen(!isStandby);
   const plan = (): void => {
     observers.configure(config, discovered);
     step({ kind: 'configured', config, discovered });
@@ -233,14 +232,12 @@ export const createWatch = (
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
     const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
-    const effects = step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
-    if (effects.probes !== null && startup.hasPast() && config.heartbeats.some(({ push }) => push !== null))
-      keepAt = Math.min(keepAt, began.mono + KEEP_PUSHED_MS);
+    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
     startup.planWhenReady();
     observers.review(began.mono);
     if (!isObserver)
       for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
-    if (clock.mono() >= keepAt) void keepLearned();
+    saving.ifDue();
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
@@ -250,7 +247,7 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
-    forget: createForget(monitor.state, step, async () => !isInterim && startup.hasPast() && keepLearned()),
+    forget: createForget(monitor.state, step, async () => startup.hasPast() && saving.now()),
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });
@@ -282,7 +279,7 @@ export const createWatch = (
     probes.close();
     seeds.close();
     await Promise.race([
-      keepLearned().then(delivery.deliver),
+      saving.now().then(delivery.deliver),
       new Promise((done) => setTimeout(done, STOP_MS)),
     ]);
   };

@@ -5,6 +5,7 @@ import { globSync, mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 
+import { inCi } from './verify/allowed-skips.ts';
 import { provideBrowser } from './verify/browser.ts';
 import { readResults, record, RESULTS } from './verify/results.ts';
 
@@ -50,14 +51,11 @@ const unitTests = (): Promise<boolean[]> => {
 const isolatedTests = (tier: 'engine' | 'real'): Promise<boolean> =>
   step(`${tier} tests`, [...NODE_TEST, `--test-concurrency=${CORES + 1}`, ...testFiles(`*.${tier}`)]);
 
-const browserTests = async (project: 'stories' | 'rest'): Promise<void> => {
+const browserTests = async (projects: readonly string[]): Promise<void> => {
   const reporter = '--reporter=list,./bin/verify/playwright-reporter.ts';
-  if (provideBrowser()) await step('browser tests', ['playwright', 'test', `--project=${project}`, reporter]);
-  else
-    record(
-      process.env.CI === undefined ? 'skipped' : 'failed',
-      'browser tests (Chromium couldn’t be installed)',
-    );
+  if (provideBrowser())
+    await step('browser tests', ['playwright', 'test', reporter, '--project', ...projects]);
+  else record('skipped', 'browser tests (Chromium couldn’t be installed)');
 };
 
 const staticChecks = async (): Promise<void> => {
@@ -78,11 +76,13 @@ const isRest = process.argv.includes('--rest');
 if (!isRest) await staticChecks();
 const [isBuilt] = await Promise.all([script('build', '--if-changed'), isRest || unitTests()]);
 await isolatedTests(isRest ? 'real' : 'engine');
-if (isBuilt) await browserTests(isRest ? 'rest' : 'stories');
-if (!isRest) record('skipped', 'tests with real systems, and the other browser tests (npm run verify:rest)');
+if (isBuilt) await browserTests(isRest ? ['rest', 'waiting'] : ['stories']);
 
-const { passed = [], failed = [], skipped = [] } = Object.groupBy(readResults(), ({ outcome }) => outcome);
+const all = process.env.CI === undefined ? readResults() : readResults().map(inCi);
+const { passed = [], failed = [], skipped = [] } = Object.groupBy(all, ({ outcome }) => outcome);
 rmSync(results);
+if (!isRest)
+  console.log('Not run: tests with real systems, and the other browser tests (npm run verify:rest)');
 for (const { name } of skipped) console.log(`Skipped: ${name}`);
 for (const { name } of failed) console.log(`Failed: ${name}`);
 console.log(`\n${passed.length} passed, ${failed.length} failed`);

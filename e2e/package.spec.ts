@@ -40,8 +40,9 @@ const env = {
     .join(path.delimiter),
 };
 
-const run = (program: string, ...args: string[]): string =>
-  execFileSync(program, args, { cwd: root, env, encoding: 'utf8' }).trim();
+/** At a low priority, so that builds don't slow down the tests that run beside these. */
+const run = (...command: string[]): string =>
+  execFileSync('nice', command, { cwd: root, env, encoding: 'utf8' }).trim();
 
 const healthy = (product: Product, id: string): Promise<boolean> =>
   eventually(`${id} is healthy`, async () =>
@@ -57,14 +58,16 @@ test.beforeEach(() => {
 });
 test.afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const pack = (): string => {
-  const tarball = path.join(folder, run('npm', 'pack', '--silent', '--pack-destination', folder));
+let tarball: string;
+test.beforeAll(() => {
+  const packed = mkdtempSync(path.join(tmpdir(), 'quorate-tarball-'));
+  tarball = path.join(packed, run('npm', 'pack', '--silent', '--pack-destination', packed));
   expect(statSync(tarball).size).toBeLessThan(30 * MB);
-  return tarball;
-};
+});
+test.afterAll(() => rmSync(path.dirname(tarball), { recursive: true }));
 
 for (const [name, sourceOf] of Object.entries({
-  'a tarball': pack,
+  'a tarball': () => tarball,
   'a git URL': () => `git+${pathToFileURL(root).href}`,
   'a checkout': () => {
     run('git', 'clone', '--quiet', root, path.join(folder, 'checkout'));
@@ -118,7 +121,7 @@ for (const [name, sourceOf] of Object.entries({
       expect(await product.stop()).toBe(0);
       expect(existsSync(path.join(home, 'data/state.db'))).toBe(true);
 
-      install(pack());
+      install(tarball);
       const ownNode = path.join(folder, 'node');
       cpSync(process.execPath, ownNode);
       product = await start(ownNode, { env: { QUORATE_NODE: ownNode } });

@@ -71,7 +71,7 @@ export const testRecordings = (system: System, folder: string, unrecordedCharts:
       ['leader-stop', 'a frozen leader is replaced'],
       ['partition', 'a leader that is cut off from the others is replaced, although it responds'],
     ] as const)
-      void test(title, { skip: !existsSync(path.join(folder, `${scenario}.json`)) }, () => {
+      void test(title, { skip: !existsSync(path.join(folder, `${scenario}.json`)) && `not recorded for ${system.id}` }, () => {
         const played = play(scenario);
         const [next] = ledIn(played.recording, eventAt(played.recording, 1), eventAt(played.recording, 1));
         assert.ok(leadersDuring(played).has(next ?? assert.fail('another led')));

@@ -8,7 +8,8 @@ import type { Engine } from '#lib/engine/handle.ts';
 import type { Event } from '#lib/model/event.ts';
 
 import type { StreamDelta } from './schema.ts';
-import { createFrames, liveStream, parseScope } from './stream.ts';
+import { createFrames, parseScope } from './frames.ts';
+import { liveStream } from './stream.ts';
 
 const initial = await idle.detection.changesSince(0);
 

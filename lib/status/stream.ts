@@ -1,249 +1,24 @@
 import 'server-only';
 
-import type { State } from '#lib/detection/api/state.ts';
-import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
-import { iso } from '#lib/http/dto.ts';
+import { onNewEvents } from '#lib/events/service/announcements.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
 import type { EventStream } from '#lib/http/event-stream.ts';
 import { withFormerFields } from '#lib/http/former-fields.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 
-import { clusterDto, clusterRowDto, nodeDto, nodeRowDto } from './dto.ts';
-import type { ClustersState } from './dto.ts';
-import { statusDto } from './monitor-dto.ts';
-import { sortClusters } from './read.ts';
+import { createFrames, parseScope } from './frames.ts';
 import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
-import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import type { StatusServices } from './services.ts';
-import { snapshot } from './snapshot.ts';
-import type { Snapshot } from './snapshot.ts';
-import { liveStrips } from './strips.ts';
-
-const STRIPS_MS: Ms = 10_000;
-const STATUS_MS: Ms = 1000;
-/** How often to send an empty delta when nothing changes, so that pages know that their data is current. */
-const QUIET_MS: Ms = 2000;
-const SUSPICION_MS: Ms = 1000;
-
-/** The scope of a stream, parsed from `scope=overview,cluster:<id>,node:<id>,nodes:<ids joined by +>`. */
-interface Scope {
-  readonly overview: boolean;
-  readonly cluster: string | null;
-  readonly node: string | null;
-  /** Only these nodes. Null: all nodes for an overview or a cluster, otherwise only `node`. */
-  readonly nodes: ReadonlySet<string> | null;
-}
-
-export const parseScope = (text: string): Scope => {
-  let scope: Scope = { overview: false, cluster: null, node: null, nodes: null };
-  for (const part of text.split(',')) {
-    const [kind = '', id = ''] = [part.slice(0, part.indexOf(':') >>> 0), part.slice(part.indexOf(':') + 1)];
-    if (part === 'overview') scope = { ...scope, overview: true };
-    else if (kind === 'cluster') scope = { ...scope, cluster: id };
-    else if (kind === 'node') scope = { ...scope, node: id };
-    else if (kind === 'nodes') scope = { ...scope, nodes: new Set(id.split('+')) };
-  }
-  return scope;
-};
-
-const flagBits = (node: LiveNode): number =>
-  NODE_FLAGS.reduce((bits, flag, i) => (node.status.flags.includes(flag) ? bits | (1 << i) : bits), 0);
-
-/** φ bands: below 1, 1–2, 2–3, 3–limit, at or above the limit. A change of band is sent immediately. */
-const band = (node: LiveNode): number =>
-  node.phi === null ? -1 : node.phi >= (node.downLimit ?? Infinity) ? 4 : Math.min(3, Math.floor(node.phi));
-
-interface SentNode {
-  /** The node as last compared. A node that changes becomes a new object. */
-  readonly node: LiveNode;
-  /** State, flags and band. */
-  readonly key: string;
-  /** Name, labels and memberships. If they change, the full row is sent. */
-  readonly shape: string;
-  readonly phi: string;
-  /** When it was last sent. */
-  readonly at: Ms;
-}
-
-const sentNode = (node: LiveNode, at: Ms): SentNode => ({
-  node,
-  key: `${node.status.state}|${flagBits(node)}|${band(node)}`,
-  shape: JSON.stringify([
-    node.status.name,
-    node.status.labels,
-    node.status.place,
-    node.status.failure,
-    node.status.conditions,
-    node.clusters.map(({ id, membership, role }) => [id, membership, role]),
-  ]),
-  phi: (node.phi ?? 0).toFixed(1),
-  at,
-});
-
-const compactNode = (node: LiveNode, { phi }: SentNode): NonNullable<StreamDelta['n']>[number] => [
-  node.status.id,
-  NODE_STATES.indexOf(node.status.state),
-  node.phi === null ? null : Number(phi),
-  flagBits(node),
-  ...(node.silentSince === null ? ([] as const) : ([node.silentSince] as const)),
-];
-
-/** A value as text, without the timestamps that change all the time. */
-const lasting = (value: object): string => JSON.stringify({ ...value, at: '', readingAgeMs: 0 });
-
-/** Whether all that the row of a cluster is made of has stayed the same. */
-const isRowKept = (cluster: LiveCluster, now: ClustersState, before: ClustersState | null): boolean =>
-  before?.clusters.get(cluster.status.id) === cluster &&
-  before.places === now.places &&
-  before.strips === now.strips &&
-  (before.nodes === now.nodes ||
-    cluster.status.members.every(({ node }) => before.nodes.get(node) === now.nodes.get(node)));
-
-interface Frames {
-  /** What changed since the previous call; null: nothing, and the previous delta is recent. */
-  readonly delta: StreamDelta | null;
-  /** The full state for new subscribers. The next delta continues from it as it does from this delta. */
-  readonly snapshot: StreamSnapshot | null;
-}
-
-/** Returns a function that computes what changed within a scope since its previous call. */
-export const createFrames = (
-  engine: StatusServices,
-  scope: Scope,
-  lang: Lang,
-): ((withSnapshot: boolean) => Promise<Frames>) => {
-  const sentNodes = new Map<string, SentNode>();
-  const sentClusters = new Map<string, string>();
-  let sentAt = -Infinity;
-  let status: StatusDto | null = null;
-  let statusAt = -Infinity;
-  let sentStatus = '';
-  let sentDetail = '';
-  let strips: ClustersState['strips'] = new Map();
-  let stripsAt = -Infinity;
-  let sent: ClustersState | null = null;
-
-  const inScope = (id: string): boolean =>
-    scope.nodes !== null
-      ? scope.nodes.has(id)
-      : scope.overview || scope.cluster !== null || scope.node === id;
-
-  const detailOf = async (now: Snapshot, state: State): Promise<StreamSnapshot['node']> => {
-    const node = scope.node === null ? undefined : state.nodes.get(scope.node);
-    const detail = node === undefined ? null : await now.node(node.status.id);
-    return node === undefined || detail === null
-      ? null
-      : nodeDto(node, detail, state, engine.monitorName, lang);
-  };
-  const wholeCluster = (shown: ClustersState): StreamSnapshot['cluster'] => {
-    const cluster = scope.cluster === null ? undefined : shown.clusters.get(scope.cluster);
-    return cluster === undefined ? null : clusterDto(cluster, shown, lang);
-  };
-
-  const changedNodes = ({ at, nodes }: State, precise: boolean): StreamDelta => {
-    const compact: NonNullable<StreamDelta['n']> = [];
-    const whole: NonNullable<StreamDelta['nodes']> = [];
-    for (const [id, node] of nodes) {
-      const before = sentNodes.get(id);
-      if (before?.node === node || !inScope(id)) continue;
-      const next = sentNode(node, at);
-      if (before?.shape !== next.shape) whole.push(nodeRowDto(node, at));
-      else if (
-        before.key !== next.key ||
-        (before.phi !== next.phi && (precise || at - before.at >= SUSPICION_MS))
-      )
-        compact.push(compactNode(node, next));
-      else {
-        // If φ changed less than a second after it was last sent, the next call compares the node again.
-        if (before.phi === next.phi) sentNodes.set(id, { ...before, node });
-        continue;
-      }
-      sentNodes.set(id, next);
-    }
-    const removed = [...sentNodes.keys()].filter((id) => !nodes.has(id));
-    for (const id of removed) sentNodes.delete(id);
-    return {
-      at: iso(at),
-      ...(compact.length > 0 ? { n: compact } : {}),
-      ...(whole.length > 0 ? { nodes: whole } : {}),
-      ...(removed.length > 0 ? { removed } : {}),
-    };
-  };
-
-  const changedClusters = (shown: ClustersState): Partial<StreamDelta> => {
-    const rows = (scope.overview ? [...shown.clusters.values()] : []).flatMap((cluster) => {
-      if (isRowKept(cluster, shown, sent)) return [];
-      const row = clusterRowDto(cluster, shown, lang);
-      const text = lasting(row);
-      if (sentClusters.get(row.id) === text) return [];
-      sentClusters.set(row.id, text);
-      return [row];
-    });
-    const removedClusters = [...sentClusters.keys()].filter((id) => !shown.clusters.has(id));
-    for (const id of removedClusters) sentClusters.delete(id);
-    const isChanged =
-      scope.cluster !== null &&
-      (shown.clusters.get(scope.cluster) !== sent?.clusters.get(scope.cluster) ||
-        shown.places !== sent?.places);
-    const whole = isChanged ? wholeCluster(shown) : null;
-    sent = shown;
-    return {
-      ...(rows.length > 0 ? { clusters: rows } : {}),
-      ...(removedClusters.length > 0 ? { removedClusters } : {}),
-      ...(whole === null ? {} : { cluster: whole }),
-    };
-  };
-
-  return async (withSnapshot) => {
-    const now = snapshot(engine, null);
-    const state = await now.state();
-    const { at } = state;
-    const places = scope.overview || scope.cluster !== null ? await now.places() : [];
-    if (at - stripsAt >= STRIPS_MS) {
-      stripsAt = at;
-      strips = await liveStrips(engine, state);
-    }
-    if (status === null || at - statusAt >= STATUS_MS) {
-      statusAt = at;
-      status = statusDto(await now.health(), engine, lang);
-    }
-    const detail = await detailOf(now, state);
-
-    const shown = { ...state, places, strips };
-    const delta = { ...changedNodes(state, withSnapshot), ...changedClusters(shown) };
-    const [detailText, statusText] = [detail === null ? sentDetail : lasting(detail), lasting(status)];
-    if (detail !== null && detailText !== sentDetail) delta.node = detail;
-    if (statusText !== sentStatus) delta.status = status;
-    [sentDetail, sentStatus] = [detailText, statusText];
-    const isDue = Object.keys(delta).length > 1 || at - sentAt >= QUIET_MS;
-    if (isDue) sentAt = at;
-    return {
-      delta: isDue ? delta : null,
-      snapshot: withSnapshot
-        ? {
-            at: iso(at),
-            status,
-            clusters: (scope.overview ? sortClusters(state) : []).map((cluster) =>
-              clusterRowDto(cluster, shown, lang),
-            ),
-            cluster: wholeCluster(shown),
-            node: detail,
-            nodes: [...state.nodes.values()]
-              .filter((node) => inScope(node.status.id))
-              .map((node) => nodeRowDto(node, at)),
-          }
-        : null,
-    };
-  };
-};
 
 const FRAME_MS: Ms = 250;
+/** Without events only numbers change, and those are published once a second. */
+const CALM_FRAME_MS: Ms = 1000;
+const AFTER_EVENT_MS: Ms = 5000;
 const PING_MS: Ms = 15_000;
 const REPLAY_LIMIT = 1000;
 
@@ -260,7 +35,8 @@ const encoder = new TextEncoder();
 /** The frames of one scope in one language, created once for all subscribers. */
 const createFeed = (engine: StatusServices, scope: string, lang: Lang, onEnd: () => void) => {
   const subscribers = new Set<Subscriber>();
-  const nextFrames = createFrames(engine, parseScope(scope), lang);
+  const parsed = parseScope(scope);
+  const nextFrames = createFrames(engine, parsed, lang);
   const send = (to: Iterable<Subscriber>, text: string): void => {
     const bytes = encoder.encode(text);
     for (const { stream } of to) stream.send(bytes);
@@ -303,17 +79,26 @@ const createFeed = (engine: StatusServices, scope: string, lang: Lang, onEnd: ()
     /** Resolves when the last client has unsubscribed or the process starts to shut down. */
     run: async (): Promise<void> => {
       let pingAt = performance.now() + PING_MS;
+      let eventAt = performance.now();
+      let frameAt = -Infinity;
+      const stopListening = onNewEvents(() => (eventAt = performance.now()));
       while (subscribers.size > 0 && !engine.stopping.aborted) {
         const ready = [...subscribers].filter(({ hasSnapshot }) => hasSnapshot);
-        // A thread that is restarting responds again soon. The status frame reports its state.
-        await sendEvents(ready).catch(() => undefined);
-        await sendFrames(ready).catch(() => undefined);
+        const now = performance.now();
+        const isUrgent = ready.length < subscribers.size || now - eventAt < AFTER_EVENT_MS;
+        if (isUrgent || now - frameAt >= (parsed.node === null ? CALM_FRAME_MS : 0)) {
+          frameAt = now;
+          // A thread that is restarting responds again soon. The status frame reports its state.
+          await sendEvents(ready).catch(() => undefined);
+          await sendFrames(ready).catch(() => undefined);
+        }
         if (performance.now() >= pingAt) {
           pingAt = performance.now() + PING_MS;
           send(subscribers, ': still here\n\n');
         }
         await pause(FRAME_MS, engine.stopping);
       }
+      stopListening();
       onEnd();
     },
   };

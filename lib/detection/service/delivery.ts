@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 
+import { announceEvents } from '#lib/events/service/announcements.ts';
 import type { Outbox } from '#lib/events/service/outbox.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import type { Link } from '#lib/runtime/rpc.ts';
@@ -26,6 +27,7 @@ export const createDeliveryWay = (outbox: Outbox, own: WatchPeer) => {
       if (isDelivering || data === null) return;
       const delivery = outbox.next();
       if (delivery === null) return;
+      if (delivery.events.length > 0) announceEvents();
       isDelivering = true;
       try {
         await data.remote.ingest(delivery);

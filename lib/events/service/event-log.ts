@@ -6,6 +6,7 @@ import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StorePeer } from '#lib/storage/store-peer.ts';
 
+import { announceEvents } from './announcements.ts';
 import { createEventProjector } from './projector.ts';
 import type { Projector } from './projector.ts';
 
@@ -33,6 +34,7 @@ export const createEventLog = (store: () => Pick<Remote<StorePeer>, 'putCheckpoi
       if (projector === null)
         throw Object.assign(new Error('storage is still loading'), { code: 'not-ready' });
       const stored = await write();
+      if (stored.length > 0) announceEvents();
       try {
         const { checkpoint } = await projector.follow(stored);
         if (checkpoint !== null) await store().putCheckpoint(checkpoint);

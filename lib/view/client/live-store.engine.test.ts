@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { createFrames, parseScope } from '#lib/status/stream.ts';
+import { createFrames, parseScope } from '#lib/status/frames.ts';
 import { engine } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';

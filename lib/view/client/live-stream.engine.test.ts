@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import { EventSource, setGlobalOrigin } from 'undici';
 
 import type { StreamDelta, StreamSnapshot } from '#lib/status/schema.ts';
-import { createFrames, parseScope } from '#lib/status/stream.ts';
+import { createFrames, parseScope } from '#lib/status/frames.ts';
 import { engine } from '#lib/engine/testdata/engine.ts';
 
 import { latest, subscriptions } from './live-store.ts';

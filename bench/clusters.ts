@@ -101,11 +101,18 @@ const calm = async (system: FleetSpec['system'], clusters: number): Promise<void
   console.log(`  ratio ${(own / (await measure('A bare client', bare))).toFixed(2)}`);
 };
 
+/** The page and the first frame of its live stream, which has the clusters of a large fleet. */
 const overviewMs = async ({ url }: Product): Promise<number> => {
   const times: number[] = [];
   while (times.length < 7) {
     const began = performance.now();
     await (await fetch(url)).arrayBuffer();
+    let frames = '';
+    for await (const part of (await fetch(`${url}/api/stream?scope=overview`)).body ?? []) {
+      const text = Buffer.from(part).toString();
+      frames += text;
+      if (text.includes('\n\n') && /event: snapshot\n.*\n\n/.test(frames)) break;
+    }
     times.push(performance.now() - began);
     await sleep(500);
   }

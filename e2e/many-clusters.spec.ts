@@ -6,6 +6,7 @@ import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 
 import { openPage } from './open-page.ts';
+import { saveScreenshot } from './screenshot.ts';
 
 const CLUSTERS = 8;
 
@@ -42,4 +43,29 @@ test('the parts of the Overview share their requests for incidents', async ({ pa
     ]);
   expect(most).toBeGreaterThan(0);
   expect(most).toBeLessThanOrEqual(2);
+});
+
+test('a page comes without the clusters of a large fleet, and shows them even if its stream is refused', async ({
+  page,
+}) => {
+  await using running = new AsyncDisposableStack();
+  const port = await freePort();
+  const heartbeats = Array.from({ length: 101 }, (_, i) => ({
+    name: `group-${i}`,
+    static_configs: [{ targets: [`127.0.0.${i + 1}:${port}`] }],
+  }));
+  const product = running.adopt(
+    await startProduct({ config: stringify({ heartbeats, detection: { max_silence: '5s' } }) }),
+    async (started) => void (await started.stop()),
+  );
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'SharedWorker'));
+  await openPage(page, product.url);
+  await expect(page.locator('[data-check]', { hasText: 'down' })).toHaveCount(101);
+  expect(await (await fetch(`${product.url}/alerts`)).text()).not.toContain('group-100');
+
+  await page.route('**/api/stream?*', (route) => route.fulfill({ status: 503 }));
+  await page.reload();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('down');
+  await expect(page.getByTestId('snapshot-age')).toHaveText(/^no live updates/);
+  await saveScreenshot(page, 'large-fleet-without-stream');
 });

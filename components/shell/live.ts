@@ -55,7 +55,8 @@ const usePast = (at: string | null, lang: Lang): Snapshot => {
 /** The server's data when it rendered the page, shown until the first frame of the stream. */
 export interface FirstSnapshot {
   readonly status: StatusDto;
-  readonly clusters: ClustersDto;
+  /** Null: there are too many. */
+  readonly clusters: ClustersDto | null;
 }
 const FirstContext = createContext<FirstSnapshot | null>(null);
 export const FirstProvider = FirstContext.Provider;
@@ -69,6 +70,14 @@ export const useRecorded = (): { readonly since: Ms; readonly openedAt: Ms } => 
   };
 };
 
+const STREAM_WAIT_MS = 5000;
+
+/** For a page that came without clusters, in case its stream is refused or a proxy holds it back. */
+const readWithoutStream = async ([, lang]: readonly [string, Lang]): Promise<ClustersDto | null> => {
+  await new Promise((resolve) => setTimeout(resolve, STREAM_WAIT_MS));
+  return latest().at === null ? getJson(address('/api/clusters', { lang })) : null;
+};
+
 /**
  * The snapshot at the page's time: live, or loaded once for a past time. Live frames never replace a past snapshot.
  */
@@ -78,8 +87,10 @@ export const useSnapshot = (): Snapshot => {
   const live = useLive(isPast ? null : lang);
   const past = usePast(text, lang);
   const first = use(FirstContext);
+  const lacksClusters = !isPast && live.at === null && first?.clusters === null;
+  const { data: read } = useSWRImmutable(lacksClusters ? ['first clusters', lang] : null, readWithoutStream);
   if (isPast) return past;
   if (live.at !== null || first === null) return live;
-  const { at, clusters } = first.clusters;
+  const { at = null, clusters = emptySnapshot.clusters } = first.clusters ?? read ?? {};
   return { ...emptySnapshot, rejected: live.rejected, at, status: first.status, clusters };
 };

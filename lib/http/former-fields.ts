@@ -24,17 +24,23 @@ export const set =
   (value) =>
     has(value, from) ? { ...value, [to]: step(value[from]) } : value;
 
+/** At most one step that does them all, so that a large response is copied once. */
+const chained = (steps: Step[]): Step[] =>
+  steps.length <= 1 ? steps : [(value) => steps.reduce((result, step) => step(result), value)];
+
 /** No steps for most schemas, so that their responses cost nothing. */
 const stepsOf = (schema: Schema): Step[] => {
   if (schema === TextSchema.shape.params) return [set('needs', 'quorumSize')];
   if (schema instanceof z.ZodNullable || schema instanceof z.ZodOptional) return stepsOf(schema.unwrap());
   if (schema instanceof z.ZodUnion) return schema.options.flatMap(stepsOf);
   if (schema instanceof z.ZodArray)
-    return stepsOf(schema.element).map((step) => (value) => (Array.isArray(value) ? value.map(step) : value));
+    return chained(stepsOf(schema.element)).map(
+      (step) => (value) => (Array.isArray(value) ? value.map(step) : value),
+    );
   if (!(schema instanceof z.ZodObject)) return [];
   return Object.entries<Schema>(schema.shape).flatMap(([name, field]) => {
     const former = FIELDS.get(field);
-    const inner = stepsOf(field).map((step) => set(name, name, step));
+    const inner = chained(stepsOf(field)).map((step) => set(name, name, step));
     return former === undefined ? inner : [...inner, set(former, name)];
   });
 };

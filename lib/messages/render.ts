@@ -15,9 +15,9 @@ const TRANSLATORS: Readonly<Record<Lang, Translate>> = {
   zh: createTranslator('zh', zh),
 };
 
-/** Open pages get the same sentences every second. The size counts characters. */
+/** Open pages get the same sentences every second. The size counts characters, and suits a thousand clusters in trouble. */
 const rendered = new LRUCache<string, string>({
-  maxSize: 500_000,
+  maxSize: 3_000_000,
   sizeCalculation: (text, key) => text.length + key.length,
 });
 

@@ -54,14 +54,27 @@ const mayRead = async (): Promise<boolean> => {
   return engineOrNull() !== null && server().mayReadPages(request);
 };
 
+/** More would add megabytes to every page, and the live stream's first frame has them anyway. */
+const MAX_FIRST_CLUSTERS = 100;
+
+/** All clusters, worst first; null: there are more than `limit`, or they can't be read. */
+export const readFirstClusters = async (lang: Lang, limit = Infinity): Promise<ClustersDto | null> => {
+  if (!(await mayRead())) return null;
+  try {
+    return (await server().countClusters()) > limit ? null : await server().readClusters({ lang });
+  } catch {
+    return null;
+  }
+};
+
 /** Data to show before the live stream's first frame; null while the engine starts, or if the reader must log in. */
 export const readFirst = cache(
-  async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto } | null> => {
+  async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto | null } | null> => {
     if (!(await mayRead())) return null;
     try {
       const [status, clusters] = await Promise.all([
         server().readStatus({ lang }),
-        server().readClusters({ lang }),
+        readFirstClusters(lang, MAX_FIRST_CLUSTERS),
       ]);
       return { status, clusters };
     } catch {

@@ -12,7 +12,7 @@ import { langIn } from '#lib/http/request.ts';
 import { readIncident } from '#lib/incidents/api/incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import { renderText } from '#lib/messages/render.ts';
-import { readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
+import { countClusters, readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
 import { systemNames } from '#lib/targets/api/targets.ts';
 import { readTrace } from '#lib/traces/api/traces.ts';
 
@@ -21,6 +21,7 @@ export const SERVER_CODE = {
   AT,
   authenticate,
   cookieIn,
+  countClusters,
   embedOptions,
   embedTheme,
   frameKey,

@@ -63,6 +63,9 @@ export const sortClusters = ({ clusters }: Pick<ClustersState, 'clusters'>): Liv
     (a, b) => verdictRank(a.status) - verdictRank(b.status) || a.status.name.localeCompare(b.status.name),
   );
 
+export const countClusters = async (): Promise<number> =>
+  (await snapshot(live(), null).state()).clusters.size;
+
 export const readClusters = async ({ lang, at = null }: ReadOptions): Promise<ClustersDto> => {
   const shown = await readClustersState(at);
   return {

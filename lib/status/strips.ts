@@ -18,10 +18,12 @@ const KEPT_MS = 30_000;
 
 const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
 
-/** None while the store is loading or busy. */
-const stripsOf = async (lanes: Promise<readonly Lane[]>): Promise<Strips> =>
+/** For while the store is loading or busy. */
+const NO_STRIPS: Strips = new Map();
+
+const stripsOf = (lanes: readonly Lane[]): Strips =>
   new Map(
-    (await promptOr(lanes, [])).map((lane) => [
+    lanes.map((lane) => [
       lane.subject,
       lane.segments.flatMap(({ from, to, value }) => (isLevel(value) ? [{ from, to, level: value }] : [])),
     ]),
@@ -29,10 +31,11 @@ const stripsOf = async (lanes: Promise<readonly Lane[]>): Promise<Strips> =>
 
 /** The level of each cluster over the six hours before `at`. */
 export const pastStrips = ({ history }: History, at: Ms): Promise<Strips> =>
-  stripsOf(
+  promptOr(
     history
       .timeline({ from: at - SIX_HOURS_MS, to: at, cluster: null, node: null, kinds: ['level'] })
-      .then(({ lanes }) => lanes),
+      .then(({ lanes }) => stripsOf(lanes)),
+    NO_STRIPS,
   );
 
 const lastRead = new WeakMap<History, { readonly at: Ms; readonly strips: Strips }>();
@@ -53,9 +56,13 @@ export const liveStrips = async (
     });
   const start = at - SIX_HOURS_MS;
   if (!isCurrent) {
-    const read = await stripsOf(engine.history.recentLevels(start, at));
-    lastRead.set(engine, { at, strips: read });
-    return read;
+    // A result that comes too late for this call still serves the next ones.
+    const read = engine.history.recentLevels(start, at).then((lanes) => {
+      const strips = stripsOf(lanes);
+      lastRead.set(engine, { at, strips });
+      return strips;
+    });
+    return promptOr(read, NO_STRIPS);
   }
   const moved = ({ from, to, level }: StripSegment): StripSegment => ({
     from: Math.max(from, start),

@@ -1,7 +1,7 @@
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 
-import { readFirst, readPreferences } from '#lib/pages/page.ts';
+import { readFirstClusters, readPreferences } from '#lib/pages/page.ts';
 import { server } from '#lib/pages/server.ts';
 
 export const metadata = { title: 'Consensus' };
@@ -9,7 +9,7 @@ export const metadata = { title: 'Consensus' };
 /** Redirects to the worst cluster, preferably one with a consensus protocol, or shows an empty state. */
 export default async function ClustersRoute({ searchParams }: PageProps<'/clusters'>) {
   const { lang } = await readPreferences();
-  const clusters = (await readFirst(lang))?.clusters.clusters ?? [];
+  const clusters = (await readFirstClusters(lang))?.clusters ?? [];
   const first = clusters.find((cluster) => cluster.protocol !== 'none') ?? clusters[0];
   if (first !== undefined) {
     const query = new URLSearchParams();

@@ -35,7 +35,7 @@ const EVERY_MS = 2000;
 export const MAX_MEMBERS = 60;
 
 /** Observing a thousand clusters at once would delay heartbeats. */
-const CLUSTERS_PER_CALL = 100;
+const CLUSTERS_PER_CALL = 40;
 
 /** Faults of the monitor itself. They are reported once, not for every cluster. */
 const OWN: readonly CauseKind[] = ['monitor-network', 'monitor-stall'];

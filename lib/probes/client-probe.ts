@@ -83,11 +83,13 @@ export const createClientProber = (
   { clock, connector }: ProberOptions,
 ): Prober => {
   const did = target.write === null ? 'read' : 'write';
+  let loaded: ReturnType<typeof load> | undefined;
   let running: AbortController | null = null;
   let denial: { readonly result: ClientResult; readonly until: Ms } | null = null;
   const ask = async (attempt: Attempt): Promise<ClientResult | null> => {
     if (denial !== null && clock.mono() < denial.until) return denial.result;
-    const request = await load();
+    const request = await (loaded ?? load());
+    loaded ??= Promise.resolve(request);
     const result = request === undefined ? null : await tryEach(request, attempt);
     denial = result?.outcome === 'denied' ? { result, until: clock.mono() + DENIED_MS[did] } : null;
     return result;

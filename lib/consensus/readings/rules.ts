@@ -223,7 +223,7 @@ const peersOf = (rule: Extract<AnyRule, { peers: unknown }>, scope: Scope): Fiel
     };
     seen.push(fields.index === undefined ? peer : { ...peer, index: oneText(fields.index, inner) });
   }
-  return seen.length === 0 ? null : seen;
+  return seen.length === 0 ? null : seen.slice(); // it is kept, and a copy has no spare capacity
 };
 
 const membersOf = (rule: Extract<AnyRule, { members: unknown }>, scope: Scope): FieldValue => {

@@ -35,8 +35,13 @@ export const createReadTimes = (groups: ReadonlyMap<string, Group>) => {
     of,
     take: (spec: ProbeSpec, answer: ProbeAnswer): void => {
       if (spec.reads === null && answer.outcome === 'ok') return;
-      const latest = withAnswer(all.get(spec.key)?.latest ?? NEVER, spec, answer);
-      all.set(spec.key, { evaluated: of(spec), latest, evaluatedAt: evaluationOf(spec) });
+      let known = all.get(spec.key);
+      if (known === undefined)
+        all.set(spec.key, (known = { evaluated: NEVER, latest: NEVER, evaluatedAt: undefined }));
+      const evaluatedAt = evaluationOf(spec);
+      if (evaluatedAt !== known.evaluatedAt) known.evaluated = known.latest;
+      known.evaluatedAt = evaluatedAt;
+      known.latest = withAnswer(known.latest, spec, answer);
     },
     /** Forgets all other endpoints. */
     keep: (keys: ReadonlyMap<string, unknown>): void =>

@@ -5,7 +5,7 @@ const UNSETTLED_MS: Ms = 15_000;
 /** Without news, clusters are still evaluated this often, for their numbers and timeouts. Ok-to-stop relies on it. */
 const REFRESH_MS: Ms = 2000;
 /** So few are all evaluated in each full round. */
-const FEW = 50;
+const FEW = 10;
 /** Limits for one tick, so that heartbeats are read in time while a thousand clusters change at once. */
 const MAX_CHANGED = 40;
 const MAX_UNSETTLED = 10;

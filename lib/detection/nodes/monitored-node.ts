@@ -31,6 +31,7 @@ export class MonitoredNode {
    * changes nothing until a heartbeat is late.
    */
   isCalm = false;
+  evaluatedAt: Ms = -Infinity;
   /** Its place in `DueNodes` and in the backlog. */
   index = 0;
   /** Null: it processes each heartbeat at once. */

@@ -64,6 +64,7 @@ export interface EvaluatorOptions {
 
 const MIN_SERIES_INTERVAL_MS = 1000;
 const HISTORY_STEP_MS = 1000;
+const REEVALUATION_MS = 1000;
 const LARGE_FLEET = 1000;
 
 const PUSHES_ELSEWHERE: Decision = {
@@ -215,6 +216,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const before = entry.decision;
     const decision = withMaintenance(adopted ?? decide(options, entry, at), isMaintained(before));
     evaluations += 1;
+    entry.evaluatedAt = at;
     entry.decision = decision;
     entry.isCalm =
       level === 0 &&
@@ -308,7 +310,8 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);
     if (isSettled && !isFull) return;
-    evaluate(entry, now);
+    // Each refused probe evaluates a node that is down, and a whole zone may be down.
+    if (!isSettled || isOnTime || at - entry.evaluatedAt >= REEVALUATION_MS) evaluate(entry, now);
     if (isFull) show(entry, level, at);
   };
 

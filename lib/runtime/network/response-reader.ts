@@ -66,8 +66,19 @@ const startsWith = (chunk: Buffer, length: number, start: Buffer): boolean => {
   return true;
 };
 
-/** Servers of one kind mostly send the same headers within a second. */
+/** Servers of one kind mostly send the same headers within a second, with one of a few lengths. */
+const recentHeads = new Map<string, Head>();
+const MAX_RECENT_HEADS = 64;
 let lastHead: Head | null = null;
+
+const headOf = (text: string): Head => {
+  const known = recentHeads.get(text);
+  if (known !== undefined) return known;
+  const head = parseHead(text);
+  if (recentHeads.size >= MAX_RECENT_HEADS) recentHeads.clear();
+  recentHeads.set(text, head);
+  return head;
+};
 
 /** Reads the response to a GET request, piece by piece (RFC 9112). */
 export class ResponseReader {
@@ -145,7 +156,7 @@ export class ResponseReader {
       return chunk.length;
     }
     const end = from + found.index + found[0].length;
-    const head = parseHead(this.#head.slice(0, end));
+    const head = headOf(this.#head.slice(0, end));
     const at = end - before;
     if (Math.floor(head.status / 100) === 1) {
       this.#head = '';

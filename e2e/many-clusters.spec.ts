@@ -61,6 +61,7 @@ test('a page comes without the clusters of a large fleet, and shows them even if
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'SharedWorker'));
   await openPage(page, product.url);
   await expect(page.locator('[data-check]', { hasText: 'down' })).toHaveCount(101);
+  await expect(page.getByRole('link', { name: /^At least \d+ more incidents$/ })).toBeVisible();
   expect(await (await fetch(`${product.url}/alerts`)).text()).not.toContain('group-100');
 
   await page.route('**/api/stream?*', (route) => route.fulfill({ status: 503 }));

@@ -6,7 +6,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 
 import { IncidentLink, News } from './news.tsx';
-import { byUrgency } from './use-incidents.ts';
+import { byUrgency, useHasUnlisted } from './use-incidents.ts';
 
 const SHOWN = 2;
 
@@ -19,6 +19,7 @@ export const BriefIncidents = ({
   hasSummary?: boolean;
 }) => {
   const t = useTranslations();
+  const more = useHasUnlisted() ? 'summary.at-least-incidents' : 'summary.more-incidents';
   return (
     <ul data-testid="brief-incidents">
       {incidents
@@ -41,7 +42,7 @@ export const BriefIncidents = ({
       {incidents.length > SHOWN && (
         <li className="mt-1.5">
           <Link href="/incidents" className="quiet">
-            {t('summary.more-incidents', { count: incidents.length - SHOWN })}
+            {t(more, { count: incidents.length - SHOWN })}
           </Link>
         </li>
       )}

@@ -16,13 +16,20 @@ const LISTED = 50;
 export const useIncidentNews = (): string | undefined =>
   useSnapshot().events.find(({ kind }) => kind.startsWith('incident.') || kind === 'annotation')?.id;
 
+const useList = () =>
+  useRead(address('/api/incidents', { limit: LISTED }), useEventRefresh(REFRESH_MS), useIncidentNews());
+
+/** Whether more incidents are open than `useIncidents` returns. */
+export const useHasUnlisted = (): boolean => {
+  const { data } = useList();
+  return (
+    data !== undefined && data.counts.open > data.incidents.filter(({ state }) => state === 'open').length
+  );
+};
+
 /** Open incidents and the latest closed ones, at the page's time; undefined until they are loaded. */
 export const useIncidents = (): readonly IncidentDto[] | undefined => {
-  const { data, error } = useRead(
-    address('/api/incidents', { limit: LISTED }),
-    useEventRefresh(REFRESH_MS),
-    useIncidentNews(),
-  );
+  const { data, error } = useList();
   return useMemo(() => data?.incidents ?? (error === undefined ? undefined : []), [data, error]);
 };
 

@@ -11,7 +11,7 @@ import { createSnippet, dataOf } from '../e2e/frames.ts';
 import { startFleet } from '../e2e/simulated-fleet.ts';
 import { startProduct } from './harness/product.ts';
 import { eventually } from './harness/wait.ts';
-import { cpuByThread } from './prometheus/peers.ts';
+import { cpuByThread, memoryOf } from './prometheus/peers.ts';
 
 /**
  * What a crowd costs, with 30 clusters and one zone down. CPU time is that of all threads but those that monitor,
@@ -158,4 +158,5 @@ for (const key of ['median', 'p90'] as const)
 console.log(
   `\nWithout readers, these threads took ${(100 * idle).toFixed(0)}% of a core. ${failures.length} requests failed. ${failures[0] ?? ''}`,
 );
+console.log(`Resident memory: ${memoryOf({ pid: product.process.pid ?? 0 }).toFixed(0)} MB.`);
 if (failures.length > 0 || !(crowded.median <= MAX_SLOWDOWN * alone.median)) process.exitCode = 1;

@@ -55,7 +55,7 @@ const usePast = (at: string | null, lang: Lang): Snapshot => {
 /** The server's data when it rendered the page, shown until the first frame of the stream. */
 export interface FirstSnapshot {
   readonly status: StatusDto;
-  /** Null: there are too many. */
+  /** Null: there are too many, or they could not be read. */
   readonly clusters: ClustersDto | null;
 }
 const FirstContext = createContext<FirstSnapshot | null>(null);

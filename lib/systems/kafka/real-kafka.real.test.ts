@@ -24,6 +24,7 @@ import { createUncleanElections } from '#lib/consensus/history/unclean-elections
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -74,7 +75,8 @@ test(
       await until('a third one leads', () => leader() !== null && leader() !== frozen);
       const others = kafka.nodes.filter(({ id }) => `kafka-${id}` !== frozen);
       await others[0]?.kill();
-      await until('the quorum is lost', () => status()?.sentence.code === 'verdict.quorum-lost');
+      // If the survivor's broker hasn't registered since its restart, the verdict's sentence is about failing requests.
+      await until('the quorum is lost', (now) => findingIn(now, 'management-quorum-lost') !== undefined);
       nodeOf(frozen).thaw();
       await until('two of three elect a leader', () => leader() !== null);
     } finally {

@@ -152,9 +152,9 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
         step({ kind: 'restored', past: stored });
         seeds.restore(stored?.pools ?? {});
       },
-      recall: ({ pools, projection }) => {
-        seeds.restore(pools);
-        step({ kind: 'recalled', clusters: projection.clusters });
+      recall: (stored) => {
+        seeds.restore(stored.pools);
+        step({ kind: 'recalled', past: stored });
       },
       areSeedsReady: seeds.isReady,
       plan: () => step({ kind: 'configured', config, discovered: new Map() }),

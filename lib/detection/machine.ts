@@ -64,8 +64,8 @@ export type Input =
   | { readonly kind: 'restored'; readonly past: Past | null }
   /** What this replica saw in its previous term. Sent once, right after the first `configured`. */
   | { readonly kind: 'resumed'; readonly observations: Observations }
-  /** The stored status of clusters, if it came too late for `restored`. Takes effect at the next tick. */
-  | { readonly kind: 'recalled'; readonly clusters: ProjectionJson['clusters'] }
+  /** The stored state, if it came too late for `restored`. Takes effect at the next tick. */
+  | { readonly kind: 'recalled'; readonly past: Past }
   /** What to monitor from now on, with file discovery targets by job. Nothing is monitored before the first one. */
   | {
       readonly kind: 'configured';

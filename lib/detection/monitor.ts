@@ -154,6 +154,13 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     pushes.restore(past?.pools ?? {}, at.mono);
   };
 
+  const recall = (past: Past, at: Instant): void => {
+    registry.recall(projectionFromJson(past.projection));
+    fromSeries.restore(past.pools);
+    pushes.restore(past.pools, at.mono);
+    planning.outdate();
+  };
+
   const hear = ({ heartbeats, jobs }: Extract<Input, { kind: 'heartbeats' }>, at: Instant): void => {
     const speaking = pushJobsOf(planning.config(), jobs);
     const { counted, rejected, isPlanStale } = pushes.take(speaking, heartbeats, planned, at.mono);
@@ -209,8 +216,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       case 'resumed':
         return resumeNodes(parts, input.observations, at);
       case 'recalled':
-        registry.recall(input.clusters);
-        return planning.outdate();
+        return recall(input.past, at);
       case 'configured':
         planning.configure(input.config, input.discovered);
         witnesses.assign(input.config, at.mono);

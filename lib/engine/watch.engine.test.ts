@@ -385,3 +385,31 @@ test('a node that was read while it was late between two evaluations isn’t sho
     end();
   }
 });
+
+test('stored state that arrives late is not overwritten, and brings back the nodes that stopped pushing', async () => {
+  const before = playPushed();
+  before.run(6000);
+  await before.push('silent');
+  before.run(500);
+  const projection = projectionToJson(before.watch.state.projection());
+  const pools = before.watch.state.learned();
+  before.end();
+
+  const { watch, push, run, stateOf, end } = playPushed();
+  const { port1, port2 } = new MessageChannel();
+  try {
+    watch.attach('data', port1);
+    const putPools = (learned: object): void => void Object.assign(pools, learned);
+    const { remote } = link<WatchPeer>(port2, { putPools, ingest: () => undefined });
+    run(6000);
+    await push('new');
+    run(5000);
+    await remote.measured([]); // a write would have arrived
+    await remote.restore({ projection, pools, lastAliveAt: null });
+    run(60_000);
+    assert.deepEqual([stateOf('silent'), stateOf('new')], ['down', 'down']);
+  } finally {
+    end();
+    port2.close();
+  }
+});

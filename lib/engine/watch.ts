@@ -145,7 +145,7 @@ export const createWatch = (
     measured: (machines) => void step({ kind: 'measured', machines }),
     series: (readings) => {
       // A new plan may have a new cluster, which must outlast a crash.
-      if (step({ kind: 'series', readings }).probes !== null && startup.hasPast()) void saving.now();
+      if (step({ kind: 'series', readings }).probes !== null) void saving.now();
     },
   });
   const now = (): Instant => ({ wall: clock.wall(), mono: clock.mono() });
@@ -167,7 +167,7 @@ export const createWatch = (
     if (!isObserver) outbox.add(effects.events, effects.series);
     if (effects.probes !== null) {
       probes.sync(effects.probes);
-      if (startup.hasPast() && config.heartbeats.some(({ push }) => push !== null)) saving.soon();
+      if (config.heartbeats.some(({ push }) => push !== null)) saving.soon();
     }
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
@@ -199,11 +199,12 @@ export const createWatch = (
     onForeignMember: (...member) => void step(unreadableMember(...member)),
   });
 
-  const store = (): Promise<boolean> =>
-    delivery.keep({ ...monitor.state.learned(), ...(startup.hasPast() ? seeds.save() : {}) });
+  // Until the stored state has been read, a write would replace it with less.
+  const store = async (): Promise<boolean> =>
+    startup.hasPast() && delivery.keep({ ...monitor.state.learned(), ...seeds.save() });
   const saving = createSaving(clock.mono, isObserver || isInterim || isStandby ? null : store);
   const observers = createObservers({ state: monitor.state, clock, seeds, step }, config, {
-    learned: () => void (startup.hasPast() && saving.now()),
+    learned: () => void saving.now(),
     assigned: (assigned) => control.configure({ ...config, ...assigned }, []),
   });
   observers.service.listen(!isStandby);
@@ -217,9 +218,9 @@ export const createWatch = (
       step({ kind: 'restored', past });
       seeds.restore(past?.pools ?? {});
     },
-    recall: ({ pools, projection }) => {
-      seeds.restore(pools);
-      step({ kind: 'recalled', clusters: projection.clusters });
+    recall: (past) => {
+      seeds.restore(past.pools);
+      step({ kind: 'recalled', past });
     },
     areSeedsReady: seeds.isReady,
     plan: () => {
@@ -247,7 +248,7 @@ export const createWatch = (
 
   const detection: DetectionService = {
     ...readsOf(monitor, now),
-    forget: createForget(monitor.state, step, async () => startup.hasPast() && saving.now()),
+    forget: createForget(monitor.state, step, saving.now),
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });

@@ -1,6 +1,6 @@
 import { createGroup, nameIn } from '#lib/consensus/group.ts';
 import type { Group } from '#lib/consensus/group.ts';
-import type { ClusterStatus } from '#lib/events/projection.ts';
+import type { Projection } from '#lib/events/projection.ts';
 import { labelsKey } from '#lib/model/series/labels.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
@@ -42,8 +42,8 @@ export interface NodeRegistry {
   readonly changed: Set<Group>;
   /** Updates the role and membership of a group's nodes from its current status. */
   refreshMemberships(group: Group): void;
-  /** Makes groups start over from their stored members and identity with the next plan. */
-  recall(stored: readonly ClusterStatus[]): void;
+  /** With the next plan, groups start over from their stored members and identity, and new nodes from their stored status. */
+  recall(stored: Projection): void;
   /** Applies a plan, and emits events for added and removed nodes. Unchanged nodes keep what they learned. */
   sync(plan: Plan, detection: DetectionConfig, at: Instant): void;
 }
@@ -81,7 +81,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const nodes = new Map<NodeId, MonitoredNode>();
   const groups = new Map<string, Group>();
   const changed = new Set<Group>();
-  const recalled = new Map<string, ClusterStatus>();
+  let recalled: Projection | null = null;
   const historySteps = new TraceSteps(HISTORY);
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
   let due = new DueNodes([]);
@@ -144,7 +144,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       plan: node,
       detection: { ...by, ...node.detection },
       pool: pools.of(node.pool, at.wall),
-      restored: known,
+      restored: known ?? recalled?.nodes.get(id) ?? null,
       silence: health.silence,
       history: new Trace(historySteps),
       now: at,
@@ -183,7 +183,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     onHost: (host) => byHost.get(host) ?? [],
     refreshMemberships,
     recall: (stored) => {
-      for (const status of stored) if (status.quorum !== null) recalled.set(status.id, status);
+      recalled = stored;
     },
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
@@ -198,7 +198,8 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       }
       for (const [id, cluster] of plan.clusters) {
         const before = groups.get(id);
-        const stored = recalled.get(id);
+        const former = recalled?.clusters.get(id);
+        const stored = former?.quorum === null ? undefined : former;
         if (stored === undefined && same(before?.plan, cluster)) continue;
         // Seeds weren't members, so nobody has joined or left.
         const status = isResolved(before, plan) ? undefined : output.projection().clusters.get(id);
@@ -207,7 +208,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
           createGroup(cluster, status ?? null, at.mono, stored === undefined ? before : null, stored),
         );
       }
-      recalled.clear();
+      recalled = null;
       const groupsOf = Map.groupBy(
         groups.values().flatMap((group) => group.plan.members.map(({ node }) => ({ node, group }))),
         ({ node }) => node,

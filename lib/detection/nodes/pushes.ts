@@ -264,9 +264,14 @@ export const createPushes = (): Pushes => {
       for (const [key, text] of Object.entries(saved)) {
         if (!key.startsWith(SAVED)) continue;
         const job = key.slice(SAVED.length);
-        const plans = claimsIn(text).map((each) => planOfClaim(job, each));
-        byJob.set(job, new Map(plans.map((plan) => [plan.id, plan])));
-        for (const { id } of plans) heard.set(id, { at, sequence: null });
+        const nodes = byJob.get(job) ?? new Map<NodeId, NodePlan>();
+        byJob.set(job, nodes);
+        for (const plan of claimsIn(text).map((each) => planOfClaim(job, each))) {
+          // After a slow start, nodes may have pushed already.
+          if (heard.has(plan.id) || nodes.size >= MAX_PLACES) continue;
+          nodes.set(plan.id, plan);
+          heard.set(plan.id, { at, sequence: null });
+        }
       }
     },
     save: () =>

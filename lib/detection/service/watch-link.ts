@@ -19,6 +19,7 @@ import type { DataPeer, WatchPeer } from './peers.ts';
 
 const MACHINES_MS = 10_000;
 const CLUSTERS_MS = 2000;
+const RESTORE_RETRY_MS = 2000;
 const FIRST_SERIES_MS = 10_000;
 
 export interface WatchLinkOptions {
@@ -26,7 +27,7 @@ export interface WatchLinkOptions {
     readonly events: { projection(): Projection };
     append(events: readonly NewEvent[]): Promise<void>;
   };
-  readonly appender: Appender;
+  readonly appender: Pick<Appender, 'append'>;
   /** Called when new events have taken effect, before the series that came with them are added. */
   readonly onEvents: () => Promise<void>;
   /** Called when the series that belong to new events have been added. */
@@ -72,15 +73,20 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
   };
   const watch = createPeerLink<WatchPeer>('watch', served);
 
+  let hasRestoreFailed = false;
   const restore = async (): Promise<void> => {
     const recovered = options.recovered();
     if (recovered === null) return;
     const { reader, lastAliveAt } = recovered;
     const projection = projectionToJson(storage.events.projection());
+    hasRestoreFailed = false;
     await reader
       .pools()
       .then((pools) => watch.remote().restore({ projection, pools, lastAliveAt }))
-      .catch(() => undefined); // `watch` starts without it
+      .catch((cause: unknown) => {
+        hasRestoreFailed = true;
+        taskFailed('restoring the state of nodes', cause);
+      });
   };
   const sendMachineReadings = (): Promise<void> =>
     options
@@ -110,6 +116,7 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
       await Promise.all([
         repeat(MACHINES_MS, signal, sendMachineReadings),
         repeat(CLUSTERS_MS, signal, sendClusterReadings),
+        repeat(RESTORE_RETRY_MS, signal, async () => hasRestoreFailed && restore()),
       ]);
     },
   };

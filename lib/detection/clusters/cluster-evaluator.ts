@@ -22,8 +22,8 @@ const followsLeader = ({ adapter, writeCheck }: Group['plan']): boolean =>
 /** Evaluates groups from member statements and node states, and emits what changed. */
 export const createClusterEvaluator = (options: EvaluatorOptions, schedule: Schedule<Group>) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
-  /** The member list last published for each group. */
-  const followed = new WeakMap<Group, readonly MemberSeen[]>();
+  /** The member list and the missing members last published for each group. */
+  const followed = new WeakMap<Group, { readonly listed: readonly MemberSeen[]; readonly missing: string }>();
 
   /** What `noteMeasures` last saw of a group. */
   const counted = new WeakMap<Group, string>();
@@ -48,9 +48,10 @@ export const createClusterEvaluator = (options: EvaluatorOptions, schedule: Sche
   /** Publishes the member list if it changed, even without a status event: a known member may start serving. */
   const follow = (group: Group): void => {
     const listed = group.listed();
-    if (listed === null || listed === followed.get(group)) return;
-    followed.set(group, listed);
     const nodes = group.status()?.size?.missing ?? [];
+    const last = followed.get(group);
+    if (listed === null || (listed === last?.listed && nodes.join() === last.missing)) return;
+    followed.set(group, { listed, missing: nodes.join() });
     const missing = group.plan.members.flatMap(({ node, address }) =>
       nodes.includes(node) ? (address ?? []) : [],
     );

@@ -149,12 +149,14 @@ const MEASURED = new Set([
   ],
   ...['commitIndex', 'appliedIndex', 'lastIndex', 'lastKnownIndex', 'truncation', 'lag', 'aliases'],
 ]);
-/** An answer without measurements, and its sentences without numbers. */
+/** A live answer counts alerts in another thread, a moment after its time, so they may have changed in between. */
+const ALERT_COUNTS = 'firing';
+/** An answer without measurements and alert counts, and its sentences without numbers. */
 const lasting = (value: unknown): unknown => {
   if (Array.isArray(value)) return value.map(lasting);
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value).filter(
-    ([key]) => !MEASURED.has(key) && (key !== 'text' || !('params' in value)),
+    ([key]) => !MEASURED.has(key) && key !== ALERT_COUNTS && (key !== 'text' || !('params' in value)),
   );
   return Object.fromEntries(
     entries.map(([key, each]) => [
@@ -215,6 +217,12 @@ test('every answer during an outage reads the same when it is requested later fo
   await recordUntil('kv is at risk', ({ verdict }) => verdict.level === 'at-risk');
   await kv.kill('kv-2');
   await recordUntil('kv lost its quorum', ({ verdict }) => verdict.level === 'lost');
+  await eventually('the alerts of the outage are counted alike for its time', async () => {
+    const live = await readKv();
+    const past = await read(ClusterSchema, at('GET /api/clusters/kv', live.at));
+    assert.deepEqual(past.summary.firing, live.summary.firing);
+    return live.summary.firing.critical > 0;
+  });
   await kv.revive('kv-1');
   await kv.revive('kv-2');
   await recordUntil('kv is healthy again', ({ verdict }) => verdict.level === 'healthy');

@@ -29,8 +29,10 @@ after(async () => {
 
 test('the calls and hosts in scraped metrics are the same when they are read later, for that time', async () => {
   const path = 'GET /api/infrastructure';
-  const now = await eventually('there are two scrapes', async () => {
+  // Samples carry the time when their scrape began, so a scrape in flight still changes what is read for that time.
+  const now = await eventually('there are two scrapes, and none is in flight', async () => {
     const seen = await read(InfrastructureSchema, path);
+    assert.deepEqual(await read(InfrastructureSchema, `${path}?at=${seen.at}`), seen);
     return (seen.calls[0]?.requestsPerSecond ?? 0) > 0 && seen;
   });
   assert.deepEqual(
@@ -41,7 +43,6 @@ test('the calls and hosts in scraped metrics are the same when they are read lat
     now.hosts.map(({ name, node, memoryShare, cpuShare }) => [name, node, memoryShare, cpuShare]),
     [['db-1', exporter.address, 0.75, null]],
   );
-  assert.deepEqual(await read(InfrastructureSchema, `${path}?at=${now.at}`), now);
   const node = await read(InfrastructureSchema, `${path}?at=${now.at}&node=${exporter.address}`);
   assert.deepEqual([node.hosts, node.calls], [now.hosts, []]);
   await assertRejected([[`${path}?node=x`, 404, 'not-found', 'no node is called "x"']]);

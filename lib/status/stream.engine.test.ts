@@ -5,6 +5,7 @@ import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import type { Engine } from '#lib/engine/handle.ts';
+import { announceEvents } from '#lib/events/service/announcements.ts';
 import type { Event } from '#lib/model/event.ts';
 
 import type { StreamDelta } from './schema.ts';
@@ -189,4 +190,26 @@ test('a page that is opened while the store is loading gets only events that com
   }
   assert.doesNotMatch(received, /x-[12]/);
   assert.equal(received.match(/x-3/g)?.length, 2, 'once, in its parameters and in its text');
+});
+
+test('a calm stream sends a new event without waiting for its next frame', { timeout: 60_000 }, async (t) => {
+  let now = 0;
+  t.mock.method(performance, 'now', () => now);
+  const log: Event[] = [];
+  const eventsAfter = async () => {
+    if (now === 0 || log.length > 0) return log;
+    // The event just misses a calm frame. The clock stands still from here on, so no further frame is due.
+    log.push(event(1));
+    announceEvents();
+    return [];
+  };
+  const engine: Engine = { ...idle, stopping: t.signal, history: { ...idle.history, eventsAfter } };
+  const { body } = await liveStream(engine, 'cluster:x', 'en', '0', t.signal);
+  let received = '';
+  for await (const chunk of body ?? []) {
+    received += Buffer.from(chunk).toString();
+    if (received.includes('event: snapshot')) now = 10_000;
+    if (received.includes('event: events')) break;
+  }
+  assert.match(received, /^id: 1\nevent: events$/m);
 });

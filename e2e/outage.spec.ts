@@ -262,9 +262,25 @@ test('the selected range and the dragged time are kept in the URL', async ({ pag
   if (box === null) throw new Error('the scrubber is not drawn');
   await page.mouse.move(box.x + box.width - 1, box.y + 10);
   await page.mouse.down();
+  // A pause in the drag shows the past, which changes the controls beside the scrubber and moves it.
+  await page.mouse.move(box.x + box.width * 0.75, box.y + 10);
+  await expect(page.getByTestId('time-field')).toHaveClass(/past/);
   await page.mouse.move(box.x + box.width / 2, box.y + 10, { steps: 5 });
   await page.mouse.up();
+  const ago = () => Date.now() - Date.parse(new URL(page.url()).searchParams.get('at') ?? '');
+  await expect.poll(() => Math.abs(ago() - 30 * 60_000)).toBeLessThan(2 * 60_000);
   await expect(page).toHaveURL(/range=1h&at=/);
-  const ago = Date.now() - Date.parse(new URL(page.url()).searchParams.get('at') ?? '');
-  expect(Math.abs(ago - 30 * 60_000)).toBeLessThan(2 * 60_000);
+});
+
+test('a pointer that only passes over the scrubber leaves the time to the arrow keys', async ({ page }) => {
+  const start = Date.now() - 60_000;
+  await openPage(page, at(`${sample.url}/?range=1h`, new Date(start).toISOString()));
+  await expect(page.getByTestId('snapshot-age')).toContainText('ago'); // the page is interactive
+  const scrubber = page.getByRole('slider');
+  const movedMs = () => start - Date.parse(new URL(page.url()).searchParams.get('at') ?? '');
+  await scrubber.press('ArrowLeft');
+  await expect.poll(movedMs).toBe(40_000);
+  await scrubber.hover();
+  await scrubber.press('ArrowLeft');
+  await expect.poll(movedMs).toBe(80_000);
 });

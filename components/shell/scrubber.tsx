@@ -66,7 +66,8 @@ export const Scrubber = () => {
   const clock = useClock();
   const { at } = useInstant();
   const { spanMs } = useRange();
-  const track = useRef<HTMLDivElement>(null);
+  /** Where the track was when the drag began, since showing the past moves it; null: there is no drag. */
+  const dragged = useRef<DOMRect | null>(null);
   const chosen = at?.getTime() ?? null;
   /** The position of the handle, until the page shows that time. */
   const [grip, setGrip] = useState<{ readonly at: number; readonly over: number | null } | null>(null);
@@ -98,10 +99,8 @@ export const Scrubber = () => {
   const shown = held ?? chosen ?? clock;
   const isNow = shown >= clock;
   const share = clock === 0 ? 1 : Math.min(1, Math.max(0, (shown - from) / (to - from)));
-  const valueAt = (event: React.PointerEvent): number => {
-    const box = track.current?.getBoundingClientRect();
-    return box === undefined ? to : from + ((to - from) * (event.clientX - box.left)) / box.width;
-  };
+  const valueAt = (event: React.PointerEvent, track: DOMRect): number =>
+    from + ((to - from) * (event.clientX - track.left)) / track.width;
   const onKeyDown = (event: React.KeyboardEvent): void => {
     const step = (to - from) / BUCKETS;
     if (isStep(event.key)) setHeld(Math.min(clock, Math.max(from, shown + STEPS[event.key] * step)));
@@ -113,7 +112,6 @@ export const Scrubber = () => {
   const clockText = clock === 0 ? '' : clockTime(new Date(shown).toISOString(), lang, clock);
   return (
     <div
-      ref={track}
       className="scrubber"
       role="slider"
       tabIndex={0}
@@ -127,14 +125,16 @@ export const Scrubber = () => {
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        setHeld(valueAt(event));
+        dragged.current = event.currentTarget.getBoundingClientRect();
+        setHeld(valueAt(event, dragged.current));
       }}
       onPointerMove={(event) => {
-        if (grip !== null) setHeld(valueAt(event));
+        if (grip !== null && dragged.current !== null) setHeld(valueAt(event, dragged.current));
       }}
       onPointerUp={(event) => {
-        if (grip !== null) settle(valueAt(event));
+        if (grip !== null && dragged.current !== null) settle(valueAt(event, dragged.current));
       }}
+      onLostPointerCapture={() => (dragged.current = null)}
       onPointerCancel={() => setGrip(null)}
     >
       <svg width="100%" height={HEIGHT} aria-hidden="true">

@@ -280,6 +280,7 @@ test('a pointer that only passes over the scrubber leaves the time to the arrow 
   const movedMs = () => start - Date.parse(new URL(page.url()).searchParams.get('at') ?? '');
   await scrubber.press('ArrowLeft');
   await expect.poll(movedMs).toBe(40_000);
+  await expect(scrubber.locator('.chip')).toBeHidden(); // the page has caught up with the URL
   await scrubber.hover();
   await scrubber.press('ArrowLeft');
   await expect.poll(movedMs).toBe(80_000);

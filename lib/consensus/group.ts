@@ -40,6 +40,7 @@ import type { ClientChecks, ClientEvidence } from './view/clients/client-checks.
 import { isExplained } from './view/clients/explained.ts';
 import type { ClusterPlan } from './view/cluster-plan.ts';
 import type { Headings } from './view/headings.ts';
+import { POLICIES } from './view/leader/leadership-policy.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
 import { createDepartures } from './view/members/departures.ts';
@@ -433,7 +434,7 @@ export const createGroup = (
         : {
             observedAt: snapshot.observedAt,
             commit: snapshot.commit,
-            headings: snapshot.hasQuorum && adapter.leadership !== 'component' ? snapshot.headings : null,
+            headings: snapshot.hasQuorum && POLICIES[adapter.leadership].hasLeader ? snapshot.headings : null,
             members: snapshot.members,
             peers: snapshot.peers,
             groups: snapshot.groups,

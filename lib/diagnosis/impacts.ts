@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { unheardIn } from './cause.ts';
@@ -64,7 +64,8 @@ export const impactsOf = ({
   if (quorum.margin.optimistic < 0)
     return [{ kind: 'quorum-lost', missing: -quorum.margin.optimistic, rule }, ...behind];
   // A group with views may have no leader when it works.
-  const isUnknown = leader === null ? !isByView(rule) || level === 'unknown' : leader.state === 'unknown';
+  const isUnknown =
+    leader === null ? !QUORUM[rule].isByView || level === 'unknown' : leader.state === 'unknown';
   if (isUnknown) return behind;
   if (leader !== null && (leader.state !== 'one' || leader.node === null))
     return [{ kind: 'leaderless', isLasting: level === 'lost', rule }, ...behind];

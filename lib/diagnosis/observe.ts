@@ -4,6 +4,7 @@ import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { medianRttOf } from './outliers.ts';
@@ -94,7 +95,8 @@ const hasRivals = (snapshot: Observation['snapshot']): boolean => {
   if (leader == null || leader.claims.length < 2) return false;
   const areTermsApart = new Set(leader.claims.map(({ term }) => term?.text)).size === leader.claims.length;
   return !(
-    quorum?.rule === 'majority' &&
+    quorum != null &&
+    QUORUM[quorum.rule].isPlainMajority &&
     leader.state === 'one' &&
     areTermsApart &&
     brokenLinks.length === 0

@@ -4,6 +4,7 @@ import type { Placement } from '#lib/consensus/view/partitions/placements.ts';
 import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import { message } from '#lib/messages/message.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
 import { MAX_NAMED } from './answer.ts';
 import { no, unknown, yes } from './finding.ts';
@@ -139,6 +140,7 @@ export const byReplicas = (after: After, group: Group, outlook: Outlook): Findin
   if (isDataUnseen(group))
     return lacksReplicas(group, outlook) ? unknown(message('stop.lacks-replicas', { name })) : null;
   if (groups !== null) return byGroups(after, group, outlook, groups);
-  const leadership = group.plan.adapter?.leadership;
-  return leadership === 'controllers' || leadership === 'coordinator' ? byCount(after, group, outlook) : null;
+  return POLICIES[group.plan.adapter?.leadership ?? 'none'].hasOtherReplicas
+    ? byCount(after, group, outlook)
+    : null;
 };

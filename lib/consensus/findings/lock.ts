@@ -1,4 +1,5 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import { about, when } from './facts.ts';
 import type { Finding, ReportedFacts } from './facts.ts';
@@ -14,7 +15,7 @@ const unfenced = ({ nodes, clients, known }: ReportedFacts): NodeId[] =>
 /** Where an agent beside each database competes for a lock: why none is the primary, or why two may be. */
 export const checkLock = (facts: ReportedFacts): Finding[] => {
   const { view, known, uncounted } = facts;
-  if (view.writes.quorum.rule !== 'standby') return [];
+  if (!QUORUM[view.writes.quorum.rule].hasAgents) return [];
   if (view.leader.state === 'one') return about('unfenced', unfenced(facts));
   const stated = [...view.outlook.statedBy.values()];
   const holder = stated.find(({ role }) => role === 'candidate');

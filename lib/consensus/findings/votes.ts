@@ -1,10 +1,9 @@
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { isMajority } from '../view/quorum/quorum.ts';
 import { groupsWithoutLeader, refusal } from './data.ts';
 import { about, lastedMs, when } from './facts.ts';
 import type { Finding, ReportedFacts } from './facts.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 /** Longer than an election or a pause hides the leader. */
 const LEADER_UNREAD_MS: Ms = 10_000;
@@ -16,7 +15,10 @@ const unknownVoters = ({ view }: ReportedFacts): Finding[] => {
     ...about('membership-unclear', view.dissenters),
     ...when(view.unmonitored > 0, 'unmonitored'),
     // A server needs no sentinels.
-    ...when(voters === 0 && (rule !== 'sentinels' || view.leader.state === 'unknown'), 'voters-unknown'),
+    ...when(
+      voters === 0 && (!QUORUM[rule].hasSentinels || view.leader.state === 'unknown'),
+      'voters-unknown',
+    ),
   ];
 };
 
@@ -33,23 +35,25 @@ const withoutQuorum = (facts: ReportedFacts): Finding[] => {
   const { writes, leader } = facts.view;
   const { rule } = writes.quorum;
   if (rule === 'controllers') return withoutControllers(facts);
-  return [{ kind: isByView(rule) && leader.state === 'contested' ? 'several-components' : 'quorum-lost' }];
+  return [
+    { kind: QUORUM[rule].isByView && leader.state === 'contested' ? 'several-components' : 'quorum-lost' },
+  ];
 };
 
 const withQuorum = (facts: ReportedFacts): Finding[] => {
   const { writes, leader, leaderless, everRead, groups } = facts.view;
   const { rule, margin, voters, quorumSize } = writes.quorum;
   // Each member of a component knows how large it is.
-  if (everRead < (isMajority(rule) && !isByView(rule) ? quorumSize : Math.min(1, voters)))
+  if (everRead < (QUORUM[rule].needsMajority && !QUORUM[rule].isByView ? quorumSize : Math.min(1, voters)))
     return [{ kind: 'first-reports-due' }];
-  if (isByView(rule) && leader.state === 'unknown' && margin.pessimistic < 0)
+  if (QUORUM[rule].isByView && leader.state === 'unknown' && margin.pessimistic < 0)
     return [{ kind: 'voters-unknown' }];
   if (leaderless)
     return [{ kind: rule === 'metadata' || rule === 'controllers' ? 'no-manager' : 'no-leader' }];
   const outage = groupsWithoutLeader(groups);
   if (outage.length > 0) return outage;
   // Where the leader goes on alone, or its election takes long, a missing one is worse than a missing replacement.
-  const isLed = (isMajority(rule) && rule !== 'view') || leader.state === 'one';
+  const isLed = (QUORUM[rule].needsMajority && rule !== 'view') || leader.state === 'one';
   if (isLed && margin.pessimistic <= 0 && voters > 2)
     return [
       {

@@ -3,6 +3,7 @@ import { message } from '#lib/messages/message.ts';
 import type { LogUnit, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
 import { compareTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { MemberIndexes } from '../view/log/member-numbers.ts';
@@ -95,7 +96,7 @@ export const createFormerLeaders = (options: FormerLeaderOptions): FormerLeaders
         if (role === 'leader') {
           // The next leader claims to lead before a majority confirms it, and for a moment even in the old term.
           const order = term == null || own.term == null ? -1 : compareTerm(term, own.term);
-          const mayBeNext = order > 0 || (order === 0 && rule === 'majority');
+          const mayBeNext = order > 0 || (order === 0 && QUORUM[rule].isPlainMajority);
           if (own.role !== 'leader' || mayBeNext) return [];
           // It takes a leader up to an election timeout to notice that the others no longer follow it.
           if (unaware.has(node) || (observedAt ?? 0) < since + electionTimeoutMs) return [];

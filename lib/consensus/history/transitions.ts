@@ -3,6 +3,7 @@ import type { ClusterStatus, BrokenLink, MemberStatus } from '#lib/events/projec
 import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { compareTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 const LEVEL_SEVERITY: Readonly<Record<Level, Severity>> = {
   lost: 'critical',
@@ -117,7 +118,7 @@ const memberChanges = (
   renamed: (node: NodeId) => NodeId,
   emit: Emit,
 ): void => {
-  const isComponent = after.quorum?.rule === 'component';
+  const isComponent = after.quorum !== null && QUORUM[after.quorum.rule].hasLeader === 'never';
   const old = new Map<string, MemberStatus>(before?.members.map((member) => [renamed(member.node), member]));
   for (const member of after.members) {
     const was = old.get(member.node);

@@ -5,6 +5,7 @@ import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, PeerSeen, Reading } from '#lib/model/clusters/reading.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { majorityOf } from '../view/quorum/quorum.ts';
@@ -258,7 +259,7 @@ const ROSTER_ROLES: Readonly<
 
 /** Without a member list: members that report to only observe have no vote, and neither do servers of sentinels. */
 export const rosterByRole = (statements: readonly Statement[], known: Roster, rule: QuorumRule): Roster => {
-  const { observing, voting } = ROSTER_ROLES[rule === 'sentinels' ? 'sentinels' : 'majority'];
+  const { observing, voting } = ROSTER_ROLES[QUORUM[rule].hasSentinels ? 'sentinels' : 'majority'];
   const roles = new Map(statements.map(({ node, role }) => [node, role]));
   const observes = (node: NodeId): boolean => {
     const role = roles.get(node) ?? 'unknown';
@@ -293,7 +294,7 @@ export const rosterOf = (
     const backers = statements.filter(
       (each) => own.has(each.node) && (reporters.includes(each) || followsOneOf(reporters, each)),
     );
-    const needed = rule === 'sentinels' ? 1 : majorityOf(voters?.length ?? 0);
+    const needed = QUORUM[rule].hasSentinels ? 1 : majorityOf(voters?.length ?? 0);
     if (voters !== null && backers.length >= needed)
       return { voters, learners: learners ?? known.learners.filter((node) => !own.has(node)) };
   }
@@ -312,4 +313,4 @@ export const dissenters = (statements: readonly Statement[], { voters }: Roster)
 };
 
 export const membershipOf = (roster: Roster, node: NodeId, rule: QuorumRule): Membership =>
-  roster.learners.includes(node) ? (rule === 'sentinels' ? 'server' : 'learner') : 'voter';
+  roster.learners.includes(node) ? (QUORUM[rule].hasSentinels ? 'server' : 'learner') : 'voter';

@@ -1,8 +1,8 @@
 import { message } from '#lib/messages/message.ts';
 import type { CauseKind } from '#lib/model/clusters/finding.ts';
 import { conditionText } from '#lib/model/clusters/node-condition.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -50,7 +50,7 @@ const condition: Wording = ({ first }, { nodes }) => {
 
 const disagrees: Wording = ({ nodes }, { view }) => {
   const rule = view?.hasQuorum === true ? view.writes.quorum.rule : 'metadata';
-  return isByView(rule)
+  return QUORUM[rule].isByView
     ? message('why.not-primary', { rule, nodes })
     : message('why.disagrees', { rule, nodes, leader: view?.leader.node ?? null });
 };

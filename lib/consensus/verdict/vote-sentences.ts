@@ -1,10 +1,10 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { ReportedFacts } from '../findings/facts.ts';
 import { reachOf } from '../view/quorum/reach.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 const quorumOf = ({ cluster, view }: ReportedFacts): QuorumStatus => cluster.quorum ?? view.writes.quorum;
 
@@ -12,7 +12,7 @@ const quorumOf = ({ cluster, view }: ReportedFacts): QuorumStatus => cluster.quo
 const lackOf = ({ rule, alive, quorumSize }: QuorumStatus): string => {
   // Until the members have noticed a failure, they are still in a primary component.
   if (rule === 'component') return alive.optimistic === 0 ? rule : 'majority';
-  return rule === 'sentinels' && alive.optimistic >= quorumSize ? 'servers' : rule;
+  return QUORUM[rule].hasSentinels && alive.optimistic >= quorumSize ? 'servers' : rule;
 };
 
 /** The votes, and what they count if more voters are up than are connected. */
@@ -23,7 +23,7 @@ const votesOf = (facts: ReportedFacts) => {
   return { name: facts.cluster.name, alive: alive.optimistic, voters, quorumSize, reach };
 };
 
-const hasNoSentinel = ({ rule, voters }: QuorumStatus): boolean => rule === 'sentinels' && voters === 0;
+const hasNoSentinel = ({ rule, voters }: QuorumStatus): boolean => QUORUM[rule].hasSentinels && voters === 0;
 
 export const quorumLostSentence = (facts: ReportedFacts): Text => {
   const quorum = quorumOf(facts);
@@ -56,7 +56,7 @@ export const noSpareSentence = (facts: ReportedFacts): Text => {
     return message('verdict.maybe-at-risk', { name, low: 0, high: margin.optimistic });
   if (limit !== null) return message('verdict.no-spare', { name, limit });
   // Enough members are left, but one of them is worth more than the others.
-  const lack = isByView(rule) && alive.optimistic > quorumSize ? 'component' : lackOf(quorum);
+  const lack = QUORUM[rule].isByView && alive.optimistic > quorumSize ? 'component' : lackOf(quorum);
   return message('verdict.at-risk', { lack, ...votesOf(facts) });
 };
 

@@ -1,5 +1,6 @@
 import type { ClusterState } from '#lib/events/projection.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** Longer than it takes to ask every member. */
@@ -33,6 +34,8 @@ export const createBlindSpots = (needed: ReadonlyMap<string, Ms>, shared: readon
     /** Why the state of the data can't be read; null: it can. @param now monotonic */
     error: ({ quorum, members }: ClusterState, now: Ms): string | null =>
       // Controllers may be monitored without the servers that hold the data.
-      wasRead || quorum?.rule !== 'controllers' || members.length > quorum.voters ? errorAt(now) : null,
+      wasRead || quorum === null || QUORUM[quorum.rule].stopsWithoutQuorum || members.length > quorum.voters
+        ? errorAt(now)
+        : null,
   };
 };

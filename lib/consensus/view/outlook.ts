@@ -1,5 +1,6 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { GroupQuorumInput, Writes } from './quorum/group-quorum.ts';
@@ -53,5 +54,7 @@ export const marginWith = (
   const margin = Math.min(quorum.margin.pessimistic, spareOfLimits(quorum, input));
   // A master goes on without its sentinels, but clients find it through them, and nothing would replace it.
   const votes = quorum.alive.pessimistic - majorityOf(quorum.voters);
-  return quorum.rule === 'sentinels' && quorum.voters > 0 && votes < 0 ? Math.min(margin, votes) : margin;
+  return QUORUM[quorum.rule].hasSentinels && quorum.voters > 0 && votes < 0
+    ? Math.min(margin, votes)
+    : margin;
 };

@@ -1,12 +1,12 @@
 import type { BrokenLink, ClusterState, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Adapter } from '../readings/adapter.ts';
@@ -155,7 +155,7 @@ export interface ClusterView {
 }
 
 const joiningNow = (reports: MemberReports, options: ViewOptions, now: Ms): ReadonlySet<NodeId> =>
-  isByView(POLICIES[options.leadership].rule)
+  QUORUM[POLICIES[options.leadership].rule].isByView
     ? joiningIn(
         reports.fresh(now, () => true),
         options.members.flatMap(({ node }) => (reports.readError(node) === 'refused' ? node : [])),
@@ -174,7 +174,7 @@ const agreesOn = (
   found: Leadership,
   rule: QuorumRule,
 ): boolean | null => {
-  if (isByView(rule)) return role !== 'candidate' && sameTerm(term, found.term);
+  if (QUORUM[rule].isByView) return role !== 'candidate' && sameTerm(term, found.term);
   return followsUnknown || (leader === null && term === null && role !== 'candidate')
     ? null
     : leader === found.node && sameTerm(term, found.term);
@@ -213,9 +213,8 @@ const hasNoLeader = (
   last: object | null,
   { leadership }: ViewOptions,
 ): boolean =>
-  leadership === 'component' ||
-  leadership === 'none' ||
-  (POLICIES[leadership].rule === 'view' &&
+  !POLICIES[leadership].hasLeader ||
+  (QUORUM[POLICIES[leadership].rule].hasLeader === 'sometimes' &&
     node === null &&
     (state === 'one' || (last === null && fresh.every(({ role }) => role !== 'follower'))));
 
@@ -246,7 +245,7 @@ const replicaSetsOf = (
   { leadership, groups, members, groupsMs = Infinity, hasReplicaSets = false }: ViewOptions,
   resolve: (id: string) => NodeId,
 ) =>
-  leadership === 'controllers' && groups === 'partition'
+  POLICIES[leadership].hasOtherReplicas && groups === 'partition'
     ? createReplicaSets(resolve, new Set(members.map(({ node }) => node)), groupsMs, hasReplicaSets)
     : null;
 
@@ -307,7 +306,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     known: reports.known,
     listed: membership.listed,
     read: (raw) => {
-      const reading = isByView(rule) ? withAbsent(raw, options.members, reports.resolve) : raw;
+      const reading = QUORUM[rule].isByView ? withAbsent(raw, options.members, reports.resolve) : raw;
       if (!reports.take(reading)) return;
       for (const part of [numbers, syncs, requests]) part.take(reading);
       replication?.take(reading);
@@ -340,7 +339,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         (node) => isAlive(node) && ids.includes(node) && !reports.isRejected(node),
         (node) => ['suspect', 'down'].includes(detected(node).state),
       );
-      const broken = isByView(rule) ? mutualLinks(reported) : reported;
+      const broken = QUORUM[rule].isByView ? mutualLinks(reported) : reported;
       const rules = writeRulesOf(reports, fresh, roster.voters);
       const voters = [...roster.voters, ...rules.unlisted];
       const found = resolve({
@@ -393,7 +392,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           members,
           brokenLinks,
         },
-        hasQuorum: options.leadership !== 'none' && options.leadership !== 'coordinator',
+        hasQuorum: POLICIES[options.leadership].hasKnownVoters,
         leader: found,
         liveness,
         dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],

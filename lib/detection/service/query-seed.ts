@@ -8,6 +8,7 @@ import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
+import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
 /** The system and members found at an address. */
 export type SeedAnswer =
@@ -54,8 +55,7 @@ interface Read {
 }
 
 const isStatement = ({ role, term, members }: Fields, { leadership }: Adapter, rules: Rules): boolean => {
-  const hasTerms =
-    rules.term !== undefined && !['appointed', 'controllers', 'remembered'].includes(leadership);
+  const hasTerms = rules.term !== undefined && POLICIES[leadership].alwaysStatesTerm;
   return isMembers(members) || (role != null && role !== 'unknown' && (term != null || !hasTerms));
 };
 

@@ -42,19 +42,8 @@ export const QUORUM_RULES = [
   'component',
   'view',
 ] as const;
-/**
- * What a cluster needs to keep working. Most need a majority of voters. With `sentinels`, the leader goes on alone, and
- * a majority of sentinels can replace it; with `standby`, any other member can take over, and so it can with `lease`, whose
- * members have no data. With `controllers`, a majority of them manages the cluster, and the other members keep serving
- * without it. With `metadata`, a majority manages the cluster as well, but the same members hold the data, and each part
- * of it needs a majority of its own. `monitors` manage another service, which keeps serving for a while. With `placement`,
- * clients of that service need them for every transaction. With `component`, a majority of those that were connected
- * before must stay connected. So it is with `view`, where one of them may lead.
- */
+/** What a cluster needs to keep working; see `quorum-rules.ts`. */
 export type QuorumRule = (typeof QUORUM_RULES)[number];
-
-/** Whether a majority of the members that were connected before must stay connected. */
-export const isByView = (rule: QuorumRule): boolean => rule === 'component' || rule === 'view';
 
 export const MEMBERSHIPS = ['voter', 'learner', 'observer', 'witness', 'server'] as const;
 export type Membership = (typeof MEMBERSHIPS)[number];

@@ -1,5 +1,5 @@
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 export type Member = Pick<
   ClusterDto['members'][number],
@@ -58,22 +58,22 @@ const quorumOf = (
   part: readonly Member[],
   parts: readonly (readonly Member[])[],
 ): Side['quorum'] => {
-  if (quorum === null || quorum.rule === 'standby' || quorum.rule === 'lease') return null;
+  if (quorum === null || QUORUM[quorum.rule].isByLock) return null;
   if (verdict.level === 'unknown' || splitLeaders.length > 0) return 'unknown';
   const { rule, margin, quorumSize, voters } = quorum;
   // Enough voters aren't proof: links that nobody reports on may be broken as well.
   const works = (members: readonly Member[]): boolean => {
-    if (isByView(rule)) return members.some(({ agrees }) => agrees === true);
-    if (leader === null || rule === 'sentinels') return true;
+    if (QUORUM[rule].isByView) return members.some(({ agrees }) => agrees === true);
+    if (leader === null || QUORUM[rule].hasSentinels) return true;
     return leader.state === 'one' && members.some(({ node }) => node === leader.node);
   };
   const holders = parts.filter(
     (each) => margin.pessimistic >= 0 && votersIn(each) >= quorumSize && works(each),
   );
   if (holders.length === 1) return holders[0] === part ? 'held' : 'lost';
-  if (margin.optimistic < 0 && rule !== 'sentinels') return 'lost';
+  if (margin.optimistic < 0 && !QUORUM[rule].hasSentinels) return 'lost';
   // Arbitrators vote without being members.
-  if (isByView(rule) && works(part)) return 'unknown';
+  if (QUORUM[rule].isByView && works(part)) return 'unknown';
   const unplaced = voters - votersIn(parts.flat());
   return votersIn(part) + unplaced < quorumSize ? 'lost' : 'unknown';
 };

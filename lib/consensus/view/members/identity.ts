@@ -4,8 +4,8 @@ import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterSize, ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -13,7 +13,6 @@ import { createAttendance, nextSize } from './expected-size.ts';
 import { POLICIES } from '../leader/leadership-policy.ts';
 import { createLineage } from './lineage.ts';
 import type { NodeLiveness } from '../liveness.ts';
-import { isMajority } from '../quorum/quorum.ts';
 import { rivalsOf } from '../leader/split.ts';
 
 /** What members currently say about who they are. */
@@ -48,9 +47,9 @@ const REJOINED_MS: Ms = 7000;
 /** @param restored the status before this monitor restarted */
 export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null): Identity => {
   const { rule } = POLICIES[adapter.leadership];
-  const isElected = isMajority(rule) && !isByView(rule);
+  const isElected = QUORUM[rule].needsMajority && !QUORUM[rule].isByView;
   const listsVoters = isElected && reportsMembers(adapter);
-  const hasOneLog = adapter.leadership === 'named' && adapter.indexPerTerm !== true;
+  const hasOneLog = POLICIES[adapter.leadership].hasOneLog && adapter.indexPerTerm !== true;
   const attendance = createAttendance();
   const lineage = createLineage(restored?.lineage);
   let size = restored?.size;

@@ -5,9 +5,10 @@ import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { isMajority, majorityOf } from '../quorum/quorum.ts';
+import { majorityOf } from '../quorum/quorum.ts';
 import type { VoterGroups } from '../quorum/voter-groups.ts';
 
 /** Follows who belongs to a group, by the reports of its members. */
@@ -91,8 +92,9 @@ export const createMembership = (
     begunAt ??= now;
     if (!isListed) return rosterByRole(fresh, roster, rule);
     const next = rosterOf(fresh, roster, rule);
-    if (!(isMajority(rule) || rule === 'sentinels') || !(isConfirmed || isRemembered)) return next;
-    if (next === roster) return rule === 'sentinels' ? roster : grown(fresh, roster);
+    if (!(QUORUM[rule].needsMajority || QUORUM[rule].hasSentinels) || !(isConfirmed || isRemembered))
+      return next;
+    if (next === roster) return QUORUM[rule].hasSentinels ? roster : grown(fresh, roster);
     return isSecession(next, fresh, now - begunAt < FIRST_RESPONSE_MS) ? roster : next;
   };
 
@@ -124,7 +126,7 @@ export const createMembership = (
         .map(({ id }) => reports.resolve(id))
         .filter((node) => !reports.hasReported(node));
       groups = fresh.find(({ voterGroups }) => voterGroups != null)?.voterGroups ?? groups;
-      const others = isListed && isMajority(rule) ? dissenters(fresh, roster) : [];
+      const others = isListed && QUORUM[rule].needsMajority ? dissenters(fresh, roster) : [];
       disputedSince = others.length === 0 ? null : (disputedSince ?? now);
       return others;
     },

@@ -2,6 +2,7 @@ import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { POLICIES } from '../leader/leadership-policy.ts';
 import type { ViewOptions } from '../view.ts';
 
 /** Members don't report their election timeout, and it may be much longer than the one that we assume. */
@@ -12,8 +13,10 @@ const followsSilentMs = (
   { leadership, electionTimeoutMs, peerSilenceMs }: ViewOptions,
   refuses: boolean,
 ): Ms => {
-  if (leadership === 'named') return Math.max(2 * electionTimeoutMs, refuses ? LONGEST_ELECTION_MS : 0);
-  return leadership === 'newest-term' || leadership === 'monitors' ? peerSilenceMs : Infinity;
+  const { followsStopped } = POLICIES[leadership];
+  if (followsStopped === 'election-timeout')
+    return Math.max(2 * electionTimeoutMs, refuses ? LONGEST_ELECTION_MS : 0);
+  return followsStopped === 'peer-timeout' ? peerSilenceMs : Infinity;
 };
 
 /**

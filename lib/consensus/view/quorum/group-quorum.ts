@@ -1,9 +1,9 @@
 import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { Leadership } from '../leader/claims.ts';
 import { componentQuorum } from './component.ts';
@@ -78,7 +78,7 @@ export const createGroupQuorum = (
       ...livenessOf(node),
       isReady: isReady(statedBy.get(node), leader),
     });
-    if (rule === 'sentinels')
+    if (QUORUM[rule].hasSentinels)
       return failoverQuorum({
         sentinels: voters.map(livenessOf),
         votesNeeded: rules.votesNeeded,
@@ -90,9 +90,10 @@ export const createGroupQuorum = (
         leader,
         broken,
       });
-    if (rule === 'standby' || rule === 'lease')
+    if (QUORUM[rule].isByLock)
       return { ...failoverQuorum({ sentinels: null, servers: voters.map(serverOf), leader, broken }), rule };
-    if (isByView(rule)) return componentQuorum(rule, [...statedBy.values()], voters.map(livenessOf), leader);
+    if (QUORUM[rule].isByView)
+      return componentQuorum(rule, [...statedBy.values()], voters.map(livenessOf), leader);
     const atWorst = [...broken, ...unconfirmed];
     // Without a leader, nothing shows that a link has healed, and a lost quorum must not look restored.
     const atBest = leader.state === 'one' ? broken : atWorst;
@@ -103,7 +104,7 @@ export const createGroupQuorum = (
       ...dissent.map((node) => among(statedBy.get(node)?.voters ?? voters)),
     ]);
     if (rules.needsMajority) return { ...quorum, rule: 'metadata' };
-    return rule === 'majority' ? quorum : { ...quorum, rule };
+    return QUORUM[rule].isPlainMajority ? quorum : { ...quorum, rule };
   };
   return (input) => {
     const { roster, rules, stateOf } = input;

@@ -1,11 +1,8 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
-import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
+import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 
 import { groupsMargin } from './voter-groups.ts';
 import type { VoterGroups } from './voter-groups.ts';
-
-/** Whether its voters must elect a leader. */
-export const isMajority = (rule: QuorumRule): boolean => !['sentinels', 'standby', 'lease'].includes(rule);
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { isByView } from '#lib/model/clusters/node.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 type Cluster = Pick<ClusterStatus, 'members' | 'brokenLinks' | 'leader' | 'quorum'>;
 type StateOf = (node: NodeId) => NodeState;
@@ -11,8 +11,8 @@ const connectedOf = (
   running: readonly NodeId[],
 ): { readonly nodes: readonly NodeId[]; readonly isLed: boolean } => {
   if (quorum === null || running.length <= quorum.alive.optimistic) return { nodes: running, isLed: false };
-  if (isByView(quorum.rule) && quorum.alive.optimistic === 0) return { nodes: [], isLed: false };
-  if (isByView(quorum.rule) || quorum.rule === 'standby' || quorum.rule === 'lease') {
+  if (QUORUM[quorum.rule].isByView && quorum.alive.optimistic === 0) return { nodes: [], isLed: false };
+  if (QUORUM[quorum.rule].isByView || QUORUM[quorum.rule].isByLock) {
     const outside = new Set(members.filter(({ agrees }) => agrees === false).map(({ node }) => node));
     return { nodes: running.filter((node) => !outside.has(node)), isLed: false };
   }

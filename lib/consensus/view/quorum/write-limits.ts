@@ -1,5 +1,6 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { GroupQuorumInput } from './group-quorum.ts';
 import { majorityOf } from './quorum.ts';
@@ -43,13 +44,13 @@ const limitsOf = (
     return [
       ...(needed > 0 ? [limit('replicas', confirms, needed)] : []),
       ...(rules.shards === null ? [] : [limit('shard', isReady)]),
-      ...(rule === 'sentinels' ? [limit('replies', (node) => isReady(node) && isHeard(node))] : []),
-      ...(rule === 'majority' && !replicas.every(isReady) ? [limit('electable', isReady)] : []),
+      ...(QUORUM[rule].hasSentinels ? [limit('replies', (node) => isReady(node) && isHeard(node))] : []),
+      ...(QUORUM[rule].isPlainMajority && !replicas.every(isReady) ? [limit('electable', isReady)] : []),
     ];
   };
   if (rules.shards !== null) return rules.shards.flatMap(ofShard);
   const { node: writer } = leader;
-  const servers = rule === 'sentinels' ? roster.learners : roster.voters;
+  const servers = QUORUM[rule].hasSentinels ? roster.learners : roster.voters;
   return writer === null ? [] : ofShard({ writer, replicas: servers.filter((node) => node !== writer) });
 };
 
@@ -86,7 +87,8 @@ export const withLimits = (
   const { optimistic, pessimistic } = quorum.margin;
   const ofGroups = groupsSpare === 0 ? 'groups' : null;
   // Votes that only manage the cluster say nothing about writes.
-  const hasVotes = optimistic > 0 || (optimistic === 0 && quorum.rule === 'metadata' && ofGroups !== null);
+  const hasVotes =
+    optimistic > 0 || (optimistic === 0 && QUORUM[quorum.rule].hasDataMajorities && ofGroups !== null);
   return {
     quorum: {
       ...quorum,

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { ROOT } from '#lib/runtime/installation.ts';
 
 import { configurationPage } from './docs/configuration.ts';
+import { findingsPage } from './docs/findings.ts';
 import { footprintPage } from './docs/footprint.ts';
 import { configSchema, withDefinitions } from './docs/json-schema.ts';
 import { alertsPage, apiPage, eventsPage, systemsPage } from './docs/lists.ts';
@@ -18,6 +19,7 @@ const files: Readonly<Record<string, string>> = {
   'docs/reference/alerts.md': alertsPage(),
   'docs/reference/api.md': apiPage(),
   'docs/reference/events.md': eventsPage(),
+  'docs/reference/findings.md': findingsPage(),
   'docs/reference/series.md': await seriesPage(),
   'docs/systems/README.md': systemsPage(),
 };

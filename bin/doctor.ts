@@ -7,15 +7,15 @@ import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 
-import { unknown } from './doctor/finding.ts';
-import type { Finding } from './doctor/finding.ts';
+import { unknown } from './doctor/result.ts';
+import type { CheckResult } from './doctor/result.ts';
 import { checkClock, checkDisk, checkLimits } from './doctor/machine.ts';
 import { checkReceivers, checkTargets } from './doctor/network.ts';
 import { checkSettings, checkWebConfig } from './doctor/settings.ts';
 import type { Options } from './options.ts';
 import { environmentOf, listenOf } from './serve.ts';
 
-type Section = readonly [title: string, findings: readonly Finding[]];
+type Section = readonly [title: string, findings: readonly CheckResult[]];
 
 /** More passed checks in a section are only counted. */
 const MAX_PASSED = 10;

@@ -8,7 +8,6 @@ import type { Product } from '#bench/harness/product.ts';
 import { isMissing } from '#bench/harness/program.ts';
 import { startNodeExporter } from '#bench/harness/prometheus.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import en from '#lib/messages/en.json' with { type: 'json' };
 import { LANGS } from '#lib/messages/lang.ts';
@@ -124,6 +123,10 @@ const checkPage = async (page: Page, name: string, lang: Lang): Promise<void> =>
   await page.setViewportSize({ width: 1440, height: 900 });
 };
 
+/** The verdicts that are their own headline. */
+const SHORT_VERDICTS =
+  /^verdict\.(nodes-(?!both)|electing|slow|no-primary|none-serving|monitor-slow|dependency-(stopped|lost))/;
+
 /** Every sentence that can head a page about a cluster, a node, a service or an incident. */
 const allHeadlines = (lang: Lang): string[] => {
   const known = {
@@ -140,10 +143,10 @@ const allHeadlines = (lang: Lang): string[] => {
   };
   const translate = createTranslator(lang, { en, zh }[lang]);
   const texts = Object.keys(en)
-    .filter((code) => /^(verdict|headline|ui\.node)\./.test(code))
+    .filter((code) => /^(headline|ui\.node)\./.test(code) || SHORT_VERDICTS.test(code))
     .flatMap((code) =>
       [...QUORUM_RULES, 'servers', 'all'].map((choice) =>
-        translate(consequenceOf({ code, params: { ...known, rule: choice, lack: choice, writes: choice } })),
+        translate({ code, params: { ...known, rule: choice, lack: choice, writes: choice } }),
       ),
     );
   return [...new Set(texts)];

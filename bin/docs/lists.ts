@@ -32,7 +32,7 @@ export const systemsPage = (): string =>
     'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
   ]);
 
-const withRunbook = (alert: string): string =>
+export const withRunbook = (alert: string): string =>
   RUNBOOKS.some((name) => name === alert) ? `[${alert}](../runbooks.md#${alert.toLowerCase()})` : alert;
 
 export const alertsPage = (): string =>

@@ -229,7 +229,8 @@ series:
   quorate_cluster_unreadable_members: Members that Quorate can’t read.
   quorate_cluster_unknown: 1 if Quorate can’t tell whether it works.
   quorate_cluster_unobserved: Only with `via`. 1 while its [alerts wait for the observer](../observers.md#alerts-without-an-observer).
-  quorate_cluster_finding: 1 for each `kind` of [finding](../write-check.md#findings) behind its verdict. `effect` says what it means for clients.
+  quorate_cluster_availability: 1 while it accepts writes, 0 while all or some of them fail, as its uptime counts it. In between if only a share of the checks fails. Absent while its health is unknown.
+  quorate_cluster_finding: 1 for each `kind` of [finding](findings.md) behind its verdict. `effect` says what it means for clients.
   quorate_cluster_write_check_duration_seconds: How long its last [write check](../write-check.md) took, if that succeeded.
   quorate_cluster_write_check_success: Whether its last write check succeeded. Absent while the check itself is at fault.
   quorate_cluster_writes_failing: 1 during an outage of some or all writes that [no other general alert reports](../write-check.md#alerts).

@@ -8,8 +8,8 @@ import { resolveDataFolder } from '#lib/runtime/installation.ts';
 import { MACHINE } from '#lib/runtime/shared-usage.ts';
 import { assertKnownFormat } from '#lib/data-folder/format.ts';
 
-import { error, ok, unknown, warning } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { error, ok, unknown, warning } from './result.ts';
+import type { CheckResult } from './result.ts';
 
 const GIB = 1024 ** 3;
 /** NFS, SMB2 and CIFS (statfs(2)). SQLite's locks and shared memory aren't reliable there. */
@@ -18,7 +18,7 @@ const MAX_SKEW_MS: Ms = 2000;
 
 const inGib = (bytes: number): string => `${(bytes / GIB).toFixed(1)} GiB`;
 
-const checkOpenFiles = (connections: number): Finding => {
+const checkOpenFiles = (connections: number): CheckResult => {
   if (!Number.isFinite(MACHINE.openFiles))
     return unknown('the limit of open files isn’t known', 'see "ulimit -Hn"');
   const text = `${MACHINE.openFiles} open files, of which targets need about ${connections}`;
@@ -26,7 +26,7 @@ const checkOpenFiles = (connections: number): Finding => {
 };
 
 /** The limits of this process. @param connections how many the targets need */
-export const checkLimits = (connections: number): Finding[] => {
+export const checkLimits = (connections: number): CheckResult[] => {
   const memory = `${inGib(MACHINE.memoryBytes)} of memory`;
   return [
     checkOpenFiles(connections),
@@ -37,7 +37,7 @@ export const checkLimits = (connections: number): Finding[] => {
 const nearestExisting = (folder: string): string =>
   existsSync(folder) || folder === path.dirname(folder) ? folder : nearestExisting(path.dirname(folder));
 
-const checkSpace = (folder: string): Finding[] => {
+const checkSpace = (folder: string): CheckResult[] => {
   const { bavail, blocks, bsize, files, ffree, type } = statfsSync(folder);
   const [free, all] = [bavail * bsize, blocks * bsize];
   const text = `${inGib(free)} of ${inGib(all)} are free`;
@@ -53,7 +53,7 @@ const checkSpace = (folder: string): Finding[] => {
 };
 
 /** Checks the data folder without creating or locking it. */
-export const checkDisk = (given: string): Finding[] => {
+export const checkDisk = (given: string): CheckResult[] => {
   try {
     const folder = resolveDataFolder(given);
     const existing = nearestExisting(folder);
@@ -68,7 +68,7 @@ export const checkDisk = (given: string): Finding[] => {
 };
 
 /** @param skews by how much our clock is ahead of those of other machines */
-export const checkClock = (skews: readonly Ms[]): Finding[] => {
+export const checkClock = (skews: readonly Ms[]): CheckResult[] => {
   const median = skews.toSorted((a, b) => a - b)[skews.length >> 1];
   if (median === undefined)
     return [

@@ -22,8 +22,8 @@ import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { probeOnce } from '#lib/systems/service/probe-once.ts';
 
-import { error, ok, unknown, warning } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { error, ok, unknown, warning } from './result.ts';
+import type { CheckResult } from './result.ts';
 
 const CONNECT_MS: Ms = 5000;
 const CONCURRENCY = 64;
@@ -38,12 +38,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** What is checked, and how. The function throws if it fails. */
-type Check = readonly [subject: string, run: () => Promise<Finding>];
+type Check = readonly [subject: string, run: () => Promise<CheckResult>];
 
-const runAll = (checks: readonly Check[]): Promise<Finding[]> =>
+const runAll = (checks: readonly Check[]): Promise<CheckResult[]> =>
   Readable.from(checks)
     .map(
-      async ([subject, run]: Check): Promise<Finding> => {
+      async ([subject, run]: Check): Promise<CheckResult> => {
         const found = await Promise.try(run).catch((cause: unknown) => {
           const isLate = cause instanceof Error && ['AbortError', 'TimeoutError'].includes(cause.name);
           const reason = isLate ? 'no response in time' : messageOf(cause).trim();
@@ -60,7 +60,7 @@ const runAll = (checks: readonly Check[]): Promise<Finding[]> =>
     .toArray();
 
 /** Opens a connection, with TLS for `https`, and sends nothing over it. */
-const connect = async (connector: Connector, url: string, access: Access): Promise<Finding> => {
+const connect = async (connector: Connector, url: string, access: Access): Promise<CheckResult> => {
   const { protocol, host, hostname, port } = new URL(url);
   const isTls = protocol === 'https:';
   if (access.http?.proxy?.[isTls ? 'https' : 'http'])
@@ -80,7 +80,7 @@ const tryCheck = async (
   job: HeartbeatJob,
   pull: PullConfig,
   address: HostPort,
-): Promise<Finding> => {
+): Promise<CheckResult> => {
   const own = pull.ipVersion === undefined ? connector : connector.withFamily(pull.ipVersion);
   if (pull.kind === 'tcp') return connect(own, `http://${address}`, OPEN_ACCESS);
   if (pull.kind === 'http') return connect(own, `${pull.scheme}://${address}`, pull.access ?? OPEN_ACCESS);
@@ -94,7 +94,7 @@ const scrape = async (
   connector: Connector,
   { url, access, timeoutMs, refusal }: ScrapeTarget,
   onSkew: (skew: Ms) => void,
-): Promise<Finding> => {
+): Promise<CheckResult> => {
   if (refusal !== null) return error(refusal, 'correct the scrape job');
   const { origin, hostname, pathname, search } = new URL(url);
   const client = connector.client(origin, access, { connectTimeout: timeoutMs });
@@ -130,7 +130,7 @@ export const checkTargets = async (
   discovered: Discovered,
   connector: Connector,
   onSkew: (skew: Ms) => void,
-): Promise<Finding[]> => {
+): Promise<CheckResult[]> => {
   const reach =
     (subject: string, scheme: string, access = OPEN_ACCESS) =>
     (address: string): Check => [
@@ -191,7 +191,7 @@ const addressOf = (name: string, { kind, settings }: Integration): string => {
 export const checkReceivers = async (
   { notify, alerting }: Config,
   connector: Connector,
-): Promise<Finding[]> => {
+): Promise<CheckResult[]> => {
   const findings = await runAll([
     ...(notify?.receivers ?? []).flatMap(({ name, integrations }) =>
       integrations.map((integration): Check => [

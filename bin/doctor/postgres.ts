@@ -6,11 +6,11 @@ import { pendingMigrations } from '#lib/storage/postgres/schema.ts';
 import { nameOf } from '#lib/storage/postgres/settings.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 
-import { error, ok } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { error, ok } from './result.ts';
+import type { CheckResult } from './result.ts';
 
 /** Checks login, rights and schema, without changing anything. */
-export const checkPostgres = async (settings: PostgresSettings): Promise<Finding> => {
+export const checkPostgres = async (settings: PostgresSettings): Promise<CheckResult> => {
   const name = nameOf(settings);
   const db = connect(settings, { isReported: false });
   try {

@@ -13,15 +13,15 @@ import type { Loaded } from '#lib/settings/load.ts';
 import { startWarnings } from '#lib/settings/start-warnings.ts';
 
 import { readRules } from '../rules.ts';
-import { error, ok, warning } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { error, ok, warning } from './result.ts';
+import type { CheckResult } from './result.ts';
 
 const RENEW_MS: Ms = 14 * 86_400_000;
 const EDIT = 'edit the file at that place';
 
-const checkRuleFiles = async ({ file, ruleFiles, evaluationIntervalMs }: Config): Promise<Finding[]> => {
+const checkRuleFiles = async ({ file, ruleFiles, evaluationIntervalMs }: Config): Promise<CheckResult[]> => {
   const cwd = path.dirname(file ?? '.');
-  const findings: Finding[] = [];
+  const findings: CheckResult[] = [];
   for (const pattern of ruleFiles) {
     const names = globSync(pattern, { cwd });
     if (names.length === 0) findings.push(warning(`no file matches ${pattern}`, 'correct rule_files'));
@@ -34,7 +34,7 @@ const checkRuleFiles = async ({ file, ruleFiles, evaluationIntervalMs }: Config)
 };
 
 /** The configuration, its rule files, and who can use Quorate with it. */
-export const checkSettings = async (loaded: Loaded, start: Start): Promise<Finding[]> => {
+export const checkSettings = async (loaded: Loaded, start: Start): Promise<CheckResult[]> => {
   if (!loaded.ok) return loaded.problems.map((problem) => error(problemText(problem), EDIT));
   const { config, warnings } = loaded;
   const open = accountsProblem(config, start);
@@ -49,7 +49,7 @@ export const checkSettings = async (loaded: Loaded, start: Start): Promise<Findi
 };
 
 /** The file of `--web.config.file` and its certificate. */
-export const checkWebConfig = (file: string | undefined): Finding[] => {
+export const checkWebConfig = (file: string | undefined): CheckResult[] => {
   try {
     const { tls, warnings } = readWebConfig(file);
     const findings = warnings.map((text) => warning(text, EDIT));

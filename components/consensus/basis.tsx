@@ -1,5 +1,6 @@
 import { useTranslations } from '#components/translations.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
@@ -8,7 +9,7 @@ export const Basis = ({ cluster: { basis, verdict } }: { cluster: ClusterDto }) 
   const t = useTranslations();
   const { now } = useTimes();
   // These verdicts name their own evidence, and an earlier success would contradict them.
-  if (basis === undefined || verdict.level === 'lost' || verdict.level === 'unknown') return null;
+  if (basis === undefined || ['stops-writes', 'hides'].includes(effectOf(verdict))) return null;
   const { kind, at, durationMs, isPartial, error } = basis;
   const agoMs = Math.max(1000, wholeSeconds(now - (at === null ? now : Date.parse(at))));
   const isSaid = [verdict.sentence, verdict.why].some((each) => each?.params.error === error);

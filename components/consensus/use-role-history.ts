@@ -8,6 +8,7 @@ import { successions } from '#lib/consensus/history/successions.ts';
 import type { LeaderChange, Succession } from '#lib/consensus/history/successions.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { ROLES } from '#lib/model/clusters/node.ts';
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 export interface RoleHistory {
@@ -41,7 +42,14 @@ const changesOf = ({ events }: Log): LeaderChange[] =>
     const change = kind === 'leader.lost' ? 'lost' : 'elected';
     const [term, commitIndex] = [text(detail.term), text(detail.commitIndex)];
     return [
-      { at: Date.parse(at), kind: change, node, term, commitIndex, isFound: title.code === 'leader.found' },
+      {
+        at: Date.parse(at),
+        kind: change,
+        node,
+        term,
+        commitIndex,
+        isFound: isVariant({ title, detail }, 'first-seen'),
+      },
     ];
   });
 

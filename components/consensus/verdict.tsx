@@ -7,7 +7,7 @@ import { SummaryLines } from '#components/summary/summary.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { explainingMaintenance } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Basis } from './basis.tsx';
@@ -96,7 +96,7 @@ const useLede = () => {
     const maintained = cluster.members.flatMap(({ node, isMaintained }) =>
       isMaintained === true ? node : [],
     );
-    if (maintained.length > 0 && findingIn(cluster.verdict, 'maintenance') === undefined)
+    if (maintained.length > 0 && explainingMaintenance(cluster.verdict) === null)
       sentences.push(t('why.maintenance', { nodes: maintained.join(', ') }));
     return sentences.join(between);
   };

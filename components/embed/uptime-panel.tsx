@@ -43,7 +43,7 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
       nameShare={0.33}
       label={t('embed.uptime.outages')}
     >
-      {({ name, from, to }, short) => (
+      {({ name, from, to, isPartial }, short) => (
         <li key={`${name} ${from}`}>
           <Glyph name="down" />
           <b className="truncate">{short}</b>
@@ -51,7 +51,9 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
           <span className="ml-auto">
             {to === at
               ? t('embed.uptime.ongoing')
-              : t('embed.uptime.lasted', { spanMs: Date.parse(to) - Date.parse(from) })}
+              : t(isPartial ? 'embed.uptime.lasted-partly' : 'embed.uptime.lasted', {
+                  spanMs: Date.parse(to) - Date.parse(from),
+                })}
           </span>
         </li>
       )}

@@ -45,15 +45,13 @@ export const Evidence = ({ explanation }: { explanation: ExplanationDto }) => {
             </tr>
           </thead>
           <tbody>
-            {evidence.map(({ text, observer, db }) => (
+            {evidence.map(({ text, observer, isFromTraces, db }) => (
               <tr key={`${observer} ${JSON.stringify(text.params)} ${text.code}`}>
                 <td className="wrap pl-2.5">
                   <Sentences texts={[text]} />
                 </td>
                 <td className="wide text-ink-3">
-                  {nodes.has(observer) || text.code.startsWith('evidence.requests.')
-                    ? observer
-                    : t('ui.monitor')}
+                  {nodes.has(observer) || isFromTraces ? observer : t('ui.monitor')}
                 </td>
                 {db.map((each, place) => (
                   <td key={JSON.stringify(compared[place]?.cause)} className={place === 0 ? '' : 'wide'}>

@@ -6,7 +6,7 @@ import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
-/** The impact on each cluster that needs consensus. */
+/** The impact on each cluster whose system is known. */
 export const Impact = ({ incident: { impacts } }: { incident: IncidentPageDto }) => {
   const t = useTranslations();
   const lang = useLang();
@@ -20,23 +20,26 @@ export const Impact = ({ incident: { impacts } }: { incident: IncidentPageDto })
       columns={[
         'ui.cluster',
         'incidents.lost',
+        'incidents.partly-lost',
         'incidents.leaderless',
         'incidents.at-risk',
         'incidents.degraded',
         'incidents.elections',
       ]}
     >
-      {impacts.map(({ cluster, name, lostMs, leaderlessMs, atRiskMs, degradedMs, elections }) => (
-        <tr key={cluster}>
-          <td>
-            <ShortName name={name} among={names} />
-          </td>
-          {[lostMs, leaderlessMs, atRiskMs, degradedMs].map((ms, i) => (
-            <td key={i}>{span(ms)}</td>
-          ))}
-          <td>{elections}</td>
-        </tr>
-      ))}
+      {impacts.map(
+        ({ cluster, name, lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs, elections }) => (
+          <tr key={cluster}>
+            <td>
+              <ShortName name={name} among={names} />
+            </td>
+            {[lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs].map((ms, i) => (
+              <td key={i}>{span(ms)}</td>
+            ))}
+            <td>{elections}</td>
+          </tr>
+        ),
+      )}
     </Table>
   );
 };

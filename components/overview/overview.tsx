@@ -107,7 +107,7 @@ const OwnTrouble = ({ status }: { status: StatusDto | null }) => (
   <p role="status" className="-mt-4 h-4 truncate text-12 text-suspect-ink" data-testid="degraded">
     {status?.monitor.degraded === true &&
       status.monitor.reasons
-        .filter(({ code }) => !code.startsWith('trouble.')) // those are on every page
+        .slice(0, status.monitor.reasons.length - status.monitor.troubleCount) // troubles are on every page
         .map(({ text }) => text)
         .join(' ')}
   </p>

@@ -1,7 +1,6 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
@@ -10,6 +9,7 @@ import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Dependencies, PlainMember } from './findings/facts.ts';
+import { findingIn, hasFinding } from './findings/lookup.ts';
 import { createHistory } from './history/history.ts';
 import { createLeaderChanges } from './history/leader-changes.ts';
 import type { LeaderChanges } from './history/leader-changes.ts';
@@ -387,7 +387,7 @@ export const createGroup = (
     evaluate: ({ mono, wall }, liveness, dependencies) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
-      if (status !== null && status.isOutage !== true && findingIn(status, 'quorum-lost') !== undefined)
+      if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
         clientChecks.excuseWrites(mono);
       clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
       const uncounted = followUncounted(seen, clients);
@@ -398,7 +398,6 @@ export const createGroup = (
       const { status: cluster = shown, events = [] } =
         identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);
-      unreadable = unread.length;
       const judged = judge({
         cluster,
         nodes: plainMembers(plan, liveness),
@@ -408,11 +407,16 @@ export const createGroup = (
         dataError: blindSpots.error(cluster, mono),
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
+        maintenanceAlarms: adapter.maintenanceAlarms,
         dependencies,
         known: view.known,
         before: status,
         now: wall,
       });
+      unreadable = new Set([
+        ...unread.map(({ node }) => node),
+        ...(findingIn(judged, 'unread')?.subjects ?? []),
+      ]).size;
       status =
         adapter.forgets === true
           ? withDropped(judged, plan.members, snapshot.evidence.fresh, view.known, liveness)

@@ -3,13 +3,13 @@ import type { Ms } from '#lib/model/time.ts';
 import { keyOf } from './cause.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { explain } from './explain.ts';
-import type { Finding } from './explain.ts';
+import type { ChosenCause } from './explain.ts';
 import { gather, scopeOf } from './gather.ts';
 import { correctedBy, SILENT_KINDS } from './recovery.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** A finding tracked across evaluations. */
-export interface Followed extends Finding {
+export interface Followed extends ChosenCause {
   /** When its nodes fell silent or anything was first found wrong with them, even under another cause. */
   readonly since: Ms;
   /** Found by two consecutive evaluations. Only confirmed findings are reported. */

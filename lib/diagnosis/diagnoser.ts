@@ -93,24 +93,30 @@ const statusOf = (
   diagnosis: Diagnosis,
   snapshots: readonly Snapshot[],
   cluster: ClusterStatus,
-  nameOf: HeadlineInput['nameOf'],
+  statuses: Projection['nodes'],
 ): DiagnosisStatus | null => {
   if (diagnosis.length === 0) return null;
-  const { news, next } = headlineOf({
+  // A restarted node is up. If it fails again, this diagnosis doesn't explain it.
+  const failed = diagnosis.filter(({ cause }) => cause.kind !== 'restart');
+  const nodes = [...new Set(failed.flatMap(({ cause }) => [...cause.subjects, ...cause.others]))];
+  const { news, next, restarts } = headlineOf({
     diagnosis,
     scope: scopeOf(snapshots),
     cluster: cluster.name,
     impacts: [],
-    nameOf,
+    nameOf: (node) => statuses.get(node)?.name ?? node,
     wasHealthy: true,
     isSplit: cluster.splitLeaders !== undefined,
+    isObserved: nodes.length > 0 && nodes.every((node) => statuses.get(node)?.failure?.kind === 'answer'),
   });
-  // A restarted node is up. If it fails again, this diagnosis doesn't explain it.
-  const failed = diagnosis.filter(({ cause }) => cause.kind !== 'restart');
-  const nodes = [...new Set(failed.flatMap(({ cause }) => [...cause.subjects, ...cause.others]))];
+  const withPlace = failed
+    .filter(({ cause }) => cause.kind === 'zone-outage')
+    .flatMap(({ cause }) => cause.subjects);
   const since = Math.min(...diagnosis.map((each) => each.since));
   const isQuiet = diagnosis.every(({ cause }) => QUIET.includes(cause.kind));
-  return news.length === 0 ? null : { since, nodes, news, next, isQuiet };
+  return news.length === 0
+    ? null
+    : { since, nodes, news, next, isQuiet, restarts, ...(withPlace.length > 0 && { withPlace }) };
 };
 
 const json = (value: unknown): JsonObject => JSON.parse(JSON.stringify(value)) as JsonObject; // JSON values only
@@ -179,7 +185,12 @@ export const createDiagnoser = (state: MonitorState) => {
   const nameOf = (node: string): string => state.projection().nodes.get(node)?.name ?? node;
   const endOf = (cluster: ClusterStatus, ended: readonly Ended[]): EventDraft => {
     const correction = ended.map((each) => correctionOf(each, nameOf)).find((text) => text !== null);
-    return draftOf(cluster.id, correction ?? message('diagnosis.ended', { cluster: cluster.name }), null);
+    const draft = draftOf(
+      cluster.id,
+      correction ?? message('diagnosis.ended', { cluster: cluster.name }),
+      null,
+    );
+    return correction === undefined ? draft : { ...draft, detail: { ...draft.detail, variant: 'corrected' } };
   };
   /** @param isAffordable whether the budget allows a search for causes; the observation is recorded either way */
   const diagnoseCluster = (
@@ -208,7 +219,7 @@ export const createDiagnoser = (state: MonitorState) => {
     const findings = reportable(patient, snapshot, nodes).filter(
       ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall),
     );
-    const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nameOf), cluster, nodes, at.wall);
+    const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nodes), cluster, nodes, at.wall);
     const now = withFailingChecks(found, cluster, nodes);
     const [first] = now?.news ?? [];
     if (now === null || first === undefined) {

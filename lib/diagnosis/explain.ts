@@ -15,7 +15,7 @@ export interface Weighed {
 }
 
 /** One of the causes that together explain the evidence best. */
-export interface Finding {
+export interface ChosenCause {
   readonly cause: Cause;
   /** How much the score drops without this cause. */
   readonly gainDb: number;
@@ -55,14 +55,14 @@ const weighed = (candidate: Candidate, evidence: readonly Atom[], sign: 1 | -1):
     .toSorted((a, b) => (b.db - a.db) * sign || byText(textOf(a.atom), textOf(b.atom)));
 
 /** The causes that together explain the evidence best, strongest first. Empty if no known cause fits. */
-export const explain = (scope: Scope, atoms: readonly Atom[]): Finding[] => {
+export const explain = (scope: Scope, atoms: readonly Atom[]): ChosenCause[] => {
   const candidates = candidatesOf(scope, atoms);
   const search = createSearch(candidates, atoms.length);
   const causes = search.best();
   if (causes.length === 0) return [];
   const score = search.scoreOf(causes);
   const probeFor = createProbeFinder(scope, atoms);
-  const findingOf = (candidate: Candidate): Finding => {
+  const findingOf = (candidate: Candidate): ChosenCause => {
     const { cause } = candidate.hypothesis;
     const rest = causes.filter((each) => each !== candidate);
     const gainDb = score - search.scoreOf(rest);

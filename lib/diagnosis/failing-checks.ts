@@ -1,6 +1,7 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 
 import type { Cause, CauseKind } from './cause.ts';
@@ -36,11 +37,11 @@ const nextOf = ({ kind, error }: CheckFailure): 'next.push' | 'next.logs' | 'nex
 /** Adds what was observed to a diagnosis: the nodes whose checks fail, and their errors. Null: nothing is wrong. */
 export const withFailingChecks = (
   found: DiagnosisStatus | null,
-  { members, level }: ClusterStatus,
+  cluster: ClusterStatus,
   nodes: Projection['nodes'],
 ): DiagnosisStatus | null => {
   const isExplained = ({ id }: NodeStatus): boolean => found?.nodes.includes(id) === true;
-  const failing = members.flatMap(({ node }) => {
+  const failing = cluster.members.flatMap(({ node }) => {
     const status = nodes.get(node);
     return status?.failure !== undefined &&
       !isMaintained(status) &&
@@ -50,17 +51,17 @@ export const withFailingChecks = (
   });
   const [first] = failing;
   // The verdict on a cluster that can't be read has the reason already.
-  if (first === undefined || level === 'unknown') return found;
+  if (first === undefined || effectOf(cluster) === 'hides') return found;
   const others = failing.filter((node) => !isExplained(node));
   const since = Math.min(...others.map((node) => node.lastHeardAt ?? node.since));
   const params = { nodes: others.map(({ name }) => name).join(', '), count: others.length };
-  const isObserved = found?.nodes.every((id) => nodes.get(id)?.failure?.kind === 'answer') === true;
   const reasons = [...new Map(failing.map(({ failure }) => [failure.error, failure])).values()];
   return {
+    ...found,
     since: Math.min(since, found?.since ?? since),
     nodes: [...(found?.nodes ?? []), ...others.map(({ id }) => id)],
     news: [
-      ...(found?.news ?? []).filter(({ code }) => !isObserved || code !== 'cause.likely'),
+      ...(found?.news ?? []),
       ...(others.length === 0
         ? []
         : [message('cause.failing', { ...params, sinceAt: new Date(since).toISOString() })]),

@@ -5,7 +5,7 @@ import { unheardIn } from './cause.ts';
 import type { Cause, CauseKind, Scope } from './cause.ts';
 import type { Diagnosis, Ended, Followed } from './diagnose.ts';
 import type { EvidenceKind } from './evidence.ts';
-import type { Finding } from './explain.ts';
+import type { ChosenCause } from './explain.ts';
 import type { Impact } from './impacts.ts';
 
 export interface HeadlineInput {
@@ -20,6 +20,8 @@ export interface HeadlineInput {
   readonly wasHealthy: boolean;
   /** Whether several parts are known to accept writes. Only that justifies the advice to stop them. Absent: false. */
   readonly isSplit?: boolean;
+  /** Whether the answers of its nodes show the fault, so that there is no doubt to state. Absent: false. */
+  readonly isObserved?: boolean;
 }
 
 /**
@@ -29,6 +31,8 @@ export interface Headline {
   readonly news: readonly Text[];
   readonly impact: readonly Text[];
   readonly next: Text | null;
+  /** The nodes that `next` advises to restart. */
+  readonly restarts?: readonly string[];
 }
 
 /**
@@ -38,40 +42,59 @@ const SILENT: readonly CauseKind[] = ['process-gone', 'frozen', 'host-gone', 'cu
 /** Below this confidence, a cause is reported as the most likely one. */
 const SURE = 0.9;
 
-const saw = ({ for: evidence }: Finding, kind: EvidenceKind, value: string): boolean =>
+const saw = ({ for: evidence }: ChosenCause, kind: EvidenceKind, value: string): boolean =>
   evidence.some(({ atom }) => atom.kind === kind && atom.value === value);
 
 /** That members don't hear each other may also be due to a password or a certificate. Lost packets aren't. */
-const showsNetwork = (finding: Finding): boolean =>
+const showsNetwork = (finding: ChosenCause): boolean =>
   saw(finding, 'tcp', 'unreachable') ||
   (['tcp', 'http', 'requests'] as const).some((kind) => saw(finding, kind, 'timeout'));
 
+/** How to say a cause, and what to advise if that differs from the usual for its kind. */
+interface Statement {
+  readonly code: string;
+  readonly next?: string;
+  /** It names the host, so it can't stand for nodes of several. */
+  readonly isOfHost?: true;
+  /** It says no more and no less than the kind of the cause. */
+  readonly isPlain?: true;
+}
+
 /** A side that no monitor reaches may be down, but not if the monitors are the only ones that can't reach it. */
-const partitionCode = (finding: Finding, scope: Scope): string => {
+const partitionStatement = (finding: ChosenCause, scope: Scope): Statement => {
   const { cause } = finding;
   const { nodes, monitors } = scope;
   const away = unheardIn(cause, scope);
-  if (away === null) return showsNetwork(finding) ? 'cause.partition' : 'cause.partition.members';
+  if (away === null)
+    return showsNetwork(finding)
+      ? { code: 'cause.partition', isPlain: true }
+      : { code: 'cause.partition.members' };
   const isOfMonitors = cause.subjects.length + cause.others.length === away.length + monitors.length;
-  return isOfMonitors && away.length < nodes.length ? 'cause.partition.monitor' : 'cause.partition.unheard';
+  return isOfMonitors && away.length < nodes.length
+    ? { code: 'cause.partition.monitor', next: 'path' }
+    : { code: 'cause.partition.unheard', next: 'host' };
 };
 
-/** The message code for a cause, no more specific than the evidence allows. */
-const codeOf = (finding: Finding, scope: Scope): string => {
+/** States a cause no more specifically than the evidence allows. */
+const statementOf = (finding: ChosenCause, scope: Scope): Statement => {
   const { cause, alike } = finding;
   const { kind, place } = cause;
   const possible = SILENT.filter((each) => each === kind || alike.includes(each));
   if (SILENT.includes(kind) && possible.length > 1) {
-    if (possible.some((each) => each !== 'host-gone' && each !== 'cut-off')) return 'cause.silent';
-    return place === null ? 'cause.unreachable' : 'cause.unreachable.host';
+    if (possible.some((each) => each !== 'host-gone' && each !== 'cut-off'))
+      return { code: 'cause.silent', next: 'host' };
+    return place === null
+      ? { code: 'cause.unreachable' }
+      : { code: 'cause.unreachable.host', isOfHost: true };
   }
   if (kind === 'process-gone') {
-    if (saw(finding, 'oom', 'yes')) return 'cause.process-gone.memory';
-    if (saw(finding, 'tcp', 'refused')) return 'cause.process-gone.refused';
+    if (saw(finding, 'oom', 'yes')) return { code: 'cause.process-gone.memory' };
+    if (saw(finding, 'tcp', 'refused')) return { code: 'cause.process-gone.refused' };
   }
-  if (kind === 'certificate' && saw(finding, 'tls', 'expired')) return 'cause.certificate.expired';
-  if (kind === 'partition') return partitionCode(finding, scope);
-  return `cause.${kind}`;
+  if (kind === 'certificate' && saw(finding, 'tls', 'expired'))
+    return { code: 'cause.certificate.expired', next: 'certificate' };
+  if (kind === 'partition') return partitionStatement(finding, scope);
+  return { code: `cause.${kind}`, isPlain: true };
 };
 
 const NEXT: Readonly<Record<CauseKind, string>> = {
@@ -97,13 +120,6 @@ const NEXT: Readonly<Record<CauseKind, string>> = {
   'leader-churn': 'elections',
   'split-brain': 'rivals',
   'cluster-overload': 'capacity',
-};
-/** For message codes that are more specific than the kind of cause. */
-const NEXT_BY_CODE: Readonly<Record<string, string>> = {
-  'cause.silent': 'host',
-  'cause.certificate.expired': 'certificate',
-  'cause.partition.unheard': 'host',
-  'cause.partition.monitor': 'path',
 };
 const WITH_HOST = ['restart', 'host'];
 
@@ -167,8 +183,8 @@ const grouped = (findings: readonly Followed[], scope: Scope): (readonly Followe
   [
     ...Map.groupBy(findings, (finding) => {
       const { others, place } = finding.cause;
-      const code = codeOf(finding, scope);
-      return [code, others.join(), code.endsWith('.host') ? place : ''].join(' ');
+      const { code, isOfHost } = statementOf(finding, scope);
+      return [code, others.join(), isOfHost ? place : ''].join(' ');
     }).values(),
   ].flatMap(byInstant);
 
@@ -197,31 +213,31 @@ export const headlineOf = (input: HeadlineInput): Headline => {
   const news = groups.flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
-    const code = codeOf(first, scope);
+    const { code, isPlain = false } = statementOf(first, scope);
     const isUnsure =
-      first.certainty === 'inferred' && first.confidence < SURE && code === `cause.${first.cause.kind}`;
+      first.certainty === 'inferred' && first.confidence < SURE && isPlain && input.isObserved !== true;
     return [
       { code, params: paramsOf(group) },
       ...(isUnsure ? [message('cause.likely', { share: first.confidence })] : []),
     ];
   });
-  const nextOf = (group: readonly Followed[] | undefined): Text | null => {
+  const nextOf = (group: readonly Followed[] | undefined): Pick<Headline, 'next' | 'restarts'> => {
     const [first] = group ?? [];
-    if (group === undefined || first === undefined) return null;
-    const code = codeOf(first, scope);
-    const usual = NEXT_BY_CODE[code] ?? NEXT[first.cause.kind];
+    if (group === undefined || first === undefined) return { next: null };
+    const usual = statementOf(first, scope).next ?? NEXT[first.cause.kind];
     const what = usual === 'network' && !showsNetwork(first) ? 'peers' : usual;
     const params = paramsOf(group);
-    if (what === 'rivals' && input.isSplit === true) return { code: 'next.split-brain', params };
+    if (what === 'rivals' && input.isSplit === true) return { next: { code: 'next.split-brain', params } };
     const isOnOneHost = WITH_HOST.includes(what) && new Set(group.map(({ cause }) => cause.place)).size === 1;
-    return { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };
+    const next = { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };
+    return what === 'restart' ? { next, restarts: group.flatMap(({ cause }) => cause.subjects) } : { next };
   };
   return {
     news,
     impact: isBlind
       ? [message(wasHealthy ? 'impact.last-healthy' : 'impact.last-unhealthy', { cluster })]
       : impacts.map((impact) => impactText(impact, cluster, nameOf)),
-    next: nextOf(groups[0]),
+    ...nextOf(groups[0]),
   };
 };
 

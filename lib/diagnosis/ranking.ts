@@ -2,7 +2,7 @@ import { candidatesOf } from './candidate.ts';
 import { keyOf } from './cause.ts';
 import type { Cause, Scope } from './cause.ts';
 import type { Atom } from './evidence.ts';
-import type { Finding } from './explain.ts';
+import type { ChosenCause } from './explain.ts';
 import type { Probe } from './next-probe.ts';
 import { createSearch } from './search.ts';
 
@@ -21,7 +21,7 @@ export interface Hypothesized {
 
 /** Why a cause is reported, and what else it could be. */
 export interface Ranking {
-  readonly certainty: Finding['certainty'];
+  readonly certainty: ChosenCause['certainty'];
   /** Nodes with the same kind of cause and the same certainty, from evidence of their own. */
   readonly alike: readonly string[];
   readonly hypotheses: readonly Hypothesized[];
@@ -48,7 +48,11 @@ const piecesOf = (values: readonly number[]): readonly number[] => {
  * Scores each cause as a replacement for the first finding, with all other findings left in place.
  * @param findings all findings; the first one is ranked
  */
-export const rank = (scope: Scope, atoms: readonly Atom[], findings: readonly Finding[]): Ranking | null => {
+export const rank = (
+  scope: Scope,
+  atoms: readonly Atom[],
+  findings: readonly ChosenCause[],
+): Ranking | null => {
   const [main, ...others] = findings;
   if (main === undefined) return null;
   const candidates = candidatesOf(scope, atoms);

@@ -36,6 +36,7 @@ export const withUnstableNodes = (
   if (unstable.length === 0) return found;
   const params = { nodes: unstable.map(({ name }) => name).join(', '), count: unstable.length };
   return {
+    ...found,
     since: found?.since ?? diagnosis?.since ?? since,
     nodes: [...(found?.nodes ?? []), ...unstable.map(({ id }) => id)],
     news: [...(found?.news ?? []), message('cause.unstable', params)],

@@ -70,6 +70,10 @@ export const DiagnosisStatusSchema = z.object({
   nodes: z.array(z.string()),
   news: z.array(StoredTextSchema),
   next: StoredTextSchema.nullable(),
+  /** The nodes that `next` advises to restart. */
+  restarts: z.array(z.string()).optional(),
+  /** The nodes that have failed with their whole rack or zone. */
+  withPlace: z.array(z.string()).optional(),
   /** Whether a cluster can have these problems and still be healthy. */
   isQuiet: z.boolean().optional(),
 });
@@ -83,6 +87,7 @@ export const FindingSchema = z.object({
   reason: z.string().optional(),
   place: z.string().optional(),
   dependency: z.string().optional(),
+  isPlanned: z.literal(true).optional(),
 });
 
 export const ClusterStatusSchema = z.object({
@@ -92,8 +97,10 @@ export const ClusterStatusSchema = z.object({
   protocol: z.enum(PROTOCOLS),
   level: z.enum(LEVELS),
   sentence: StoredTextSchema,
+  /** The codes of its headline and of what stands below that; see `headlineOf`. */
+  parts: z.object({ headline: z.string(), detail: z.string().nullable() }).optional(),
   why: StoredTextSchema.nullable(),
-  /** When the cluster reached this level. */
+  /** When the cluster reached this level, or when some of its writes began or ceased to fail. */
   since: z.number(),
   leader: z
     .object({
@@ -156,7 +163,7 @@ export interface ClusterStatus extends Frozen<z.infer<typeof ClusterStatusSchema
 /** What is known of a cluster before it is judged. */
 export type ClusterState = Omit<
   ClusterStatus,
-  'level' | 'sentence' | 'why' | 'since' | 'findings' | 'isOutage'
+  'level' | 'sentence' | 'parts' | 'why' | 'since' | 'findings' | 'isOutage'
 >;
 export type ClusterLineage = NonNullable<ClusterStatus['lineage']>;
 export type ClusterSize = NonNullable<ClusterStatus['size']>;
@@ -273,9 +280,19 @@ export const IncidentStatusSchema = z.object({
       place: z.string().optional(),
     })
     .optional(),
-  /** How long each cluster didn't work: `ms` in ended outages, and since when in the present one. */
+  /**
+   * How long the writes to each cluster failed: `ms` in ended outages, and since when in the present one. The time in which
+   * only some failed has an entry of its own.
+   */
   outages: z
-    .array(z.object({ cluster: z.string(), ms: z.number(), since: z.number().nullable() }))
+    .array(
+      z.object({
+        cluster: z.string(),
+        ms: z.number(),
+        since: z.number().nullable(),
+        isPartial: z.literal(true).optional(),
+      }),
+    )
     .optional(),
 });
 

@@ -6,6 +6,7 @@ import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { outdateMemberIndex } from './member-index.ts';
@@ -233,7 +234,7 @@ const changeIncidents = (
   { incident, owner, into }: Detail,
 ): boolean => {
   const { incidents } = projection;
-  if (event.kind === 'diagnosis.ended' && event.title.code.startsWith('corrected.')) {
+  if (event.kind === 'diagnosis.ended' && isVariant(event, 'corrected')) {
     for (const [id, status] of incidents)
       if (event.cluster !== null && status.clusters.includes(event.cluster))
         incidents.set(id, { ...status, correction: event.title });

@@ -1,10 +1,11 @@
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LANE_KINDS } from './lane.ts';
 import type { Lane, LaneKind, Segment } from './lane.ts';
-import type { AlertStatus, MemberStatus, Projection } from './projection.ts';
+import type { AlertStatus, ClusterStatus, MemberStatus, Projection } from './projection.ts';
 import { apply, liveProjection } from './reduce.ts';
 import { worstLane } from './worst-lane.ts';
 
@@ -64,12 +65,18 @@ interface Mark {
 
 type Marks = Map<string, Mark>;
 
+/** `effectDuring` reads the detail. */
+const levelMark = (cluster: ClusterStatus): Mark => {
+  const effect = effectOf(cluster);
+  const detail = failedDetail(cluster.failedShare);
+  return { value: cluster.level, detail: effect === 'stops-some-writes' ? { effect, ...detail } : detail };
+};
+
 const clusterMarks = (projection: Projection, id: string, query: TimelineQuery): Marks => {
   const found: Marks = new Map();
   const cluster = projection.clusters.get(id);
   if (cluster === undefined || (query.cluster !== null && id !== query.cluster)) return found;
-  if (query.kinds.includes('level') && query.node === null)
-    found.set(`level\u0000${id}`, { value: cluster.level, detail: failedDetail(cluster.failedShare) });
+  if (query.kinds.includes('level') && query.node === null) found.set(`level\u0000${id}`, levelMark(cluster));
   if (!query.kinds.includes('role') || cluster.protocol === 'none') return found;
   for (const member of cluster.members) {
     if (query.node !== null && member.node !== query.node) continue;

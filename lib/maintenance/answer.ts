@@ -24,6 +24,12 @@ export interface ClusterAnswer {
   readonly reason: Text;
   /** What the answer takes for granted. */
   readonly assumption: Text | null;
+  /** The assumption is about a store that it needs, so it doesn't apply if `depends_on` names that. */
+  readonly assumesStore?: true;
+  /** It is a yes because only dead members would stop. */
+  readonly changesNothing?: true | undefined;
+  /** It is a no because a restart would lose data. The cluster would survive the loss of these members. */
+  readonly onlyLosesData?: true | undefined;
   /** Its members that would stop. */
   readonly nodes: readonly NodeId[];
   /** How many more failures it would survive; negative: how many members it would lack; null: unknown, or no quorum. */
@@ -63,7 +69,5 @@ export const doubted = (found: ClusterAnswer, reason: Text): ClusterAnswer => ({
   margin: null,
   groups: null,
   assumption: null,
+  changesNothing: undefined,
 });
-
-/** Whether it is a yes because only dead members would stop. */
-export const changesNothing = ({ reason }: ClusterAnswer): boolean => reason.code === 'stop.already-down';

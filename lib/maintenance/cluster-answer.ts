@@ -1,35 +1,34 @@
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { Outlook } from '#lib/consensus/view/outlook.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { MAX_NAMED, worstFirst } from './answer.ts';
 import type { ClusterAnswer, Obstacle } from './answer.ts';
-import { no, unknown, yes } from './finding.ts';
-import type { After, Finding } from './finding.ts';
+import { no, unknown, yes } from './part-answer.ts';
+import type { After, PartAnswer } from './part-answer.ts';
 import { isCurrent, obstaclesIn } from './obstacles.ts';
 import { byReplicas } from './replicas.ts';
 
 /** Null: the cluster works now. */
-const byState = (
-  { name, system, level, leader, sentence, findings }: ClusterStatus,
-  outlook: Outlook | null,
-): Finding | null => {
-  if (level === 'unknown') return unknown(sentence);
+const byState = (status: ClusterStatus, outlook: Outlook | null): PartAnswer | null => {
+  const { name, system, leader, sentence } = status;
+  if (effectOf(status) === 'hides') return unknown(sentence);
   if (system === 'auto') return unknown(message('verdict.undetected', { name }));
   if (outlook === null) return null;
-  if (level === 'lost' || findingIn({ findings }, 'store-lost') !== undefined) return no(sentence);
+  if (effectOf(status) === 'stops-writes' || hasFinding(status, 'store-lost')) return no(sentence);
   if (leader?.state === 'unknown') return unknown(message('stop.leader-unknown', { name }));
   if (leader !== null && leader.state !== 'one') return no(message('stop.electing', { name }));
   return outlook.isStalled ? no(message('why.stalled')) : null;
 };
 
-const byVotes = ({ name, counts, mayCount }: After, { marginWith }: Outlook): Finding => {
+const byVotes = ({ name, counts, mayCount }: After, { marginWith }: Outlook): PartAnswer => {
   const margin = marginWith(counts);
   if (margin >= 0) return { ...yes(message('stop.keeps-working', { name, margin })), margin };
   return marginWith(mayCount) >= 0
@@ -37,7 +36,7 @@ const byVotes = ({ name, counts, mayCount }: After, { marginWith }: Outlook): Fi
     : { ...no(message('stop.too-few', { name, missing: -margin })), margin };
 };
 
-const byNodes = ({ name, members, counts, mayCount }: After): Finding => {
+const byNodes = ({ name, members, counts, mayCount }: After): PartAnswer => {
   // No waiting would help, and it would block its host for ever.
   if (members.length === 1) return yes(message('stop.only-node', { name }));
   const left = members.filter(counts).length;
@@ -47,7 +46,7 @@ const byNodes = ({ name, members, counts, mayCount }: After): Finding => {
     : no(message('stop.none-left', { name }));
 };
 
-const findingOf = (after: After, group: Group, status: ClusterStatus): Finding => {
+const answerOf = (after: After, group: Group, status: ClusterStatus): PartAnswer => {
   const outlook = group.outlook();
   const trouble = byState(status, outlook);
   if (trouble !== null || outlook === null) return trouble ?? byNodes(after);
@@ -59,12 +58,14 @@ const findingOf = (after: After, group: Group, status: ClusterStatus): Finding =
 };
 
 /** A leader that returns empty before any failover makes its replicas discard their copies. */
-const byPersistence = ({ members, stops, isAway }: After, { known, plan }: Group): Finding | null => {
+const byPersistence = ({ members, stops, isAway }: After, { known, plan }: Group): PartAnswer | null => {
   const node = members.find(
     (each) =>
       stops(each) && !isAway(each) && known(each).isVolatile === true && known(each).savesAtStop !== true,
   );
-  return node === undefined ? null : no(message('stop.volatile', { node, system: plan.system }));
+  return node === undefined
+    ? null
+    : { ...no(message('stop.volatile', { node, system: plan.system })), onlyLosesData: true };
 };
 
 /** A member that is only silent may still work for others, and a dead exporter says nothing about its member. */
@@ -77,15 +78,17 @@ const isDead = ({ nodes }: MonitorState, { plan }: Group, node: NodeId): boolean
   );
 };
 
-const assumptionOf = ({ plan, known, outlook, status }: Group): Text | null => {
+const assumptionOf = ({ plan, known, outlook, status }: Group): { text: Text; isOfStore: boolean } | null => {
   const { assumes = null, statedBy } = outlook() ?? {};
-  if (assumes !== null) return message('why.assumes', { assumes });
+  if (assumes !== null) return { text: message('why.assumes', { assumes }), isOfStore: false };
   if (statedBy === undefined) return null;
   const leader = status()?.leader?.node;
   const unseen = statedBy.values().some(({ component }) => (component?.size ?? 0) > plan.members.length)
     ? 'members'
     : known(leader != null && statedBy.has(leader) ? leader : (statedBy.keys().next().value ?? '')).unseen;
-  return typeof unseen === 'string' ? message('stop.unseen', { unseen }) : null;
+  return typeof unseen === 'string'
+    ? { text: message('stop.unseen', { unseen }), isOfStore: unseen === 'store' }
+    : null;
 };
 
 /**
@@ -107,12 +110,16 @@ export const answersOf = (state: MonitorState, group: Group, maintained: Readonl
   };
   const hindered = members.filter((node) => obstacleOf(node) !== null);
   const assumption = assumptionOf(group);
-  const decide = (after: After): Finding => {
+  const decide = (after: After): PartAnswer => {
     if (status === null) return unknown(message('stop.stale', { name: id }));
     const own = members.filter(after.stops);
-    if (status.level === 'lost' && own.length > 0 && own.every((node) => isDead(state, group, node)))
-      return yes(message('stop.already-down', { name: id }));
-    const found = findingOf(after, group, status);
+    if (
+      effectOf(status) === 'stops-writes' &&
+      own.length > 0 &&
+      own.every((node) => isDead(state, group, node))
+    )
+      return { ...yes(message('stop.already-down', { name: id })), changesNothing: true };
+    const found = answerOf(after, group, status);
     return found.answer === 'no' ? found : (byPersistence(after, group) ?? found);
   };
   return (stopped: ReadonlySet<NodeId>): ClusterAnswer => {
@@ -125,7 +132,7 @@ export const answersOf = (state: MonitorState, group: Group, maintained: Readonl
       counts: (node) => !stops(node) && obstacleOf(node) === null,
       mayCount: (node) => !stops(node) && [null, 'late', 'unread'].includes(obstacleOf(node)),
     };
-    const finding = decide(after);
+    const decided = decide(after);
     const notCounted = hindered.flatMap((node) => {
       const obstacle = obstacleOf(node);
       return obstacle === null || stops(node) || status === null ? [] : { node, obstacle };
@@ -135,8 +142,9 @@ export const answersOf = (state: MonitorState, group: Group, maintained: Readonl
       nodes: members.filter(stops),
       margin: null,
       groups: null,
-      ...finding,
-      assumption: finding.answer === 'yes' ? (finding.assumption ?? assumption) : null,
+      ...decided,
+      assumption: decided.answer === 'yes' ? (decided.assumption ?? assumption?.text ?? null) : null,
+      ...(decided.assumption == null && assumption?.isOfStore === true && { assumesStore: true }),
       stopsLeader: stops(status?.leader?.node ?? ''),
       notCounted: notCounted.slice(0, MAX_NAMED),
     };

@@ -6,7 +6,7 @@ import { listed } from '#lib/model/strings/listed.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { changesNothing, doubted, untouched } from './answer.ts';
+import { doubted, untouched } from './answer.ts';
 import { FREQUENT_MS, missingReadings, missingRefusals } from './missing-readings.ts';
 import type { MissingReading } from './missing-readings.ts';
 import { okToStop } from './ok-to-stop.ts';
@@ -49,7 +49,7 @@ export const createConfirmation = (state: MonitorState, reread: Reread) => {
       if (group === undefined) return [];
       const own = given.get(id);
       const missing =
-        own !== undefined && changesNothing(own)
+        own?.changesNothing === true
           ? missingRefusals(state, own.nodes, askedAt)
           : missingReadings(state, group, leaving, askedAt, at);
       if (missing.length === 0) return [];

@@ -1,7 +1,8 @@
 import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 
-import { changesNothing, worstFirst } from './answer.ts';
+import { worstFirst } from './answer.ts';
 import type { Answer, ClusterAnswer } from './answer.ts';
 
 /** What becomes of a cluster that others need. */
@@ -13,6 +14,11 @@ interface Fate {
   readonly isTouched: boolean;
 }
 
+const isStopped = ({ status }: Group): boolean => {
+  const verdict = status();
+  return verdict !== null && effectOf(verdict) === 'stops-writes';
+};
+
 const limitedBy = (
   own: ClusterAnswer,
   { id: dependency, answer, margin, isTouched }: Fate,
@@ -20,7 +26,7 @@ const limitedBy = (
   const name = own.id;
   if (answer === 'yes') {
     if (own.answer !== 'yes') return own;
-    const assumption = own.assumption?.params.unseen === 'store' ? null : own.assumption;
+    const assumption = own.assumesStore === true ? null : own.assumption;
     return margin !== null && own.margin !== null && margin < own.margin
       ? { ...own, assumption, margin, reason: message('stop.keeps-working', { name, margin }) }
       : { ...own, assumption };
@@ -47,21 +53,21 @@ export const withDependencies = (
 ): ClusterAnswer[] => {
   const given = new Map(direct.map((each) => [each.id, each]));
   const dependenciesOf = (id: string): readonly string[] => groups.get(id)?.plan.dependsOn ?? [];
-  const changed = new Set(direct.flatMap((each) => (changesNothing(each) ? [] : each.id)));
+  const changed = new Set(direct.filter((each) => each.changesNothing !== true).map(({ id }) => id));
   const isTouched = (id: string): boolean => changed.has(id) || dependenciesOf(id).some(isTouched);
   const limited = (own: ClusterAnswer): ClusterAnswer =>
-    changesNothing(own) ? own : dependenciesOf(own.id).map(fateOf).reduce(limitedBy, own);
+    own.changesNothing === true ? own : dependenciesOf(own.id).map(fateOf).reduce(limitedBy, own);
   const fateOf = (id: string): Fate => {
     const group = groups.get(id);
     if (group === undefined) return { id, answer: 'unknown', margin: null, isTouched: false };
     const { answer, margin, nodes } = limited(given.get(id) ?? answerOf(group));
     // The only node of a job may always stop, but not if something needs it.
-    const isGone = nodes.length === group.plan.members.length || group.status()?.level === 'lost';
+    const isGone = nodes.length === group.plan.members.length || isStopped(group);
     return { id, answer: isGone ? 'no' : answer, margin, isTouched: isTouched(id) };
   };
   const indirect = [...groups.values()].flatMap((group) => {
     const { id } = group.plan;
-    if (given.has(id) || group.status()?.level === 'lost') return [];
+    if (given.has(id) || isStopped(group)) return [];
     const [worst] = dependenciesOf(id).filter(isTouched).map(fateOf).sort(worstFirst);
     return worst === undefined || worst.answer === 'yes'
       ? []

@@ -45,7 +45,7 @@ const obstacleOfMember = (group: Group, node: NodeId): Obstacle | null => {
   if (outlook === null || (outlook.statedBy.get(node)?.observedAt ?? -Infinity) < stoppedAt) return 'unread';
   const obstacle = group.obstacleOf(node);
   if (obstacle === 'stuck' || obstacle === 'passive' || obstacle === 'diverged') return 'suspect';
-  if (obstacle !== null) return obstacle;
+  if (obstacle !== null) return obstacle === 'disputed' ? 'unread' : obstacle;
   const reportedAt = (outlook.groups ?? recovery.data(outlook.at))?.reportedAt ?? Infinity;
   return reportedAt < stoppedAt + STILL_LISTED_MS ? 'behind' : null;
 };

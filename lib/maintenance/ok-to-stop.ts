@@ -1,6 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { message } from '#lib/messages/message.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import { listed } from '#lib/model/strings/listed.ts';
@@ -29,11 +30,12 @@ export interface StopAnswer {
 /** Whether a cluster may have members anywhere. Seeds that work as a whole cluster are taken for one. */
 const hasUnlocatedMembers = ({ plan, status }: Group): boolean => {
   if (plan.areSeeds !== true) return false;
-  const { level = 'unknown', members = [], quorum, leader } = status() ?? {};
+  const verdict = status();
+  if (verdict === null) return true;
+  const { members, quorum, leader } = verdict;
   return (
     plan.adapter === null ||
-    level === 'unknown' ||
-    level === 'lost' ||
+    ['hides', 'stops-writes'].includes(effectOf(verdict)) ||
     (leader?.state ?? 'one') !== 'one' ||
     Math.max(members.length, quorum?.voters ?? 0) > plan.members.length
   );

@@ -7,8 +7,8 @@ import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
 import { MAX_NAMED } from './answer.ts';
-import { no, unknown, yes } from './finding.ts';
-import type { After, Finding } from './finding.ts';
+import { no, unknown, yes } from './part-answer.ts';
+import type { After, PartAnswer } from './part-answer.ts';
 
 /** The cases of `why.assumes` in which a setting that decides the answer couldn't be read. */
 const UNREAD = ['leader', 'replicas', 'queues', 'failover', 'metadata'];
@@ -27,10 +27,15 @@ export const lacksReplicas = ({ memory, numbers }: Group, { at }: Outlook): bool
   return underReplicated + withoutLeader > 0 || memory.recovery.data(at)?.lacksReplicas === true;
 };
 
-const unread = ({ plan: { id: name, system } }: Group): Finding =>
+const unread = ({ plan: { id: name, system } }: Group): PartAnswer =>
   unknown(message('stop.groups-unread', { name, system }));
 
-const stopsGroups = (name: string, unit: GroupUnit, stopped: readonly string[], margin: number): Finding => ({
+const stopsGroups = (
+  name: string,
+  unit: GroupUnit,
+  stopped: readonly string[],
+  margin: number,
+): PartAnswer => ({
   ...no(message('stop.groups', { name, groups: `${unit} ${stopped.length}` })),
   groups: { unit, count: stopped.length, names: stopped.slice(0, MAX_NAMED) },
   margin,
@@ -41,7 +46,7 @@ const byPlacements = (
   { plan }: Group,
   unit: GroupUnit,
   placements: readonly Placement[],
-): Finding => {
+): PartAnswer => {
   const spareOf = ({ inSync, needed }: Placement, takesPart: After['counts']): number =>
     inSync.filter(takesPart).length - (needed ?? 1);
   const concerned = placements.filter(({ replicas }) => replicas.some(stops));
@@ -66,7 +71,7 @@ const byPlacements = (
   };
 };
 
-const byShards = ({ name, counts, mayCount }: After, group: Group, outlook: Outlook): Finding | null => {
+const byShards = ({ name, counts, mayCount }: After, group: Group, outlook: Outlook): PartAnswer | null => {
   const writers = outlook.stoppedWriters(mayCount);
   if (writers.length === 0) return null;
   const all = group.groups({
@@ -83,7 +88,7 @@ const byShards = ({ name, counts, mayCount }: After, group: Group, outlook: Outl
 };
 
 /** For members that hold replicas without saying which: one at a time, while all replicas are in sync. */
-const byCount = ({ name, members, counts, mayCount }: After, group: Group, outlook: Outlook): Finding => {
+const byCount = ({ name, members, counts, mayCount }: After, group: Group, outlook: Outlook): PartAnswer => {
   const holders = members.filter((node) => group.known(node).hasData !== false);
   if (holders.length === 0) return unread(group);
   if (!holders.some(mayCount)) return no(message('stop.none-left', { name }));
@@ -94,7 +99,7 @@ const byCount = ({ name, members, counts, mayCount }: After, group: Group, outlo
 };
 
 /** Topics that we may not describe look like none, so brokers stop one at a time. */
-const withoutTopics = ({ name, members, counts }: After, { statedBy, marginWith }: Outlook): Finding => {
+const withoutTopics = ({ name, members, counts }: After, { statedBy, marginWith }: Outlook): PartAnswer => {
   const assumption = message('why.assumes', { assumes: 'partitions' });
   const away = members.filter(
     (node) => !counts(node) && (statedBy.get(node)?.role ?? 'observer') === 'observer',
@@ -114,7 +119,7 @@ const byGroups = (
   group: Group,
   outlook: Outlook,
   groups: NonNullable<Outlook['groups']>,
-): Finding | null => {
+): PartAnswer | null => {
   const { name, members, stops, isAway } = after;
   const { unit } = groups;
   if (members.some((node) => stops(node) && !isAway(node) && groups.lacksReportOf(node)))
@@ -131,7 +136,7 @@ const byGroups = (
 };
 
 /** What the stop would do to a cluster's data; null: the votes tell all. */
-export const byReplicas = (after: After, group: Group, outlook: Outlook): Finding | null => {
+export const byReplicas = (after: After, group: Group, outlook: Outlook): PartAnswer | null => {
   const { name } = after;
   const { groups, assumes, at } = outlook;
   if (assumes !== null && UNREAD.includes(assumes)) return unknown(message('why.assumes', { assumes }));

@@ -21,8 +21,8 @@ export interface RestartPlan {
 }
 
 /** A leader that mustn't be restarted is still replaced when it is lost. */
-const stopsCluster = ({ answer, reason }: ClusterAnswer): boolean =>
-  answer === 'no' && reason.code !== 'stop.volatile';
+const stopsCluster = ({ answer, onlyLosesData }: ClusterAnswer): boolean =>
+  answer === 'no' && onlyLosesData !== true;
 
 /**
  * Members that don't count anyway come first, then those without a vote. The leader is last, so that one election is enough.

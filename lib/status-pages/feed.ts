@@ -31,10 +31,10 @@ export const statusFeed = (
       href: `${path}#${id}`,
     })),
   );
-  const detected = status.outages.map(({ component, from, to }) => ({
+  const detected = status.outages.map(({ component, from, to, isPartial }) => ({
     id: `urn:uuid:${page.id}#${hash('sha1', JSON.stringify([component, to ?? from]))}`,
     at: to ?? from,
-    title: t(to === null ? 'status.feed.down' : 'status.feed.was-down', component),
+    title: t(`status.feed.${to === null ? 'down' : 'was-down'}${isPartial ? '-partly' : ''}`, component),
     text: `${utcText(from)} – ${to === null ? t('embed.uptime.ongoing') : utcText(to)}`,
     href: path,
   }));

@@ -22,7 +22,7 @@ const section = (title: string, items: readonly Markup[]): Markup | false =>
   items.length > 0 && markup`<section><h2>${title}</h2>${items}</section>`;
 
 const component = (
-  { name, state, uptimePercent, days }: PublicStatus['components'][number],
+  { name, state, isPartial, uptimePercent, days }: PublicStatus['components'][number],
   t: Translate,
 ): Markup => {
   const uptime = (percent: number | null): string =>
@@ -31,7 +31,7 @@ const component = (
     const look = percent === null ? 'none' : percent < LOW_PERCENT ? 'low' : percent < 100 ? 'dip' : 'full';
     return markup`<span role="img" class="${look}" title="${date}: ${uptime(percent)}"></span>`;
   });
-  return markup`<li><p class="row"><b>${name}</b> <span class="${state}">${t(`status.state.${state}`)}</span></p>
+  return markup`<li><p class="row"><b>${name}</b> <span class="${state}">${t(`status.state.${isPartial ? 'partial-outage' : state}`)}</span></p>
 <div class="days">${bars}</div>
 <p class="row note"><span>${days[0]?.date ?? ''}</span> <span>${uptime(uptimePercent)}</span> <span>${t('status.today')}</span></p></li>`;
 };
@@ -53,11 +53,16 @@ ${window !== null && markup`<p>${time(window.startsAt)} &ndash; ${time(window.en
 <p class="note">${components.join(', ')}</p>${written}</article>`;
 };
 
-const outage = ({ component: name, from, to }: PublicStatus['outages'][number], t: Translate): Markup => {
+const outage = (
+  { component: name, from, to, isPartial }: PublicStatus['outages'][number],
+  t: Translate,
+): Markup => {
   const length =
     to === null
       ? t('embed.uptime.ongoing')
-      : t('embed.uptime.lasted', { spanMs: Date.parse(to) - Date.parse(from) });
+      : t(isPartial ? 'embed.uptime.lasted-partly' : 'embed.uptime.lasted', {
+          spanMs: Date.parse(to) - Date.parse(from),
+        });
   return markup`<article class="row"><p><b>${name}</b> <span class="note">${time(from)}</span></p> <p>${length}</p></article>`;
 };
 

@@ -10,11 +10,14 @@ import type { Notice, PublicState, PublicStatus, StatusPage } from './api/schema
 const MAX_OUTAGES = 20;
 const MAX_PAST_NOTICES = 30;
 
+/** The API has no state of its own for a partial outage, since programs know only the others. */
+export type ComponentState = PublicState | 'partial-outage';
+
 /** What Quorate knows of a page's clusters. */
 export interface Observed {
   readonly at: Ms;
   /** By cluster. Those that are missing are unknown. */
-  readonly states: ReadonlyMap<string, PublicState>;
+  readonly states: ReadonlyMap<string, ComponentState>;
   /** Their levels, up to a time that may be a little before `at`. */
   readonly history: { readonly to: Ms; readonly lanes: readonly Lane[] };
 }
@@ -67,7 +70,9 @@ export const publicStatus = (
       current.some(({ window, clusters }) => window !== null && clusters.includes(cluster));
     return {
       name,
-      state: isPlanned ? 'maintenance' : state,
+      ...(state === 'partial-outage'
+        ? ({ state: 'outage', isPartial: true } as const)
+        : { state: isPlanned ? 'maintenance' : state }),
       uptimePercent: percentIn(segments, from, at),
       days: Array.from({ length: page.days }, (_, i) => from + i * DAY_MS).map((day) => ({
         date: iso(day).slice(0, 10),
@@ -91,6 +96,7 @@ export const publicStatus = (
         component: each.name,
         from: iso(each.from),
         to: each.to === history.to ? null : iso(each.to),
+        ...(each.isPartial && { isPartial: true }),
       })),
     notices: [
       ...current,

@@ -1,5 +1,5 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
-import { consequenceOf, detailOf } from '#lib/consensus/verdict/consequence.ts';
+import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
@@ -130,8 +130,8 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
       level: status.level,
       summary: summaryDto(clusterSummary(status, nodeOf), lang),
       sentence: textDto(status.sentence, lang),
-      headline: textDto(consequenceOf(status.sentence), lang),
-      detail: textOrNull(detailOf(status.sentence), lang),
+      headline: textDto(headlineOf(status), lang),
+      detail: textOrNull(detailOf(status), lang),
       why: textOrNull(status.why, lang),
       since: iso(status.since),
       diagnosis: diagnosisDto(currentDiagnosis(status, nodeOf), lang),

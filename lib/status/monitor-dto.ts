@@ -42,6 +42,7 @@ const monitorDto = (
     ...reasons,
     ...troubles.map(({ kind, subject }) => message(`trouble.${kind}`, { subject: visible(subject) })),
   ].map((reason) => textDto(reason, lang)),
+  troubleCount: troubles.length,
   isolated:
     isolatedSince === null
       ? null

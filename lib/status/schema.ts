@@ -52,6 +52,8 @@ export const StatusSchema = z.object({
     name: z.string(),
     degraded: z.boolean(),
     reasons: z.array(TextSchema),
+    /** How many of them, at the end, are also listed as troubles. */
+    troubleCount: z.number(),
     /** When the monitor lost its network; the states shown are the last known ones. Null: it is connected. */
     isolated: TextSchema.nullable(),
     /** Null: unknown. */

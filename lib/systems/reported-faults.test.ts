@@ -158,7 +158,7 @@ test('Consul: a server that was removed for its lost gossip is missing, unlike o
   assert.equal(verdictOf('consul', removed('0')), 'healthy 0');
 });
 
-test('etcd: a lower revision is other data, unless the log explains it or it passes', () => {
+test('etcd: another revision than the majority’s is other data, unless the log explains it or it passes', () => {
   const lacking = (revisions: number, entries: number, fromMs = 0) =>
     responding((i, path, tMs) => {
       const share = Number(i === 3 && tMs >= fromMs);
@@ -167,6 +167,20 @@ test('etcd: a lower revision is other data, unless the log explains it or it pas
       return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
     });
   assert.equal(verdictOf('etcd', lacking(195, 0)), 'at-risk 0, no-spare, diverged n3');
+  assert.equal(
+    verdictOf('etcd', lacking(-5, 0)),
+    'at-risk 0, no-spare, diverged n3',
+    'the majority is right',
+  );
   assert.equal(verdictOf('etcd', lacking(2, 2)), 'healthy 1');
   assert.equal(verdictOf('etcd', lacking(1, 0, 13_000)), 'healthy 1');
+});
+
+test('etcd: if no majority has the same data, nobody is blamed', () => {
+  const allDiffer = responding((i, path) => {
+    const header = { cluster_id: '9', member_id: `${i}`, revision: `${1300 + i}` };
+    const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: '1446' };
+    return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
+  });
+  assert.equal(verdictOf('etcd', allDiffer), 'degraded 1, data-disputed n1 n2 n3');
 });

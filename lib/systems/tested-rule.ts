@@ -1,3 +1,4 @@
+import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
@@ -55,7 +56,7 @@ export const tested = (
     `          - exp_labels: { ${expected.join(', ')} }`,
     '            exp_annotations:',
     `              summary: ${filled(rule.summary)}`,
-    `              description: ${filled(rule.description)}`,
+    `              description: ${filled(descriptionOf(rule))}`,
     '',
   ];
   return { ...rule, tests: lines.join('\n') };
@@ -103,7 +104,7 @@ export const refusalRule = (
       forMs: 30_000,
       severity: 'critical',
       summary: '{{ $labels.cluster }} refuses writes.',
-      description: 'Some or all writes have been impossible for 30 s. Open the cluster to see why.',
+      description: 'Some or all writes have been impossible for {for}. Open the cluster to see why.',
     },
     {
       series: {

@@ -5,7 +5,7 @@ import type { AddedTarget } from './added-target.ts';
 import type { MissingAccess } from './missing-access.ts';
 
 /** A way to monitor an address. */
-export interface Finding extends UrlSettings {
+export interface MonitoringOption extends UrlSettings {
   readonly kind: AddedTarget['kind'];
   /** The name that the cluster must have; absent: any. */
   readonly name?: string;
@@ -20,7 +20,7 @@ export interface Finding extends UrlSettings {
 export interface AddressReport {
   readonly address: string;
   readonly scheme: 'http' | 'https';
-  readonly found: readonly Finding[];
+  readonly found: readonly MonitoringOption[];
   /** The HTTP status of the address itself; null if it didn't respond. */
   readonly status: number | null;
   readonly error: string | null;

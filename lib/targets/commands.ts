@@ -44,15 +44,25 @@ export const createTargetCommands = (options: TargetOptions) => {
   const { added, connector, now } = options;
   /** Only in memory, so that the secrets of a removed target leave the disk at once. */
   const undoable = new LRUCache<string, AddedTarget>({ max: 100, ttl: UNDO_MS });
-  const emit = (code: 'target.added' | 'target.removed', target: AddedTarget, actor: string | null): void => {
+  const emit = (variant: 'added' | 'removed', target: AddedTarget, actor: string | null): void => {
     if (target.isPaused === true) return;
     const { id, kind, address, scheme, path, name, addedAt } = target;
     options.record({
       kind: 'target.changed',
       severity: 'info',
       node: null,
-      title: message(code, { address, name }),
-      detail: { id, kind, address, scheme, path: maskQuery(path), name, addedAt, actor: target.actor },
+      title: message(`target.${variant}`, { address, name }),
+      detail: {
+        variant,
+        id,
+        kind,
+        address,
+        scheme,
+        path: maskQuery(path),
+        name,
+        addedAt,
+        actor: target.actor,
+      },
       actor,
     });
   };
@@ -91,7 +101,7 @@ export const createTargetCommands = (options: TargetOptions) => {
     ): Promise<AddedTarget> => {
       const one = await added.add(await withTargets(target), options.given());
       options.configure();
-      emit('target.added', one, target.actor);
+      emit('added', one, target.actor);
       return one;
     },
     /** @returns null if there is no such target @throws TargetRejected */
@@ -103,8 +113,8 @@ export const createTargetCommands = (options: TargetOptions) => {
       if (
         (['name', 'address', 'scheme', 'path', 'isPaused'] as const).some((key) => before[key] !== after[key])
       ) {
-        emit('target.removed', before, null);
-        emit('target.added', after, null);
+        emit('removed', before, null);
+        emit('added', after, null);
       }
       return after;
     },
@@ -115,7 +125,7 @@ export const createTargetCommands = (options: TargetOptions) => {
       await added.restore(target, options.given());
       undoable.delete(id);
       options.configure();
-      emit('target.added', target, null);
+      emit('added', target, null);
       return target;
     },
     /** @returns false if there is no such target */
@@ -124,7 +134,7 @@ export const createTargetCommands = (options: TargetOptions) => {
       if (removed === null) return false;
       undoable.set(id, removed);
       options.configure();
-      emit('target.removed', removed, actor);
+      emit('removed', removed, actor);
       return true;
     },
   };

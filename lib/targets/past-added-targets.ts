@@ -1,3 +1,4 @@
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Event } from '#lib/model/event.ts';
 
 import { addedTarget } from './added-target.ts';
@@ -13,10 +14,10 @@ export const removedTargetAt = (
   since: readonly Pick<Event, 'title' | 'detail'>[],
 ): AddedTarget[] => {
   const then = new Map<unknown, AddedTarget>(now.map((target) => [target.id, target]));
-  for (const { title, detail } of since.toReversed()) {
-    if (title.code === 'target.added') then.delete(detail.id);
+  for (const event of since.toReversed()) {
+    if (isVariant(event, 'added')) then.delete(event.detail.id);
     // Events of earlier versions don't contain enough to restore a target, but enough to identify it.
-    const removed = title.code === 'target.removed' ? addedTarget.safeParse(detail).data : undefined;
+    const removed = isVariant(event, 'removed') ? addedTarget.safeParse(event.detail).data : undefined;
     if (removed !== undefined) then.set(removed.id, removed);
   }
   return [...then.values()]

@@ -20,7 +20,7 @@ import { detectPrometheus } from './prometheus.ts';
 import type { SeenPrometheus } from './prometheus.ts';
 import type { DetectedSystem } from './detect-system.ts';
 import { detectSystem } from './detect-system.ts';
-import type { AddressReport, Finding } from './address-report.ts';
+import type { AddressReport, MonitoringOption } from './address-report.ts';
 import { detectCheck } from './detect-check.ts';
 
 const TIMEOUT_MS = 5000;
@@ -76,7 +76,11 @@ export const probeAddress = async (
 };
 
 /** What the user asked for by a path or a scheme comes first, and what can't work comes last. */
-const rankOf = ({ kind, path, failure }: Finding, asked: TargetUrl, status: number | null): number => {
+const rankOf = (
+  { kind, path, failure }: MonitoringOption,
+  asked: TargetUrl,
+  status: number | null,
+): number => {
   if (kind === 'grpc' && failure?.includes('(UNIMPLEMENTED)') === true) return 1;
   // Members of clusters are written with tcp://, too.
   if (asked.kind === 'tcp') return kind === 'tcp' || systemOf(kind) !== null ? -1 : 0;
@@ -85,7 +89,12 @@ const rankOf = ({ kind, path, failure }: Finding, asked: TargetUrl, status: numb
 
 type Seen = Pick<AddressReport, 'found' | 'status' | 'error' | 'missing'>;
 
-const portFinding = (address: string): Finding => ({ kind: 'tcp', path: '/', what: address, members: [] });
+const portFinding = (address: string): MonitoringOption => ({
+  kind: 'tcp',
+  path: '/',
+  what: address,
+  members: [],
+});
 
 /** Sends HTTP only where it does no harm. SSH and MySQL would ban us for it, and Redis would log an attack. */
 const detectAny = async (
@@ -194,7 +203,7 @@ const detectByHttp = async (
   }
 };
 
-const systemFinding = ({ system, name, facts, members }: DetectedSystem): Finding => ({
+const systemFinding = ({ system, name, facts, members }: DetectedSystem): MonitoringOption => ({
   kind: system,
   ...(name === undefined ? {} : { name }),
   path: '/',
@@ -205,7 +214,7 @@ const systemFinding = ({ system, name, facts, members }: DetectedSystem): Findin
 /** Possible path prefixes: none, or the path of the address. */
 const prefixesOf = (url: URL): string[] => [...new Set(['', url.pathname.replace(/\/+$/, '')])];
 
-const prometheusFinding = (seen: SeenPrometheus | null): Finding[] =>
+const prometheusFinding = (seen: SeenPrometheus | null): MonitoringOption[] =>
   seen === null
     ? []
     : [
@@ -217,7 +226,7 @@ const prometheusFinding = (seen: SeenPrometheus | null): Finding[] =>
         },
       ];
 
-const exporterFinding = (answer: Answer, path: string): Finding[] => {
+const exporterFinding = (answer: Answer, path: string): MonitoringOption[] => {
   const counted = answer.ok ? countSamples(answer) : null;
   return counted === null
     ? []
@@ -238,11 +247,11 @@ const exists = (status: number): boolean => status < 400 || status === 405 || st
  * A single path, whatever its status. Of several, those that return 2xx, or else the first if it exists; if all return
  * 2xx, only the first, since the server ignores the path.
  */
-const livenessFindings = (responses: readonly Answer[], paths: readonly string[]): Finding[] => {
+const livenessFindings = (responses: readonly Answer[], paths: readonly string[]): MonitoringOption[] => {
   const hasHealthy = responses.some((answer) => answer.ok && answer.status < 300);
   const isOffered = (status: number, i: number): boolean =>
     paths.length === 1 || (hasHealthy ? status < 300 : i === 0 && exists(status));
-  const found = responses.flatMap((answer, i): Finding[] => {
+  const found = responses.flatMap((answer, i): MonitoringOption[] => {
     const path = paths[i] ?? '/';
     return answer.ok && isOffered(answer.status, i)
       ? [

@@ -6,7 +6,7 @@ import { parsePromql, printExpr } from '#lib/query/promql/promql.ts';
 export type Indicator =
   /** Nodes that aren't down. An empty cluster stands for all nodes. */
   | { readonly kind: 'nodes'; readonly cluster: string }
-  /** The time in which a cluster has its quorum and doesn't lack a leader. */
+  /** The time in which a cluster accepts writes, as its uptime counts it. */
   | { readonly kind: 'cluster'; readonly cluster: string }
   /** Successful scrapes of a job. */
   | { readonly kind: 'targets'; readonly job: string }
@@ -66,13 +66,8 @@ export const eventsOf = (indicator: Indicator): { readonly good: string; readonl
       return { good: count('unknown|down'), total: observed(count('unknown')) };
     }
     case 'cluster': {
-      const cluster = `cluster=${JSON.stringify(indicator.cluster)}`;
-      const margin = `quorate_cluster_quorum_margin{${cluster}, view="optimistic"}`;
-      const leader = `quorate_cluster_has_leader{${cluster}}`;
-      return {
-        good: `min(${margin} >= bool 0 or ${leader})`,
-        total: observed(`group(${margin} or ${leader})`),
-      };
+      const available = `quorate_cluster_availability{cluster=${JSON.stringify(indicator.cluster)}}`;
+      return { good: `min(${available})`, total: observed(`group(${available})`) };
     }
     case 'targets': {
       const up = `up{job=${JSON.stringify(indicator.job)}}`;

@@ -7,12 +7,14 @@ import { test } from 'node:test';
 
 import { isMissing } from '#bench/harness/program.ts';
 
+import { withoutConditions } from './conditions.ts';
 import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { BUILTIN_IDS, builtinGroups, builtinRules } from './builtin-rules.ts';
 import { testFileOf, TESTS } from './builtin-tests.ts';
+import { FINDING_RULES } from './finding-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import { toYaml } from './to-yaml.ts';
 import { failureText, runTestFile } from './unit-test/run.ts';
@@ -23,7 +25,9 @@ const exported = readFileSync(path.join(folder, 'builtin.rules.yml'), 'utf8');
 /** The built-in rules of all systems. */
 const all = builtinGroups(new Set(SYSTEMS.map(({ id }) => id)));
 const rules = all.flatMap((group) => group.rules);
-const GENERAL_TESTS = [...Object.values(TESTS), ...OWN_RULES.map(({ tests }) => tests)];
+const GENERAL_TESTS = [
+  ...new Set([...Object.values(TESTS), ...[...FINDING_RULES, ...OWN_RULES].map(({ tests }) => tests)]),
+];
 const hasPromtool = !isMissing('promtool');
 
 void test('the built-in rules export to the checked-in file, and the file parses back to the same rules', () => {
@@ -99,7 +103,12 @@ void test(
     const scratch = written();
     const testsOf = new Map(SYSTEMS.map(({ id, rules: own = [] }) => [id, own.map(({ tests }) => tests)]));
     for (const group of all) {
-      writeFileSync(path.join(scratch, 'builtin.rules.yml'), toYaml([group]));
+      // Prometheus would pass on the annotations that are settings to Quorate.
+      const plain = group.rules.map((rule) => ({
+        ...rule,
+        annotations: withoutConditions(rule.annotations),
+      }));
+      writeFileSync(path.join(scratch, 'builtin.rules.yml'), toYaml([{ ...group, rules: plain }]));
       writeFileSync(
         path.join(scratch, 'builtin.test.yml'),
         testFileOf(testsOf.get(group.name) ?? GENERAL_TESTS),

@@ -1,21 +1,19 @@
+import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
-import { MISSING_DATA } from '#lib/model/alerts/rule-annotations.ts';
+import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { TESTS, testFileOf } from './builtin-tests.ts';
 import { CERTIFICATE_RULES } from './certificate-rules.ts';
-import { CLIENT_RULES } from './client-rules.ts';
+import { FINDING_RULES } from './finding-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 import { SERVICE_RULES } from './service-rules.ts';
 import { SITE_RULES } from './site-rules.ts';
 
-/** A write that succeeds outranks what the members' reports imply. */
-const UNLESS_WRITTEN = 'unless on (cluster) quorate_cluster_finding{kind="contradicted"}';
-
-/** The rules that every installation starts with. */
+/** The rules about nodes, and those that follow from no finding. */
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'NodeDown',
@@ -34,7 +32,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     severity: 'warning',
     summary: '{{ $labels.node }} is suspect.',
     description:
-      '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for 10 s.',
+      '{{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has been suspect for {for}.',
   },
   {
     name: 'NodeDegraded',
@@ -51,77 +49,6 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     description: 'This alert lasts until it has kept running for a while.',
   },
   {
-    name: 'QuorumAtRisk',
-    // Clusters of one or two voters can't tolerate a failure by design, and a lost quorum is no longer at risk.
-    // One that can't be read has its own alert. One that is only unknown, as after a slow start, keeps this one.
-    // A dependency without a spare member has its own alert.
-    expr: 'quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_quorum_margin{view="optimistic"} >= 0 and on (cluster) (quorate_cluster_voters > 2 or quorate_cluster_missing_members > 0) unless on (cluster) (quorate_cluster_unreadable_members > 0 and on (cluster) (quorate_cluster_unknown == 1 or quorate_cluster_quorum_margin{view="optimistic"} > 0)) unless on (cluster) (quorate_cluster_finding{kind=~"dependency-at-risk|dependency-alone"} unless on (cluster) quorate_cluster_finding{kind=~"no-spare.*"})',
-    forMs: 15_000,
-    severity: 'warning',
-    summary: '{{ $labels.cluster }} can’t tolerate another failure.',
-    description:
-      'Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.',
-  },
-  {
-    name: 'QuorumLost',
-    // The value is the number of missing voters.
-    expr: `-quorate_cluster_quorum_margin{view="optimistic"} > 0 ${UNLESS_WRITTEN}`,
-    severity: 'critical',
-    summary: 'Too few members of {{ $labels.cluster }} are up and connected.',
-    description:
-      'Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.',
-  },
-  {
-    name: 'ClusterUnknown',
-    expr: 'quorate_cluster_unknown == 1',
-    forMs: 20_000,
-    severity: 'critical',
-    summary: 'Quorate can’t tell whether {{ $labels.cluster }} works.',
-    description: 'While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.',
-  },
-  {
-    name: 'MemberUnreadable',
-    expr: 'quorate_cluster_unreadable_members > 0 unless on (cluster) quorate_cluster_unknown == 1',
-    forMs: 30_000,
-    severity: 'warning',
-    summary: 'Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.',
-    description: 'Check the address, the credentials and the TLS settings.',
-  },
-  {
-    name: 'NoLeader',
-    expr: `quorate_cluster_has_leader == 0 ${UNLESS_WRITTEN}`,
-    // Some systems take up to ten seconds to elect the next leader.
-    forMs: 15_000,
-    severity: 'critical',
-    summary: '{{ $labels.cluster }} has no leader.',
-    description:
-      '{{ $labels.cluster }} has had no leader for 15 s. Open the cluster to see why, and what that affects.',
-  },
-  {
-    name: 'LeaderContested',
-    expr: 'quorate_cluster_contested == 1',
-    forMs: 5000,
-    severity: 'critical',
-    summary: 'More than one member claims to lead {{ $labels.cluster }}.',
-    description:
-      'Several members of {{ $labels.cluster }} have claimed leadership for 5 s. Open the cluster to see whose claim is valid.',
-  },
-  {
-    name: 'ClusterSplit',
-    expr: 'quorate_cluster_split == 1',
-    severity: 'critical',
-    summary: 'Several parts of {{ $labels.cluster }} accept writes.',
-    description: 'Their data is diverging. Keep clients away from all parts but one.',
-  },
-  {
-    name: 'MembersMissing',
-    expr: 'quorate_cluster_missing_members > 0',
-    forMs: 15_000,
-    severity: 'warning',
-    summary: '{{ $labels.cluster }} lacks {{ $value }} of its voters.',
-    description: 'Replace what is missing, or accept the smaller cluster on its page.',
-  },
-  {
     name: 'LeaderChurn',
     // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader.
     expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)',
@@ -129,24 +56,6 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     summary: '{{ $labels.cluster }} changes leaders too often.',
     description:
       'The leader of {{ $labels.cluster }} changed about {{ printf "%.0f" $value }} times in 10 minutes. Check for slow disks, long pauses and packet loss.',
-  },
-  {
-    name: 'GroupsWithoutLeader',
-    expr: 'quorate_cluster_groups_without_leader > 0',
-    // A new leader takes a few seconds.
-    forMs: 15_000,
-    severity: 'critical',
-    summary: 'Partitions or queues of {{ $labels.cluster }} have no leader.',
-    description:
-      '{{ $value }} can’t be read or written. Open the cluster to see which ones and where their replicas are.',
-  },
-  {
-    name: 'GroupsBelowMinIsr',
-    expr: 'quorate_cluster_groups_below_min_isr > 0',
-    forMs: 60_000,
-    severity: 'warning',
-    summary: 'Partitions or queues of {{ $labels.cluster }} have too few replicas in sync.',
-    description: '{{ $value }} may reject writes. Restore the nodes that hold the missing replicas.',
   },
   {
     name: 'ConsumerGroupBehind',
@@ -158,7 +67,9 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'MaintenanceOverrun',
+    isClusterless: true,
     expr: 'quorate_maintenance_overdue_nodes > 0',
+    inMaintenance: 'sent',
     severity: 'critical',
     summary: 'The maintenance “{{ $labels.title }}” has overrun.',
     description: 'Its time is up, but not all of its nodes are known to be back and caught up.',
@@ -170,10 +81,11 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     forMs: 60_000,
     severity: 'warning',
     summary: 'Can’t scrape {{ $labels.instance }}.',
-    description: 'Job {{ $labels.job }} has received no metrics from it for 1 minute.',
+    description: 'Job {{ $labels.job }} has received no metrics from it for {for}.',
   },
   {
     name: 'MonitorIsolated',
+    isClusterless: true,
     expr: 'quorate_monitor_isolated == 1',
     severity: 'critical',
     summary: 'Quorate has lost its network.',
@@ -182,6 +94,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'MonitorDegraded',
+    isClusterless: true,
     expr: 'increase(quorate_monitor_stall_seconds_total[5m]) > 2',
     severity: 'warning',
     summary: 'Quorate is running slowly.',
@@ -190,6 +103,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'HeartbeatFailing',
+    isClusterless: true,
     expr: 'quorate_heartbeat_success == 0',
     forMs: 120_000,
     severity: 'warning',
@@ -198,6 +112,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogMissed',
+    isClusterless: true,
     expr: 'quorate_watchdog_state{state="missed"} == 1',
     severity: 'critical',
     summary: '{{ $labels.watchdog }} didn’t report in time.',
@@ -205,6 +120,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogFailed',
+    isClusterless: true,
     expr: 'quorate_watchdog_state{state="failed"} == 1',
     severity: 'critical',
     summary: '{{ $labels.watchdog }} reported a failure.',
@@ -212,6 +128,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogUnconfirmed',
+    isClusterless: true,
     expr: 'quorate_watchdog_state{state="unconfirmed"} == 1',
     // The next ping of a frequent job settles it.
     forMs: 600_000,
@@ -245,13 +162,15 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
       summary,
       description,
       missingData,
+      resolveWhen,
       tests,
     }): Rule => {
       const labels: Labels = { severity };
       const annotations: Labels = {
         summary,
-        description,
+        description: descriptionOf({ description, forMs }),
         ...(missingData && { [MISSING_DATA]: missingData }),
+        ...(resolveWhen !== undefined && { [RESOLVE_WHEN]: resolveWhen }),
       };
       const id = `ready-${rule}`;
       const head = { ...place, group: name, id, kind: 'alert', name: rule } as const;
@@ -260,18 +179,22 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
   ),
 });
 
+const FOR_ALL: readonly BuiltinRule[] = [
+  ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
+  ...FINDING_RULES,
+  ...CERTIFICATE_RULES,
+  ...[...OWN_RULES, ...SERVICE_RULES, ...SITE_RULES].map((rule) => ({
+    ...rule,
+    isClusterless: true as const,
+  })),
+];
+
 /** The rules for all clusters, which use only metrics that this monitor generates. */
-export const builtinRules = groupOf(
-  'quorate',
-  [
-    ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
-    ...CLIENT_RULES,
-    ...OWN_RULES,
-    ...CERTIFICATE_RULES,
-    ...SERVICE_RULES,
-    ...SITE_RULES,
-  ],
-  5000,
+export const builtinRules = groupOf('quorate', FOR_ALL, 5000);
+
+/** How each built-in rule is declared, by its name. */
+export const DECLARED_RULES: ReadonlyMap<string, BuiltinRule> = new Map(
+  [...FOR_ALL, ...SYSTEMS.flatMap(({ rules = [] }) => rules)].map((rule) => [rule.name, rule]),
 );
 
 /** Their series are written as often. */

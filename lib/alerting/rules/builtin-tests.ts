@@ -103,32 +103,10 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_quorum_margin{cluster="kv", view="pessimistic"}
         values: 1x2 0x4 1x4
-      - series: quorate_cluster_quorum_margin{cluster="kv", view="optimistic"}
-        values: 1x10
-      - series: quorate_cluster_voters{cluster="kv"}
-        values: 5x10
+      - series: quorate_cluster_finding{cluster="kv", kind="no-spare"}
+        values: _x3 1x4 stale
       - series: quorate_cluster_quorum_margin{cluster="one", view="pessimistic"}
         values: 0x10
-      - series: quorate_cluster_quorum_margin{cluster="one", view="optimistic"}
-        values: 0x10
-      - series: quorate_cluster_voters{cluster="one"}
-        values: 1x10
-      - series: quorate_cluster_quorum_margin{cluster="lost", view="pessimistic"}
-        values: -1x10
-      - series: quorate_cluster_quorum_margin{cluster="lost", view="optimistic"}
-        values: -1x10
-      - series: quorate_cluster_quorum_margin{cluster="unread", view="pessimistic"}
-        values: -2x10
-      - series: quorate_cluster_quorum_margin{cluster="unread", view="optimistic"}
-        values: 1x10
-      - series: quorate_cluster_voters{cluster="unread"}
-        values: 3x10
-      - series: quorate_cluster_unknown{cluster="kv"}
-        values: 1x10
-      - series: quorate_cluster_unreadable_members{cluster="unread"}
-        values: 3x10
-      - series: quorate_cluster_voters{cluster="lost"}
-        values: 3x10
     alert_rule_test:
       - { alertname: QuorumAtRisk, eval_time: 25s, exp_alerts: [] }
       - alertname: QuorumAtRisk
@@ -146,6 +124,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_quorum_margin{cluster="kv", view="optimistic"}
         values: 1x2 0x4 -1x4
+      - series: quorate_cluster_finding{cluster="kv", kind="quorum-lost"}
+        values: 1x12
     alert_rule_test:
       - { alertname: QuorumLost, eval_time: 35s, exp_alerts: [] }
       - alertname: QuorumLost
@@ -182,6 +162,10 @@ export const TESTS: Readonly<Record<string, string>> = {
         values: 1x10
       - series: quorate_cluster_unknown{cluster="all"}
         values: 1x10
+      - series: quorate_cluster_finding{cluster="kv", kind="unread"}
+        values: 1x10
+      - series: quorate_cluster_finding{cluster="all", kind="unread"}
+        values: 1x10
     alert_rule_test:
       - { alertname: MemberUnreadable, eval_time: 15s, exp_alerts: [] }
       - alertname: MemberUnreadable
@@ -198,6 +182,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_has_leader{cluster="kv"}
         values: 1 0x2 1x3 0x4
+      - series: quorate_cluster_finding{cluster="kv", kind="no-leader"}
+        values: 1x14
     alert_rule_test:
       - { alertname: NoLeader, eval_time: 15s, exp_alerts: [] }
       - { alertname: NoLeader, eval_time: 50s, exp_alerts: [] }
@@ -215,6 +201,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_contested{cluster="kv"}
         values: 0x4 1x3
+      - series: quorate_cluster_finding{cluster="kv", kind="contested"}
+        values: 1x8
     alert_rule_test:
       - { alertname: LeaderContested, eval_time: 25s, exp_alerts: [] }
       - alertname: LeaderContested
@@ -225,21 +213,21 @@ export const TESTS: Readonly<Record<string, string>> = {
               summary: More than one member claims to lead kv.
               description: Several members of kv have claimed leadership for 5 s. Open the cluster to see whose claim is valid.
 `,
-  ClusterSplit: `
-  - name: a split fires at once
+  WritesFailing: `
+  - name: an outage fires at once, and outlasts a single write that gets through
     interval: 5s
     input_series:
-      - series: quorate_cluster_split{cluster="kv"}
-        values: 0 1x10
+      - series: quorate_cluster_writes_failing{cluster="kv"}
+        values: 1 0x10
     alert_rule_test:
-      - { alertname: ClusterSplit, eval_time: 0s, exp_alerts: [] }
-      - alertname: ClusterSplit
-        eval_time: 5s
+      - alertname: WritesFailing
+        eval_time: 10s
         exp_alerts:
           - exp_labels: { cluster: kv, severity: critical }
             exp_annotations:
-              summary: Several parts of kv accept writes.
-              description: Their data is diverging. Keep clients away from all parts but one.
+              summary: Writes to kv fail.
+              description: This alert lasts until writes get through again.
+      - { alertname: WritesFailing, eval_time: 30s, exp_alerts: [] }
 `,
   MembersMissing: `
   - name: a missing member fires unless it is replaced at once
@@ -247,6 +235,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_missing_members{cluster="kv"}
         values: 0 1x10
+      - series: quorate_cluster_finding{cluster="kv", kind="removed"}
+        values: 1x11
     alert_rule_test:
       - { alertname: MembersMissing, eval_time: 15s, exp_alerts: [] }
       - alertname: MembersMissing
@@ -285,6 +275,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_groups_without_leader{cluster="events"}
         values: 0 3x1 0x3 3x4
+      - series: quorate_cluster_finding{cluster="events", kind="groups-leaderless"}
+        values: 1x12
     alert_rule_test:
       - { alertname: GroupsWithoutLeader, eval_time: 15s, exp_alerts: [] }
       - alertname: GroupsWithoutLeader
@@ -301,6 +293,8 @@ export const TESTS: Readonly<Record<string, string>> = {
     input_series:
       - series: quorate_cluster_groups_below_min_isr{cluster="events"}
         values: 0 2x4
+      - series: quorate_cluster_finding{cluster="events", kind="groups-behind"}
+        values: 1x5
     alert_rule_test:
       - { alertname: GroupsBelowMinIsr, eval_time: 1m, exp_alerts: [] }
       - alertname: GroupsBelowMinIsr

@@ -40,7 +40,12 @@ const isWithheld = (
       plainGroup(
         name,
         'raft',
-        ids.map((node) => ({ ...nodeOf(node), node, readError: null })),
+        ids.map((node) => ({
+          ...nodeOf(node),
+          node,
+          readError: null,
+          isMaintained: node === 'a' && at < END,
+        })),
         null,
         0,
       ),

@@ -1,5 +1,6 @@
-import { hasOnlyMaintenance } from '#lib/events/only-maintenance.ts';
-import type { Projection } from '#lib/events/projection.ts';
+import { causesIn } from '#lib/consensus/findings/stored.ts';
+import type { ClusterStatus, Projection } from '#lib/events/projection.ts';
+import { effectOf, hasUnplannedFault, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -8,6 +9,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { nodeClusters } from '../node-clusters.ts';
 import { matchesAll } from '../notify/matcher.ts';
+import { DECLARED_RULES } from '../rules/builtin-rules.ts';
 import type { Silence, SilenceDraft } from './silence.ts';
 
 /** A silence that puts nodes in maintenance. */
@@ -19,18 +21,6 @@ export interface Maintenance extends Silence {
 
 /** Alerts outlast their cause by a scrape, an evaluation and `keep_firing_for`. */
 const AFTERMATH_MS: Ms = 180_000;
-
-/** The built-in alerts of a cluster that say no more than that a member is away. */
-const OF_ABSENCE = new Set([
-  'QuorumAtRisk',
-  'MembersDisconnected',
-  'MemberUnreadable',
-  'ElasticsearchClusterYellow',
-  'KafkaUnderReplicatedPartitions',
-  'ZooKeeperFollowersNotSynced',
-]);
-
-const NEVER_PLANNED = new Set(['MaintenanceOverrun', 'RedisDataLost']);
 
 /** The reserved nodes, or those that a silence with a title selects by nothing but name and place. */
 export const maintainedNodes = (
@@ -58,6 +48,14 @@ export const maintenancesAt = (silences: readonly Silence[], projection: Project
     return nodes.length === 0 ? [] : { ...silence, nodes: new Set(nodes), addresses };
   });
 
+/** Whether all that is still wrong with a cluster after a maintenance is that its nodes are catching up. */
+const isRecovering = (status: ClusterStatus, own: ReadonlySet<NodeId>): boolean => {
+  const causes = causesIn(status).filter(({ effect, isPlanned }) => effect !== 'none' && isPlanned !== true);
+  return (
+    !stopsWrites(effectOf(status)) && causes.every(({ subjects }) => subjects.every((node) => own.has(node)))
+  );
+};
+
 /**
  * The ids of the maintenances that explain an alert. After its end, one explains only what began during it, and only
  * while its nodes are up.
@@ -70,19 +68,14 @@ export const explainedBy = (
   { nodes, clusters }: Projection,
   at: Ms,
 ): string[] => {
-  if (NEVER_PLANNED.has(alertname)) return [];
+  const { inMaintenance } = DECLARED_RULES.get(alertname) ?? {};
+  if (inMaintenance === 'sent') return [];
   const isUp = (id: NodeId): boolean => (nodes.get(id)?.state ?? 'up') === 'up';
-  const isMaintained = (id: NodeId): boolean =>
-    maintenances.some((each) => at < each.endsAt && each.nodes.has(id));
   const status = clusters.get(cluster);
-  const isAbout = ({ nodes: own, addresses }: Maintenance): boolean => {
+  const isAbout = ({ nodes: own, addresses, endsAt }: Maintenance): boolean => {
     if (status?.members.some((member) => own.has(member.node)) === false) return false;
-    if (status !== undefined && OF_ABSENCE.has(alertname))
-      return (
-        hasOnlyMaintenance(status, nodes, isMaintained, at) &&
-        (alertname !== 'MemberUnreadable' ||
-          status.members.every((member) => member.readError === null || isMaintained(member.node)))
-      );
+    if (status !== undefined && inMaintenance === 'withheld')
+      return !hasUnplannedFault(status) || (at >= endsAt && isRecovering(status, own));
     if (own.has(node) || nodes.has(node)) return own.has(node);
     return [node, host, instance, hostIn(instance)].some((name) => addresses.has(name));
   };

@@ -1,66 +1,42 @@
 import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
-import type { FindingKind } from '#lib/model/clusters/finding.ts';
-import { isPlanned } from '#lib/model/clusters/shown.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 
-import { effectOf } from '../verdict/ranking.ts';
-import { about } from './facts.ts';
-import type { Facts, Finding } from './facts.ts';
+import type { Facts } from './facts.ts';
+import type { Evidence } from './kind.ts';
+import type { Finding, FindingKind } from './registry.ts';
 
-const kindOf = (dependency: ClusterStatus | null, hasMargin: boolean): FindingKind | null => {
-  if (dependency === null || dependency.level === 'unknown') return 'dependency-unknown';
-  if (dependency.level === 'lost') return 'dependency-lost';
-  if (!hasMargin || (dependency.quorum?.margin.pessimistic ?? 1) > 0) return null;
-  return dependency.level === 'healthy' ? 'dependency-alone' : 'dependency-at-risk';
+/** `alone`: it tolerates no failure by design. */
+type Health = 'unknown' | 'lost' | 'alone' | 'at-risk' | 'well';
+
+const healthOf = (dependency: ClusterStatus | null, hasMargin: boolean): Health => {
+  if (dependency === null) return 'unknown';
+  const effect = effectOf(dependency);
+  if (effect === 'hides') return 'unknown';
+  if (effect === 'stops-writes') return 'lost';
+  if (!hasMargin || (dependency.quorum?.margin.pessimistic ?? 1) > 0) return 'well';
+  return effect === 'none' ? 'alone' : 'at-risk';
 };
 
-/** The members that can't reach their store, if that is the leader or all that answer. */
-const withoutStore = ({ view, known }: Facts): Finding[] => {
-  const answering = [...(view?.outlook.statedBy.keys() ?? [])].sort();
-  const lost = answering.filter((node) => known?.(node).isStoreLost === true);
-  return about(
-    'store-lost',
-    lost.length === answering.length || lost.includes(view?.leader.node ?? '') ? lost : [],
-  );
-};
+/** A check for the clusters in `depends_on` that are in one state. */
+export const dependenciesThatAre =
+  (health: Health) =>
+  ({ dependencies, cluster }: Facts): Evidence[] =>
+    [...(dependencies ?? [])]
+      .filter(([, status]) => healthOf(status, cluster.quorum !== null) === health)
+      .map(([dependency]) => ({ dependency }));
 
-/** What follows from the clusters in `depends_on`, and from what the members say about their store. */
-export const checkDependencies = (facts: Facts): Finding[] => [
-  ...[...(facts.dependencies ?? [])].flatMap(([dependency, status]) => {
-    const kind = kindOf(status, facts.cluster.quorum !== null);
-    return kind === null ? [] : { kind, dependency };
-  }),
-  ...withoutStore(facts),
-];
-
-/** Adds the maintenance of dependencies if nothing else is wrong. A failure in one of them isn't excused by any maintenance. */
-export const withPlannedDependencies = ({ dependencies }: Facts, findings: Finding[]): Finding[] => {
-  const exposing = findings.flatMap(({ kind, dependency = '' }) =>
-    kind === 'dependency-at-risk' ? (dependencies?.get(dependency) ?? []) : [],
-  );
-  if (!exposing.every(isPlanned)) return findings.filter(({ kind }) => kind !== 'maintenance');
-  const isOnlyExposed = findings.every(
-    (each) =>
-      each.kind === 'dependency-at-risk' || (each.kind !== 'maintenance' && effectOf(each) === 'none'),
-  );
-  const subjects = exposing.flatMap(
-    (each) => each.findings?.find(({ kind }) => kind === 'maintenance')?.subjects ?? [],
-  );
-  return isOnlyExposed ? [...about('maintenance', subjects), ...findings] : findings;
-};
+const LOSSES: readonly FindingKind[] = ['dependency-lost', 'store-lost', 'no-lock'];
 
 /** A cluster with the ids of its dependencies. It tolerates no more failures than they do, and none while one is lost. */
 export const withDependencies = (
   { cluster, dependencies = new Map() }: Facts,
   findings: readonly Finding[],
 ): ClusterState => {
-  const isAnyLost = (['dependency-lost', 'store-lost', 'no-lock'] as const).some((kind) =>
-    findingIn({ findings }, kind),
-  );
+  const isAnyLost = findings.some(({ kind }) => LOSSES.includes(kind));
   if (dependencies.size === 0 && !isAnyLost) return cluster;
   const { quorum } = cluster;
   const margins = [...dependencies.values()].flatMap((each) =>
-    each?.level === 'unknown' ? [] : (each?.quorum?.margin ?? []),
+    each === null || effectOf(each) === 'hides' ? [] : (each.quorum?.margin ?? []),
   );
   const capped = (view: 'optimistic' | 'pessimistic'): number =>
     Math.min(

@@ -1,9 +1,6 @@
 import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
-import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
-import type { FindingKind } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -42,6 +39,8 @@ export interface Facts {
   readonly clients?: ClientEvidence & Pick<Clients, 'writers'>;
   /** The members that respond, but that the margin leaves out. */
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
+  /** See `Adapter`. */
+  readonly maintenanceAlarms?: RegExp | undefined;
   readonly dependencies?: Dependencies | undefined;
   /** The last verdict, for how long findings have lasted. */
   readonly before: ClusterStatus | null;
@@ -54,31 +53,14 @@ export interface ReportedFacts extends Facts {
   readonly view: ClusterSnapshot;
 }
 
-/** Something that a check has found, with the evidence that the facts don't have in that form. */
-export interface Finding<Kind extends FindingKind = FindingKind> {
-  readonly kind: Kind;
-  readonly subjects?: readonly NodeId[];
-  /** Verbatim. */
-  readonly error?: string;
-  readonly reason?: RefusalReason;
-  readonly domain?: SilentDomain;
-  readonly dependency?: string;
-  /** Wall clock. Absent: when it was first found. */
-  readonly since?: Ms;
-}
+/** Makes a function of reported facts safe for any cluster: it returns null if the members report nothing. */
+export const reported =
+  <Rest extends unknown[], Result>(use: (facts: ReportedFacts, ...rest: Rest) => Result) =>
+  (facts: Facts, ...rest: Rest): Result | null =>
+    isReported(facts) ? use(facts, ...rest) : null;
 
-/** A finding if a condition holds. */
-export const when = (holds: boolean, kind: FindingKind): Finding[] => (holds ? [{ kind }] : []);
+const isReported = (facts: Facts): facts is ReportedFacts => facts.view !== null;
 
-/** A finding about some members, if there are any. */
-export const about = (
-  kind: FindingKind,
-  members: readonly (NodeId | { readonly node: NodeId })[],
-): Finding[] =>
-  members.length === 0
-    ? []
-    : [{ kind, subjects: members.map((each) => (typeof each === 'string' ? each : each.node)) }];
-
-/** For how long a finding of this kind has stood; 0 if it is new. */
-export const lastedMs = ({ before, now }: Facts, kind: FindingKind): Ms =>
+/** For how long a finding of this kind has stood; 0 if it is new. Checks call it, so the type of kinds would be circular. */
+export const lastedMs = ({ before, now }: Facts, kind: string): Ms =>
   now - (before?.findings?.find((each) => each.kind === kind)?.since ?? now);

@@ -1,101 +1,74 @@
-import type { Ms } from '#lib/model/time.ts';
-
-import { groupsWithoutLeader, refusal } from './data.ts';
-import { about, lastedMs, when } from './facts.ts';
-import type { Finding, ReportedFacts } from './facts.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import type { QuorumTraits } from '#lib/model/clusters/quorum-rules.ts';
 
-/** Longer than an election or a pause hides the leader. */
-const LEADER_UNREAD_MS: Ms = 10_000;
+import type { ReportedFacts } from './facts.ts';
 
-/** Why the votes can't be counted at all. */
-const unknownVoters = ({ view }: ReportedFacts): Finding[] => {
-  const { voters, rule } = view.writes.quorum;
-  return [
-    ...about('membership-unclear', view.dissenters),
-    ...when(view.unmonitored > 0, 'unmonitored'),
-    // A server needs no sentinels.
-    ...when(
-      voters === 0 && (!QUORUM[rule].hasSentinels || view.leader.state === 'unknown'),
-      'voters-unknown',
-    ),
-  ];
+export const ruleOf = ({ view }: ReportedFacts): QuorumTraits => QUORUM[view.writes.quorum.rule];
+
+/** Whether no voter is known. A server needs no sentinels. */
+export const hasNoVoters = (facts: ReportedFacts): boolean => {
+  const { hasQuorum, writes, leader } = facts.view;
+  return (
+    hasQuorum && writes.quorum.voters === 0 && (!ruleOf(facts).hasSentinels || leader.state === 'unknown')
+  );
 };
 
-/** Without its controllers, a cluster keeps serving, but can't replace what fails. */
-const withoutControllers = ({ view: { writes } }: ReportedFacts): Finding[] => {
-  const blocked = writes.replicas?.blocked ?? 'none';
-  return [
-    { kind: 'management-quorum-lost' },
-    ...(blocked === 'none' ? [] : [refusal({ reason: 'unmanaged', writes: blocked })]),
-  ];
+/** Whether a cluster has a quorum whose votes can be counted. */
+export const isCounted = (facts: ReportedFacts): boolean => {
+  const { hasQuorum, dissenters, unmonitored } = facts.view;
+  return hasQuorum && dissenters.length + unmonitored === 0 && !hasNoVoters(facts);
 };
 
-const withoutQuorum = (facts: ReportedFacts): Finding[] => {
-  const { writes, leader } = facts.view;
-  const { rule } = writes.quorum;
-  if (rule === 'controllers') return withoutControllers(facts);
-  return [
-    { kind: QUORUM[rule].isByView && leader.state === 'contested' ? 'several-components' : 'quorum-lost' },
-  ];
+/** Whether too few voters are left, even if all suspect ones are alive. */
+export const lacksVotes = (facts: ReportedFacts): boolean =>
+  facts.view.hasQuorum
+    ? isCounted(facts) && facts.view.writes.quorum.margin.optimistic < 0
+    : (facts.cluster.quorum?.margin.optimistic ?? 0) < 0;
+
+/** Whether too few voters have been read for a first verdict. Each member of a component knows how large it is. */
+export const areReportsDue = (facts: ReportedFacts): boolean => {
+  const { voters, quorumSize } = facts.view.writes.quorum;
+  const { needsMajority, isByView } = ruleOf(facts);
+  const needed = needsMajority && !isByView ? quorumSize : Math.min(1, voters);
+  return isCounted(facts) && !lacksVotes(facts) && facts.view.everRead < needed;
 };
 
-const withQuorum = (facts: ReportedFacts): Finding[] => {
-  const { writes, leader, leaderless, everRead, groups } = facts.view;
-  const { rule, margin, voters, quorumSize } = writes.quorum;
-  // Each member of a component knows how large it is.
-  if (everRead < (QUORUM[rule].needsMajority && !QUORUM[rule].isByView ? quorumSize : Math.min(1, voters)))
-    return [{ kind: 'first-reports-due' }];
-  if (QUORUM[rule].isByView && leader.state === 'unknown' && margin.pessimistic < 0)
-    return [{ kind: 'voters-unknown' }];
-  if (leaderless)
-    return [{ kind: rule === 'metadata' || rule === 'controllers' ? 'no-manager' : 'no-leader' }];
-  const outage = groupsWithoutLeader(groups);
-  if (outage.length > 0) return outage;
+const mayHaveVotes = (facts: ReportedFacts): boolean =>
+  isCounted(facts) && !lacksVotes(facts) && !areReportsDue(facts);
+
+/** Whether the members that respond are too few to tell if the others form a primary component. */
+export const isComponentUnknown = (facts: ReportedFacts): boolean => {
+  const { leader, writes } = facts.view;
+  const isOpen = leader.state === 'unknown' && writes.quorum.margin.pessimistic < 0;
+  return isOpen && ruleOf(facts).isByView && mayHaveVotes(facts);
+};
+
+/** Whether enough voters are known to be left. */
+export const hasVotes = (facts: ReportedFacts): boolean => mayHaveVotes(facts) && !isComponentUnknown(facts);
+
+/** Whether a cluster of more than two voters has none to spare. Smaller ones tolerate no failure by design. */
+export const lacksSpare = (facts: ReportedFacts): boolean => {
+  const { cluster, view } = facts;
+  if (!view.hasQuorum)
+    return view.unmonitored === 0 && cluster.quorum?.margin.optimistic === 0 && cluster.quorum.voters > 2;
+  const { margin, voters } = view.writes.quorum;
+  const { needsMajority, hasLeader } = ruleOf(facts);
   // Where the leader goes on alone, or its election takes long, a missing one is worse than a missing replacement.
-  const isLed = (QUORUM[rule].needsMajority && rule !== 'view') || leader.state === 'one';
-  if (isLed && margin.pessimistic <= 0 && voters > 2)
-    return [
-      {
-        kind:
-          writes.rules.unlisted.length > 0 && margin.optimistic > margin.pessimistic
-            ? 'few-known-voters'
-            : 'no-spare',
-      },
-    ];
-  if (leader.state !== 'unknown') return when(leader.state !== 'one', 'electing');
-  const unreadMs = Math.max(lastedMs(facts, 'leader-unread'), lastedMs(facts, 'voters-unknown'));
-  return [
-    { kind: 'leader-unread', since: facts.now - unreadMs },
-    ...when(unreadMs >= LEADER_UNREAD_MS, 'leader-long-unread'),
-  ];
+  const isLed = (needsMajority && hasLeader !== 'sometimes') || view.leader.state === 'one';
+  return margin.pessimistic <= 0 && voters > 2 && (isLed || view.leaderless) && hasVotes(facts);
 };
 
-/** What follows from the leader and the votes, in a cluster that has both. */
-export const checkVotes = (facts: ReportedFacts): Finding[] => {
-  const { writes, groups } = facts.view;
-  const { rule, margin } = writes.quorum;
-  if (rule === 'controllers' && writes.areAllDown) return [{ kind: 'all-down' }];
-  const unknown = unknownVoters(facts);
-  if (unknown.length > 0) return unknown;
-  const outage = rule === 'controllers' ? groupsWithoutLeader(groups) : [];
-  if (outage.length > 0) return outage;
-  return margin.optimistic < 0 ? withoutQuorum(facts) : withQuorum(facts);
-};
+/** Whether the margin is only small because some voters aren't monitored. */
+export const hasUnlistedSpare = ({ view: { hasQuorum, writes } }: ReportedFacts): boolean =>
+  hasQuorum &&
+  writes.rules.unlisted.length > 0 &&
+  writes.quorum.margin.optimistic > writes.quorum.margin.pessimistic;
 
-/** A split, and voters that are unmonitored or were removed after a failure. */
-export const checkMembership = ({ cluster, view }: ReportedFacts): Finding[] => {
-  const { leader, quorum, size, splitLeaders = [] } = cluster;
-  const { unlisted, assumes } = view.writes.rules;
-  const missing = quorum === null ? [] : (size?.missing ?? []);
-  const hasSpare = (quorum?.margin.pessimistic ?? 0) > 0;
-  const isWorking = view.writes.quorum.margin.optimistic >= 0 && !view.leaderless;
-  return [
-    ...about('split', splitLeaders),
-    ...when(unlisted.length > 0 && leader?.state === 'unknown', 'leader-unlisted'),
-    ...when(unlisted.length > 0 && isWorking && leader?.state !== 'unknown', 'unlisted'),
-    ...when(assumes !== null, 'assumption'),
-    ...about(hasSpare ? 'voters-missing' : 'no-spare-since-removal', leader?.state === 'one' ? missing : []),
-    ...about('removed', missing),
-  ];
-};
+/** Whether it may have a leader that we can't read. */
+export const isLeaderUnread = (facts: ReportedFacts): boolean =>
+  facts.view.leader.state === 'unknown' && !facts.view.leaderless && hasVotes(facts) && !lacksSpare(facts);
+
+/** The voters that were removed after a failure, and not replaced. */
+export const removedVoters = ({ cluster: { quorum, size } }: ReportedFacts): readonly NodeId[] =>
+  quorum === null ? [] : (size?.missing ?? []);

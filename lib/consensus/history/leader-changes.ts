@@ -44,7 +44,11 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
       for (const node of replacedAt.keys()) if (stoppedAt.has(node)) restartedAt.set(node, now);
       return drafts.map((draft) =>
         draft === found
-          ? { ...draft, title: { ...draft.title, code: isBack ? 'leader.kept' : 'leader.found' } }
+          ? {
+              ...draft,
+              title: { ...draft.title, code: isBack ? 'leader.kept' : 'leader.found' },
+              detail: isBack ? draft.detail : { ...draft.detail, variant: 'first-seen' },
+            }
           : draft,
       );
     },

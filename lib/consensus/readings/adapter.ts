@@ -38,6 +38,8 @@ export interface Adapter<Own extends string = never> {
   readonly fields: Readonly<Record<string, Rules<Own>>>;
   readonly termKind: Term['kind'];
   readonly leadership: LeadershipPolicy;
+  /** The alarms that members report while another one is in maintenance. */
+  readonly maintenanceAlarms?: RegExp;
   /** Members disappear from the member list while they are down, so every member that was ever listed stays. */
   readonly forgets?: true;
   /** Members list only the peers that they are connected to. So messages from any other member don't reach them. */

@@ -1,9 +1,9 @@
-import type { FindingKind } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { lastedMs } from '../findings/facts.ts';
-import type { Facts, Finding } from '../findings/facts.ts';
-import { effectOf } from './ranking.ts';
+import type { Facts } from '../findings/facts.ts';
+import type { Finding, FindingKind } from '../findings/registry.ts';
+import { effectOfKind } from './ranking.ts';
 
 /** These only suggest that writes fail, so they wait for the next write if that is near. */
 const SIGNS: readonly FindingKind[] = ['requests-fail', 'some-requests-fail', 'writes-stalled'];
@@ -18,7 +18,7 @@ export const withoutRefuted = (all: readonly Finding[], facts: Facts): readonly 
   const stoodMs = ({ kind }: Finding): number =>
     Math.max(lastedMs(facts, kind), lastedMs(facts, 'contradicted'));
   const refuted = findings.filter(
-    (each) => effectOf(each) === 'stops-writes' && each.kind !== 'split' && stoodMs(each) > ageMs,
+    (each) => effectOfKind(each) === 'stops-writes' && each.kind !== 'split' && stoodMs(each) > ageMs,
   );
   if (refuted.length === 0) return findings;
   const since = facts.now - Math.max(...refuted.map(stoodMs));

@@ -1,28 +1,47 @@
-import { CAUSES, DOUBTS, IMPACTS } from '#lib/model/clusters/finding.ts';
-import type { CauseKind, DoubtKind, Effect, FindingKind, ImpactKind } from '#lib/model/clusters/finding.ts';
+import { LEVEL_OF_EFFECT, stopsWrites } from '#lib/model/clusters/finding.ts';
+import type { Effect } from '#lib/model/clusters/finding.ts';
 
-import type { Finding } from '../findings/facts.ts';
+import type { Kind } from '../findings/kind.ts';
+import { KINDS } from '../findings/registry.ts';
+import type { Finding } from '../findings/registry.ts';
+import { namesCause } from '../findings/stored.ts';
 
-const EFFECTS: Readonly<Record<FindingKind, Effect>> = { ...IMPACTS, ...CAUSES, ...DOUBTS };
-const ORDER: readonly string[] = Object.keys(IMPACTS);
+const WORST_FIRST: readonly string[] = Object.keys(LEVEL_OF_EFFECT);
+const DECLARED: readonly string[] = Object.keys(KINDS);
 
-export const effectOf = ({ kind }: Finding): Effect => EFFECTS[kind];
+export const effectOfKind = ({ kind }: Finding): Effect => KINDS[kind].effect;
 
 /** The findings of a cluster by their role, each list with the most important one first. */
-export interface Ranking {
-  readonly impacts: readonly Finding<ImpactKind>[];
-  readonly causes: readonly Finding<CauseKind>[];
-  readonly doubts: readonly Finding<DoubtKind>[];
+export interface RankedFindings {
+  readonly impacts: readonly Finding[];
+  readonly causes: readonly Finding[];
+  readonly doubts: readonly Finding[];
   /** That of the first finding that has any. */
   readonly effect: Effect;
 }
 
-export const rank = (findings: readonly Finding[]): Ranking => {
-  const among = <Kind extends FindingKind>(kinds: Readonly<Record<Kind, Effect>>): Finding<Kind>[] =>
-    findings.filter((each): each is Finding<Kind> => each.kind in kinds);
-  const impacts = among(IMPACTS).toSorted((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
-  const causes = among(CAUSES);
-  const doubts = among(DOUBTS);
-  const effect = [...impacts, ...causes, ...doubts].map(effectOf).find((each) => each !== 'none') ?? 'none';
+/** A lost dependency also silences members, so it says more than that they can't be read. */
+const impactRank = (finding: Finding): number => {
+  const effect = effectOfKind(finding);
+  const isAhead = effect === 'endangers' && namesCause(finding);
+  return isAhead ? WORST_FIRST.findLastIndex(stopsWrites) + 0.5 : WORST_FIRST.indexOf(effect);
+};
+
+/** A maintenance is only found if it explains all the rest. Otherwise, what it explains is the least news. */
+const causeRank = (finding: Finding): number => {
+  if (finding.kind === 'maintenance') return 0;
+  if (effectOfKind(finding) === 'none') return 4;
+  if (finding.isPlanned === true) return 3;
+  return finding.isBestCause === true ? 1 : 2;
+};
+
+export const rank = (findings: readonly Finding[]): RankedFindings => {
+  const among = (role: Kind['role'], rankOf: (finding: Finding) => number = () => 0): Finding[] =>
+    findings
+      .filter(({ kind }) => KINDS[kind].role === role)
+      .sort((a, b) => rankOf(a) - rankOf(b) || DECLARED.indexOf(a.kind) - DECLARED.indexOf(b.kind));
+  const [impacts, causes, doubts] = [among('impact', impactRank), among('cause', causeRank), among('doubt')];
+  const effect =
+    [...impacts, ...causes, ...doubts].map(effectOfKind).find((each) => each !== 'none') ?? 'none';
   return { impacts, causes, doubts, effect };
 };

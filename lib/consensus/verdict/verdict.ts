@@ -1,44 +1,43 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { placeName } from '#lib/model/clusters/failure-domain.ts';
-import { LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
-import type { StoredFinding } from '#lib/model/clusters/finding.ts';
+import { effectOf, LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
+import type { Effect, StoredFinding } from '#lib/model/clusters/finding.ts';
 
-import { findingsOf } from '../findings/checks.ts';
 import { withDependencies } from '../findings/dependencies.ts';
-import { lastedMs } from '../findings/facts.ts';
-import type { Facts, Finding } from '../findings/facts.ts';
+import type { Facts } from '../findings/facts.ts';
+import { findAll } from '../findings/registry.ts';
+import type { Finding } from '../findings/registry.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
-import { effectOf, rank } from './ranking.ts';
-import { reasonOf } from './reasons.ts';
-import { sentenceOf } from './sentences.ts';
+import { sinceOf, withMaintenance } from './planning.ts';
+import { effectOfKind, rank } from './ranking.ts';
+import { reasonOf, wordingOf } from './sentences.ts';
 
 /** A job may have thousands of nodes, and each change of a status is stored. */
 const MAX_SUBJECTS = 10;
 
 const stored = (finding: Finding, facts: Facts): StoredFinding => {
-  const {
-    kind,
-    subjects = [],
-    since = facts.now - lastedMs(facts, kind),
-    reason,
-    domain,
-    dependency,
-  } = finding;
+  const { kind, subjects = [], reason, domain, dependency, isPlanned } = finding;
   return {
     kind,
-    effect: effectOf(finding),
+    effect: effectOfKind(finding),
     subjects: subjects.slice(0, MAX_SUBJECTS),
-    since: Math.round(since),
+    since: Math.round(sinceOf(finding, facts)),
     ...(reason === undefined ? {} : { reason }),
     ...(domain === undefined ? {} : { place: placeName(domain) }),
     ...(dependency === undefined ? {} : { dependency }),
+    ...(isPlanned === undefined ? {} : { isPlanned }),
   };
 };
 
+/** Failing writes share their level with a small margin, but begin a new state. */
+const isSameState = (before: ClusterStatus, effect: Effect): boolean =>
+  before.level === LEVEL_OF_EFFECT[effect] &&
+  (effectOf(before) === 'stops-some-writes') === (effect === 'stops-some-writes');
+
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (own: Facts): ClusterStatus => {
-  const findings = withoutRefuted(findingsOf(own), own);
+  const findings = withMaintenance(withoutRefuted(findAll(own), own), own);
   const facts = { ...own, cluster: withDependencies(own, findings) };
   const { cluster, before, now } = facts;
   const ranking = rank(findings);
@@ -52,9 +51,9 @@ export const judge = (own: Facts): ClusterStatus => {
     system,
     protocol,
     level,
-    sentence: sentenceOf(ranking, facts),
+    ...wordingOf(ranking, facts),
     why: reasonOf(ranking, facts),
-    since: before?.level === level ? before.since : now,
+    since: before !== null && isSameState(before, ranking.effect) ? before.since : now,
     ...rest,
     ...(failedShare === 0 ? {} : { failedShare }),
     findings: [...ranking.impacts, ...ranking.causes, ...ranking.doubts].map((each) => stored(each, facts)),

@@ -1,9 +1,10 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { Text } from '#lib/model/text.ts';
 
 import type { ReportedFacts } from '../findings/facts.ts';
 import { reachOf } from '../view/quorum/reach.ts';
+import { worded } from './wording.ts';
+import type { Wording } from './wording.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 const quorumOf = ({ cluster, view }: ReportedFacts): QuorumStatus => cluster.quorum ?? view.writes.quorum;
@@ -11,7 +12,7 @@ const quorumOf = ({ cluster, view }: ReportedFacts): QuorumStatus => cluster.quo
 /** What a cluster lacks if it can't tolerate another failure. */
 const lackOf = ({ rule, alive, quorumSize }: QuorumStatus): string => {
   // Until the members have noticed a failure, they are still in a primary component.
-  if (rule === 'component') return alive.optimistic === 0 ? rule : 'majority';
+  if (QUORUM[rule].hasLeader === 'never') return alive.optimistic === 0 ? rule : 'majority';
   return QUORUM[rule].hasSentinels && alive.optimistic >= quorumSize ? 'servers' : rule;
 };
 
@@ -25,63 +26,77 @@ const votesOf = (facts: ReportedFacts) => {
 
 const hasNoSentinel = ({ rule, voters }: QuorumStatus): boolean => QUORUM[rule].hasSentinels && voters === 0;
 
-export const quorumLostSentence = (facts: ReportedFacts): Text => {
+const noSentinelWording = (name: string): Wording =>
+  worded(message('verdict.no-sentinel', { name }), 'headline.no-master');
+
+/** With a plain majority, a sentence adds to its headline only the numbers that the quorum marks show. */
+const detailOf = (lack: string, reach = 'up'): 'sentence' | null =>
+  lack === 'majority' && reach === 'up' ? null : 'sentence';
+
+export const quorumLostWording = (facts: ReportedFacts): Wording => {
   const quorum = quorumOf(facts);
-  if (hasNoSentinel(quorum)) return message('verdict.no-sentinel', { name: facts.cluster.name });
+  if (hasNoSentinel(quorum)) return noSentinelWording(facts.cluster.name);
   // Only a report on the partitions shows that they still work.
   const lack = facts.view.writes.replicas?.blocked === null ? 'metadata' : lackOf(quorum);
-  return message('verdict.quorum-lost', { lack, ...votesOf(facts) });
+  const votes = votesOf(facts);
+  const sentence = message('verdict.quorum-lost', { lack, ...votes });
+  return worded(sentence, 'headline.quorum-lost', detailOf(lack, votes.reach));
 };
 
-export const noLeaderSentence = (facts: ReportedFacts): Text => {
+export const noLeaderWording = (facts: ReportedFacts): Wording => {
   const { name, members } = facts.cluster;
   const quorum = quorumOf(facts);
   const { rule } = quorum;
-  if (!facts.view.hasQuorum) return message('verdict.no-leader', { rule: 'metadata', name, silent: 0 });
-  if (hasNoSentinel(quorum)) return message('verdict.no-sentinel', { name });
-  if (facts.view.leader.state === 'contested') return message('verdict.contested', { rule, name });
-  return message('verdict.no-leader', {
-    rule,
-    name,
-    silent: members.filter(({ role }) => role === 'unknown').length,
-  });
+  if (!facts.view.hasQuorum)
+    return worded(message('verdict.no-leader', { rule: 'metadata', name, silent: 0 }), 'headline.no-leader');
+  if (hasNoSentinel(quorum)) return noSentinelWording(name);
+  if (facts.view.leader.state === 'contested')
+    return worded(message('verdict.contested', { rule, name }), 'headline.contested');
+  const silent = members.filter(({ role }) => role === 'unknown').length;
+  return worded(message('verdict.no-leader', { rule, name, silent }), 'headline.no-leader');
 };
 
-export const noSpareSentence = (facts: ReportedFacts): Text => {
+export const unknownLeaderWording = ({ cluster: { name }, view }: ReportedFacts): Wording =>
+  worded(message('verdict.unread', { rule: view.writes.quorum.rule, name }), 'headline.unknown');
+
+export const noSpareWording = (facts: ReportedFacts): Wording => {
   const { name } = facts.cluster;
   const { limit } = facts.view.writes;
   const quorum = quorumOf(facts);
   const { margin, rule, alive, quorumSize } = quorum;
   if (margin.optimistic > 0)
-    return message('verdict.maybe-at-risk', { name, low: 0, high: margin.optimistic });
-  if (limit !== null) return message('verdict.no-spare', { name, limit });
+    return worded(
+      message('verdict.maybe-at-risk', { name, low: 0, high: margin.optimistic }),
+      'headline.maybe-at-risk',
+    );
+  if (limit !== null) return worded(message('verdict.no-spare', { name, limit }), 'headline.at-risk');
   // Enough members are left, but one of them is worth more than the others.
   const lack = QUORUM[rule].isByView && alive.optimistic > quorumSize ? 'component' : lackOf(quorum);
-  return message('verdict.at-risk', { lack, ...votesOf(facts) });
+  const votes = votesOf(facts);
+  const detail = lack === 'majority' && votes.reach !== 'up' ? 'why.in-reach' : detailOf(lack);
+  return worded(message('verdict.at-risk', { lack, ...votes }), 'headline.at-risk', detail);
 };
 
-export const missingSentence = (facts: ReportedFacts): Text => {
+export const missingWording = (facts: ReportedFacts): Wording => {
   const { name, size } = facts.cluster;
   const margin = Math.max(0, quorumOf(facts).margin.pessimistic);
-  return message('verdict.missing', {
-    name,
-    voters: size?.voters.length ?? 0,
-    expected: size?.expected ?? 0,
-    margin,
-  });
+  const params = { name, voters: size?.voters.length ?? 0, expected: size?.expected ?? 0, margin };
+  return worded(message('verdict.missing', params), 'headline.missing');
 };
 
 /** For a cluster that works: how many more failures it tolerates. */
-export const marginSentence = (facts: ReportedFacts, isHealthy: boolean): Text => {
+export const marginWording = (facts: ReportedFacts, isHealthy: boolean): Wording => {
   const { name } = facts.cluster;
   const { limit } = facts.view.writes;
   const {
     rule,
     margin: { pessimistic: margin },
   } = quorumOf(facts);
-  if (!isHealthy) return message('verdict.degraded', { rule, name, margin });
-  if (margin > 0) return message('verdict.healthy', { rule, name, margin });
+  if (!isHealthy)
+    return worded(message('verdict.degraded', { rule, name, margin }), 'headline.degraded', detailOf(rule));
+  if (margin > 0)
+    return worded(message('verdict.healthy', { rule, name, margin }), 'ui.heading.one-well', detailOf(rule));
   return limit === null
-    ? message('verdict.by-design', { rule, name })
-    : message('verdict.no-spare', { name, limit });
+    ? worded(message('verdict.by-design', { rule, name }), 'ui.heading.one-well')
+    : worded(message('verdict.no-spare', { name, limit }), 'headline.at-risk');
 };

@@ -11,7 +11,7 @@ export interface NodeLiveness {
   readonly isRelayed?: boolean;
   /** Whether this monitor runs too slowly to have news of it. Absent: false. */
   readonly isDelayed?: boolean;
-  /** Whether it is in maintenance. Absent if it is up. */
+  /** Whether it is in maintenance. Absent: false. */
   readonly isMaintained?: boolean;
   readonly failure?: CheckFailure | undefined;
   /** The worst reason why it is degraded or unstable. */

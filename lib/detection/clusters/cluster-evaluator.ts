@@ -1,6 +1,7 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { message } from '#lib/messages/message.ts';
+import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
@@ -69,16 +70,18 @@ export const createClusterEvaluator = (
     const members = group.status()?.members;
     const liveness = (node: NodeId): NodeLiveness => {
       const entry = registry.nodes.get(node);
+      const isMaintained = entry?.decision.flags.includes('maintenance') === true;
       if (group.plan.seriesMs !== undefined) {
         const downMs = at.wall - (output.projection().nodes.get(node)?.since ?? at.wall);
-        return seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
+        const seen = seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
+        return { ...seen, isMaintained };
       }
       if (entry === undefined) return { state: 'unknown', withheld: false };
       const { state, flags, failure, conditions } = entry.decision;
-      const condition = flags.includes('maintenance') ? undefined : conditions?.[0];
+      const condition = isMaintained ? undefined : conditions?.[0];
       const withheld = flags.includes('withheld');
       if (state === 'up')
-        return { state, withheld, condition, isDelayed: isReportDelayed(health, group, node) };
+        return { state, withheld, condition, isMaintained, isDelayed: isReportDelayed(health, group, node) };
       const since = output.projection().nodes.get(node)?.since;
       const isRelayed = entry.runtime.plan.via !== undefined;
       return {
@@ -87,7 +90,7 @@ export const createClusterEvaluator = (
         since,
         isRelayed,
         isDelayed: failure?.kind === 'delayed',
-        isMaintained: flags.includes('maintenance'),
+        isMaintained,
         failure,
         condition,
         silentSince: silentSince(entry, at.mono, at.wall),
@@ -101,7 +104,8 @@ export const createClusterEvaluator = (
     versions.touch(`c:${group.plan.id}`);
     follow(group);
     // Time alone makes it an outage, which must not wait for the turn of a calm cluster.
-    if (group.status()?.level === 'lost' && group.status()?.isOutage !== true)
+    const status = group.status();
+    if (status !== null && stopsWrites(effectOf(status)) && status.isOutage !== true)
       schedule.unsettle(group, at.mono);
     const areMeasuresNew = noteMeasures(group);
     if (drafts.length === 0) {

@@ -1,14 +1,16 @@
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { ClientEvidence } from '#lib/consensus/view/clients/client-checks.ts';
 import type { ConsumerGroup } from '#lib/consensus/view/partitions/consumer-groups.ts';
 import type { MemberMetrics } from '#lib/consensus/readings/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
+import { effectOf, refusalIn } from '#lib/model/clusters/finding.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Histogram } from '#lib/model/clusters/reading.ts';
-import { findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
+import { availabilityOf } from '#lib/model/clusters/uptime.ts';
 
 import type { JudgedNode, LiveCluster } from '../live.ts';
 
@@ -202,11 +204,11 @@ export const verdictSeries = (
   out: SeriesOut,
 ): void => {
   const cluster = { cluster: status.id };
-  out('quorate_cluster_unknown', cluster, Number(status.level === 'unknown'));
+  out('quorate_cluster_unknown', cluster, Number(effectOf(status) === 'hides'));
   out('quorate_cluster_writes_failing', cluster, Number(status.isOutage === true));
   for (const [kind, effect] of new Map(status.findings?.map((each) => [each.kind, each.effect])))
     out('quorate_cluster_finding', { ...cluster, kind, effect }, 1);
-  if (clients?.write == null || findingIn(status, 'write-check-broken') !== undefined) return;
+  if (clients?.write == null || hasFinding(status, 'write-check-broken')) return;
   const { outcome, durationMs = 0 } = clients.write.last;
   out('quorate_cluster_write_check_success', cluster, Number(outcome === 'ok'));
   if (outcome === 'ok') out('quorate_cluster_write_check_duration_seconds', cluster, durationMs / 1000);
@@ -216,6 +218,8 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
   const { status } = live;
   const cluster = { cluster: status.id };
   out('quorate_cluster_info', { ...cluster, system: status.system }, 1);
+  const available = availabilityOf(effectOf(status), status.failedShare);
+  if (available !== null) out('quorate_cluster_availability', cluster, available);
   leaderSeries(status, cluster, out);
   out('quorate_cluster_leader_changes_total', cluster, leaderChanges);
   if (live.commit?.index != null) out('quorate_cluster_commit_index', cluster, Number(live.commit.index));

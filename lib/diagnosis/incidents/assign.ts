@@ -1,4 +1,5 @@
 import type { IncidentStatus } from '#lib/events/projection.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -32,7 +33,7 @@ const causesOf = ({ cluster, nodes }: Trouble, failed: FailedDomains): string[] 
       ...domainsOf(node).filter(({ kind }) => kind === 'host' && node.accepts === false),
     ])
     .map(({ key }) => key),
-  ...(cluster?.level === 'lost' ? [`lost ${cluster.id}`] : []),
+  ...(cluster !== null && effectOf(cluster) === 'stops-writes' ? [`lost ${cluster.id}`] : []),
   ...(cluster?.findings ?? []).flatMap(({ kind, dependency }) =>
     kind === 'dependency-lost' ? `lost ${dependency}` : [],
   ),

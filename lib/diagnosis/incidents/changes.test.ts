@@ -459,6 +459,7 @@ test('an open incident describes the present, and an ended one its whole', () =>
     nodes: ['kv-2', 'kv-3'],
     news: [message('cause.process-gone', params)],
     next: message('next.restart', params),
+    restarts: ['kv-2', 'kv-3'],
   };
   const stage = (level: Level, down: string[], seconds: number): void => {
     for (const node of ['kv-1', 'kv-2', 'kv-3']) setNode(node, down.includes(node) ? 'down' : 'up');

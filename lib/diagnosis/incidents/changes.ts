@@ -2,12 +2,14 @@ import { IncidentStatusSchema } from '#lib/events/projection.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { ServiceFailure } from '#lib/model/service.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { clusterSummary } from '../summary/cluster-summary.ts';
 import { momentOf } from '../summary/incident-summary.ts';
 import { assign } from './assign.ts';
+import { continuedOutages } from './outages.ts';
 import { failedDomains } from './places.ts';
 import type { FailedDomains } from './places.ts';
 import { continuedService, serviceAlerts } from './services.ts';
@@ -47,23 +49,6 @@ const isUnmonitored = (incident: Status, { clusters, nodes }: Projection): boole
   (incident.clusters.every((id) => clusters.get(id)?.quorum === null) &&
     incident.nodes.some((id) => !nodes.has(id)));
 
-/** Adds the time since the last evaluation to the outages of an incident. */
-const outagesOf = (
-  { outages = [] }: Status,
-  troubles: readonly Trouble[],
-  { clusters }: Projection,
-  at: Ms,
-): NonNullable<Status['outages']> => {
-  const lost = troubles.flatMap(({ cluster }) => (cluster?.level === 'lost' ? cluster.id : []));
-  return [...new Set([...outages.map(({ cluster }) => cluster), ...lost])].map((cluster) => {
-    const { ms = 0, since = null } = outages.find((each) => each.cluster === cluster) ?? {};
-    const { level, since: changedAt = at } = clusters.get(cluster) ?? {};
-    return level === 'lost'
-      ? { cluster, ms, since: since ?? changedAt }
-      : { cluster, ms: ms + Math.max(0, changedAt - (since ?? changedAt)), since: null };
-  });
-};
-
 /** Updates an incident with the current problems. It describes the present, and its worst moment once it has ended. */
 const continued = (
   incident: Status,
@@ -72,7 +57,7 @@ const continued = (
   failed: FailedDomains,
   at: Ms,
 ): Status => {
-  const outages = outagesOf(incident, troubles, projection, at);
+  const outages = continuedOutages(incident.outages, troubles, projection, at);
   if (troubles.length === 0)
     return incident.endedAt === null
       ? {
@@ -85,7 +70,7 @@ const continued = (
       : incident;
   const { summary, ...moment } = momentOf(troubles, projection, failed);
   const { worst } = incident;
-  const isGrave = troubles.some(({ cluster }) => cluster === null || cluster.level === 'lost');
+  const isGrave = troubles.some(({ cluster }) => cluster === null || stopsWrites(effectOf(cluster)));
   return {
     ...incident,
     severity: isGrave ? 'critical' : incident.severity,

@@ -1,12 +1,12 @@
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
-import { hasOnlyMaintenance } from '#lib/events/only-maintenance.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { effectOf, hasUnplannedFault, stopsWrites } from '#lib/model/clusters/finding.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { isSilent } from '../summary/sentences.ts';
 
-/** A problem: a whole cluster if it has a quorum, or a single node of any other group. */
+/** A problem: a whole cluster, or a single node of a group without a quorum. */
 export interface Trouble {
   readonly cluster: ClusterStatus | null;
   readonly nodes: readonly NodeStatus[];
@@ -28,33 +28,36 @@ const badSince = ({ since, conditionsSince = since }: NodeStatus): Ms => conditi
 export const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatus[] =>
   members.flatMap(({ node }) => nodes.get(node) ?? []);
 
-/** Whether maintenance explains why a cluster isn't healthy. */
-const isPlanned = ({ nodes }: Projection, cluster: ClusterStatus, at: Ms): boolean =>
-  cluster.members.some(({ node }) => isMaintained(nodes.get(node))) &&
-  cluster.findings?.some(({ effect }) => effect === 'stops-some-writes') !== true &&
-  (cluster.quorum?.margin.optimistic ?? 0) >= 0 &&
-  hasOnlyMaintenance(cluster, nodes, (node) => isMaintained(nodes.get(node)), at);
-
 /** Whether all that is wrong with a cluster is the margin of a dependency, which has its own incident. */
-export const isOnlyExposed = ({ level, findings }: ClusterStatus): boolean =>
-  level === 'at-risk' &&
-  findings?.every(({ kind, effect }) => kind === 'dependency-at-risk' || effect === 'none') === true;
+export const isOnlyExposed = (cluster: ClusterStatus): boolean =>
+  hasFinding(cluster, 'dependency-at-risk') &&
+  cluster.findings?.every(({ kind, effect }) => kind === 'dependency-at-risk' || effect === 'none') === true;
 
-/** One problem for a cluster with a quorum or a lost dependency; one for each failed node of any other group. */
+/** Whether what is wrong with a group without a quorum is told by the failures of its single nodes. */
+const isToldByNodes = (cluster: ClusterStatus, bad: readonly NodeStatus[]): boolean =>
+  cluster.quorum === null &&
+  !hasFinding(cluster, 'dependency-lost') &&
+  (stopsWrites(effectOf(cluster))
+    ? bad.length > 0 && hasFinding(cluster, 'all-down')
+    : bad.length > 0 ||
+      cluster.system === 'heartbeats' ||
+      hasFinding(cluster, 'nodes-away', 'nodes-degraded'));
+
+/** One problem for each failed node of a group without a quorum, or one for the whole cluster. */
 const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Trouble[] => {
-  if (cluster.level === 'healthy' || cluster.level === 'unknown') return [];
+  if (!hasUnplannedFault(cluster) || isOnlyExposed(cluster)) return [];
   const bad = membersOf(projection, cluster).filter(isBad);
-  if (cluster.quorum === null && findingIn(cluster, 'dependency-lost') === undefined)
+  if (isToldByNodes(cluster, bad))
     return bad
       .filter(
         ({ state, since, conditions }) =>
           state === 'down' || conditions !== undefined || at - since >= SUSPECT_MS,
       )
       .map((node) => ({ cluster, nodes: [node], since: badSince(node) }));
-  const hasLostDependency = findingIn(cluster, 'dependency-lost') !== undefined;
-  if (!hasLostDependency && (isPlanned(projection, cluster, at) || isOnlyExposed(cluster))) return [];
   const isEvident =
-    hasLostDependency || cluster.level === 'lost' || bad.some(({ state }) => state === 'down');
+    stopsWrites(effectOf(cluster)) ||
+    hasFinding(cluster, 'dependency-lost') ||
+    bad.some(({ state }) => state === 'down');
   if (!isEvident && at - cluster.since < LASTING_MS) return [];
   const since = [cluster.since, cluster.diagnosis?.since ?? at, ...bad.map(badSince)];
   return [{ cluster, nodes: bad, since: Math.min(...since) }];
@@ -69,7 +72,7 @@ export const allTroubles = (projection: Projection, at: Ms): Trouble[] => {
   if (isolatedSince === null) return troubles;
   // An offline monitor knows only about its own problem, and the failures that observers have reported since.
   const isReported = ({ cluster, nodes }: Trouble): boolean =>
-    (cluster?.level === 'lost' && cluster.since > isolatedSince) ||
+    (cluster !== null && stopsWrites(effectOf(cluster)) && cluster.since > isolatedSince) ||
     nodes.some(({ state, since }) => state === 'down' && since > isolatedSince);
   return [{ cluster: null, nodes: [], since: isolatedSince }, ...troubles.filter(isReported)];
 };

@@ -1,32 +1,19 @@
-import { consequenceOf, detailOf } from '#lib/consensus/verdict/consequence.ts';
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { causesIn, isSymptom, namesCause, nextStepFor } from '#lib/consensus/findings/stored.ts';
+import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { CAUSES, findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
-import type { CauseKind } from '#lib/model/clusters/finding.ts';
+import { effectOf, findingsIn, stopsWrites } from '#lib/model/clusters/finding.ts';
+import type { ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { isBad } from '../incidents/troubles.ts';
-import { dependencyStep, nodeCause } from './node-cause.ts';
+import { nodeCause } from './node-cause.ts';
 import type { Cause } from './node-cause.ts';
-import { concise, isSilent, namesIn, subjectsOf } from './sentences.ts';
+import { concise, isSilent, subjectsOf } from './sentences.ts';
 
 export type NodeLookup = (id: NodeId) => NodeStatus | undefined;
-
-/** Findings that a diagnosis says better. */
-const SYMPTOMS: readonly string[] = [
-  'withheld',
-  'down',
-  'suspect',
-  'condition',
-  'recovering',
-  'unheard',
-  'disagrees',
-  'links',
-  'lagging',
-  'unread',
-  'contested',
-] satisfies CauseKind[];
 
 /** A diagnosis takes some seconds to end. It doesn't count once a node that it would restart is up, or the cluster is healthy. */
 export const currentDiagnosis = (
@@ -34,14 +21,35 @@ export const currentDiagnosis = (
   nodeOf: NodeLookup,
 ): DiagnosisStatus | null => {
   if (diagnosis === undefined || (level === 'healthy' && diagnosis.isQuiet !== true)) return null;
-  const restarted = diagnosis.next?.code.startsWith('next.restart') === true ? namesIn(diagnosis.next) : [];
-  const nodes = diagnosis.nodes.flatMap((id) => nodeOf(id) ?? []);
-  return nodes.some((node) => !isSilent(node) && restarted.includes(node.name)) ? null : diagnosis;
+  const restarted = (diagnosis.restarts ?? []).flatMap((id) => nodeOf(id) ?? []);
+  return restarted.every(isSilent) ? diagnosis : null;
 };
 
 /** The verdict on a job may be about a silent rack or zone. That is its cause, and its `why` tells of the other nodes. */
-export const placeCauseOf = ({ sentence }: ClusterStatus): Text | null =>
-  'place' in sentence.params ? detailOf(sentence) : null;
+export const placeCauseOf = (cluster: ClusterStatus): Text | null =>
+  findingsIn(cluster)[0]?.kind === 'place-silent' ? (detailOf(cluster) ?? cluster.sentence) : null;
+
+/** The step for the best evidence: what the system itself says, then the diagnosis, and last the bare symptoms. */
+const nextStep = (
+  cluster: ClusterStatus,
+  diagnosis: DiagnosisStatus | null,
+  [only, second]: readonly NodeStatus[],
+  nodeOf: NodeLookup,
+): Text | null => {
+  const stepsFor = (findings: readonly ShownFinding[]): (Text | null)[] =>
+    findings.map((finding) => nextStepFor(finding, cluster, (id) => nodeOf(id)?.name ?? id));
+  const findings = findingsIn(cluster);
+  const causes = causesIn(cluster).filter(({ effect }) => effect !== 'none');
+  const steps = [
+    ...stepsFor(findings.filter(namesCause)),
+    ...stepsFor(causes.slice(0, 1).filter((cause) => !isSymptom(cause))),
+    diagnosis?.next,
+    only !== undefined && second === undefined ? nodeCause(only, []).next : null,
+    ...stepsFor(causes),
+    ...stepsFor(findings),
+  ];
+  return steps.find((step) => step != null) ?? null;
+};
 
 /** Why a cluster isn't well, and what to do. @param failed its members that are */
 export const clusterCause = (
@@ -49,42 +57,32 @@ export const clusterCause = (
   failed: readonly NodeStatus[],
   nodeOf: NodeLookup,
 ): Cause => {
-  const { why, findings = [] } = cluster;
+  const { why } = cluster;
   const place = placeCauseOf(cluster);
   if (place !== null) return { cause: [place], next: message('next.zone') };
   const diagnosis = currentDiagnosis(cluster, nodeOf);
   const down = failed.filter(({ state }) => state === 'down');
-  const first = findings.find(({ kind }) => kind in CAUSES);
+  const [first] = causesIn(cluster);
   const isExplained =
     diagnosis !== null &&
     diagnosis.isQuiet !== true &&
-    (first === undefined || first.effect === 'none' || SYMPTOMS.includes(first.kind)) &&
+    (first === undefined || first.effect === 'none' || isSymptom(first)) &&
     down.every(({ id }) => diagnosis.nodes.includes(id));
-  const refusal = refusalIn(cluster);
-  const [only, second] = down;
-  const steps = [
-    dependencyStep(cluster),
-    first?.kind === 'slow-disk'
-      ? message('next.slow-disk', { nodes: first.subjects.map((id) => nodeOf(id)?.name ?? id).join(', ') })
-      : null,
-    refusal === null || failed.length > 0 ? diagnosis?.next : null,
-    refusal && message('next.refusal', { reason: refusal.reason }),
-    only !== undefined && second === undefined ? nodeCause(only, []).next : null,
-  ];
   return {
     cause: [...(isExplained || why === null ? [] : [why]), ...(diagnosis?.news ?? [])],
-    next: steps.find((step) => step != null) ?? null,
+    next: nextStep(cluster, diagnosis, down, nodeOf),
   };
 };
 
 /** What the verdict means for clients, besides its few words. */
 export const clusterImpact = (cluster: ClusterStatus, nodeOf: NodeLookup): Text[] => {
-  const { sentence, why, level, quorum, members } = cluster;
+  const { why, quorum, members } = cluster;
+  const effect = effectOf(cluster);
   const isOfPlace = placeCauseOf(cluster) !== null;
-  const detail = isOfPlace ? null : detailOf(sentence);
-  if (detail !== null || level === 'unknown') return detail === null ? [] : [detail];
+  const detail = isOfPlace ? null : detailOf(cluster);
+  if (detail !== null || effect === 'hides') return detail === null ? [] : [detail];
   if (quorum === null) {
-    if (level === 'healthy' || level === 'lost') return [];
+    if (effect === 'none' || stopsWrites(effect)) return [];
     const up = members.filter(({ node }) => ['up', 'recovering'].includes(nodeOf(node)?.state ?? '')).length;
     return [
       message('summary.nodes-up', { up, count: members.length }),
@@ -93,18 +91,18 @@ export const clusterImpact = (cluster: ClusterStatus, nodeOf: NodeLookup): Text[
   }
   const { alive, voters, quorumSize, margin } = quorum;
   const votes = { alive: alive.optimistic, voters, quorumSize };
-  if (level === 'lost')
-    return findingIn(cluster, 'quorum-lost') === undefined ? [] : [message('summary.too-few', votes)];
+  if (stopsWrites(effect))
+    return hasFinding(cluster, 'quorum-lost') ? [message('summary.too-few', votes)] : [];
   return [
-    findingIn(cluster, 'no-spare') === undefined
-      ? message('summary.margin', { margin: Math.max(0, margin.pessimistic) })
-      : message('summary.just-enough', votes),
+    hasFinding(cluster, 'no-spare')
+      ? message('summary.just-enough', votes)
+      : message('summary.margin', { margin: Math.max(0, margin.pessimistic) }),
   ];
 };
 
 /** The present state of one cluster or job. */
 export const clusterSummary = (cluster: ClusterStatus, nodeOf: NodeLookup): Summary => {
-  const { name, level, sentence, members, findings = [] } = cluster;
+  const { name, level, members, findings = [] } = cluster;
   const failed = level === 'healthy' ? [] : members.flatMap(({ node }) => nodeOf(node) ?? []).filter(isBad);
   const named = [
     ...findings.flatMap(({ subjects }) => subjects),
@@ -117,7 +115,7 @@ export const clusterSummary = (cluster: ClusterStatus, nodeOf: NodeLookup): Summ
     title:
       level === 'healthy' && currentDiagnosis(cluster, nodeOf) !== null
         ? message('headline.attention', { name })
-        : consequenceOf(sentence),
+        : headlineOf(cluster),
     impact: clusterImpact(cluster, nodeOf),
     ...clusterCause(cluster, failed, nodeOf),
     subjects: [

@@ -1,7 +1,9 @@
-import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { findingIn, refusalIn } from '#lib/model/clusters/finding.ts';
+import { effectOf, refusalIn, stopsWrites } from '#lib/model/clusters/finding.ts';
+import type { Effect } from '#lib/model/clusters/finding.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -25,13 +27,19 @@ interface Part extends Cause {
   readonly harm: (typeof HARMS)[number];
 }
 
-const harmOf = ({ level, findings = [] }: ClusterStatus): Part['harm'] => {
-  if (level === 'lost') return 'lost';
-  if (findings.some(({ effect }) => effect === 'stops-some-writes')) return 'partly';
-  return level === 'at-risk' ? 'risk' : 'degraded';
+const HARM_OF_EFFECT: Readonly<Partial<Record<Effect, Part['harm']>>> = {
+  'stops-writes': 'lost',
+  'stops-some-writes': 'partly',
+  endangers: 'risk',
 };
 
-const isDependent = ({ cluster }: Part): boolean => findingIn(cluster, 'dependency-lost') !== undefined;
+/** Whether the failed nodes of a group without a quorum say all that there is to say. */
+const isOfNodes = (cluster: ClusterStatus, nodes: readonly NodeStatus[]): boolean =>
+  cluster.quorum === null &&
+  (hasFinding(cluster, 'all-down', 'dependency-lost') ||
+    (nodes.length > 0 && !stopsWrites(effectOf(cluster))));
+
+const isDependent = ({ cluster }: Part): boolean => hasFinding(cluster, 'dependency-lost');
 
 /** The worst first, and a dependency before those that need it. */
 const partsOf = (troubles: readonly Trouble[], projection: Projection): Part[] =>
@@ -39,14 +47,13 @@ const partsOf = (troubles: readonly Trouble[], projection: Projection): Part[] =
     .flatMap(([cluster, own]): Part[] => {
       if (cluster === null) return [];
       const nodes = own.flatMap((trouble) => trouble.nodes);
-      const said =
-        cluster.quorum === null && refusalIn(cluster) === null
-          ? jobSummary(cluster, nodes, projection)
-          : {
-              title: consequenceOf(cluster.sentence),
-              ...clusterCause(cluster, nodes, (id) => projection.nodes.get(id)),
-            };
-      return [{ cluster, nodes, harm: harmOf(cluster), ...said }];
+      const said = isOfNodes(cluster, nodes)
+        ? jobSummary(cluster, nodes, projection)
+        : {
+            title: headlineOf(cluster),
+            ...clusterCause(cluster, nodes, (id) => projection.nodes.get(id)),
+          };
+      return [{ cluster, nodes, harm: HARM_OF_EFFECT[effectOf(cluster)] ?? 'degraded', ...said }];
     })
     .sort(
       (a, b) =>
@@ -95,8 +102,10 @@ const placeTitle = (domain: FailedDomain): Text => {
 };
 
 /** The title of a job may be about the place, which the summary names already. */
-const consequenceFor = ({ title, cluster: { name }, nodes }: Part): Text =>
-  'place' in title.params ? message('headline.nodes-down', { name, count: nodes.length }) : title;
+const consequenceFor = ({ title, cluster, nodes }: Part): Text =>
+  placeCauseOf(cluster) !== null && nodes.length > 0
+    ? message('headline.nodes-down', { name: cluster.name, count: nodes.length })
+    : title;
 
 /** One sentence for each kind of harm. Only the worst lists its clusters. */
 const impactOn = (parts: readonly Part[]): Text[] =>
@@ -166,7 +175,7 @@ export const momentOf = (
     const needsSentence = ({ cluster, cause: own }: Part): boolean =>
       own.length === 0 ||
       refusalIn(cluster) !== null ||
-      (cluster.level === 'lost' && cluster.quorum !== null && own[0] === cluster.why);
+      (stopsWrites(effectOf(cluster)) && own[0] === cluster.why);
     const news = distinct(
       parts.flatMap((part) =>
         roots.includes(part)

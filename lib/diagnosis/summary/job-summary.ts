@@ -1,8 +1,9 @@
-import { consequenceOf } from '#lib/consensus/verdict/consequence.ts';
+import { findingIn, hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import { message } from '#lib/messages/message.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import { listed, MAX_LISTED } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -67,16 +68,16 @@ const causeOf = (cluster: ClusterStatus, nodes: readonly NodeStatus[], projectio
 };
 
 const titleOf = (cluster: ClusterStatus, nodes: readonly NodeStatus[]): Text => {
-  const { name, level, sentence } = cluster;
+  const { name } = cluster;
   const isWhole =
-    level === 'lost' ||
-    findingIn(cluster, 'dependency-lost') !== undefined ||
+    stopsWrites(effectOf(cluster)) ||
+    hasFinding(cluster, 'dependency-lost') ||
     findingIn(cluster, 'place-silent')?.place === sharedPlace(nodes);
   for (const state of isWhole ? [] : (['down', 'suspect'] as const)) {
     const count = nodes.filter((node) => node.state === state).length;
     if (count > 0) return message(`headline.nodes-${state}`, { name, count });
   }
-  return consequenceOf(sentence);
+  return headlineOf(cluster);
 };
 
 /** For a group without a quorum. It can have several incidents at once, so only the given nodes count. */

@@ -1,6 +1,7 @@
+import { nextStepFor } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { findingsIn } from '#lib/model/clusters/finding.ts';
 import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -18,12 +19,9 @@ export const conditionCause = ({ name, conditions = [], failure }: NodeStatus): 
 });
 
 /** The advice for everything that needs a cluster that is lost; null: it needs none such. */
-export const dependencyStep = (cluster: ClusterStatus): Text | null => {
-  const dependency = findingIn(cluster, 'dependency-lost')?.dependency;
-  if (dependency !== undefined) return message('next.dependency', { name: cluster.name, dependency });
-  return findingIn(cluster, 'store-lost') === undefined
-    ? null
-    : message('next.store', { name: cluster.name });
+const dependencyStep = (cluster: ClusterStatus): Text | null => {
+  const lost = findingsIn(cluster).find(({ kind }) => kind === 'dependency-lost' || kind === 'store-lost');
+  return lost === undefined ? null : nextStepFor(lost, cluster);
 };
 
 /** By its own probes. The diagnosis comes some seconds later, and large groups get none. */
@@ -44,16 +42,13 @@ const diagnosedCause = ({ id, name }: NodeStatus, clusters: readonly ClusterStat
     news = [],
     next = null,
     nodes = [],
+    withPlace = [],
   } = clusters.find(({ diagnosis }) => diagnosis?.nodes.includes(id))?.diagnosis ?? {};
   if (nodes.length === 1) return { cause: news, next };
   const own = (text: Text): Text[] => {
     if (!namesIn(text).includes(name)) return [];
     // The outage of a rack or zone counts all its nodes.
-    return [
-      text.code === 'cause.zone-outage'
-        ? text
-        : { ...text, params: { ...text.params, nodes: name, count: 1 } },
-    ];
+    return [withPlace.includes(id) ? text : { ...text, params: { ...text.params, nodes: name, count: 1 } }];
   };
   return { cause: news.flatMap(own), next: (next && own(next)[0]) ?? null };
 };

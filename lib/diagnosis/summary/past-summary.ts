@@ -84,12 +84,15 @@ export const pastSummary = (
   const { clusters, nodes, since, endedAt, worst, outages, correction, news, severity } = incident;
   const nameOf = (id: string): string => clusterOf(id)?.name ?? id;
   const ms = (endedAt ?? since) - since;
-  const longest = (outages ?? []).toSorted((a, b) => b.ms - a.ms);
+  const longest = (outages ?? []).toSorted(
+    (a, b) => Number(a.isPartial ?? false) - Number(b.isPartial ?? false) || b.ms - a.ms,
+  );
+  const stopped = [...new Set(longest.map(({ cluster }) => nameOf(cluster)))];
   const stops = longest.map((each) =>
     message('past.outage', {
       name: nameOf(each.cluster),
       ms: each.ms,
-      lost: clusterOf(each.cluster)?.quorum == null ? 'all' : 'writes',
+      lost: each.isPartial === true ? 'some' : clusterOf(each.cluster)?.quorum == null ? 'all' : 'writes',
     }),
   );
   const spared =
@@ -97,12 +100,12 @@ export const pastSummary = (
       ? []
       : clusters.filter((id) => outages.every(({ cluster }) => cluster !== id)).map(nameOf);
   const impact = [
-    ...(stops.length > MAX_LISTED
+    ...(stopped.length > MAX_LISTED
       ? [
           message('past.outages', {
-            count: stops.length,
-            ms: longest[0]?.ms ?? 0,
-            names: listed(longest.map(({ cluster }) => nameOf(cluster))),
+            count: stopped.length,
+            ms: Math.max(...longest.map((each) => each.ms)),
+            names: listed(stopped),
           }),
         ]
       : stops),

@@ -57,7 +57,7 @@ export const serviceSummary = (id: string, since: Ms, failure: ServiceFailure | 
 /** The whole incident of a service, once it has ended. */
 export const pastServiceSummary = (id: string, { since, worst }: IncidentStatus): Summary => {
   const service = nameOf(id);
-  const services = worst?.news.find(({ code }) => code === 'service.affected')?.params.services;
+  const services = worst?.news.map(({ params }) => params.services).find((each) => each !== undefined);
   return {
     title: message('service.failed', { service }),
     impact: [

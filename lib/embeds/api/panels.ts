@@ -1,11 +1,12 @@
 import 'server-only';
 
 import { readAlerts } from '#lib/alerting/api/alerts.ts';
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { iso } from '#lib/http/dto.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
 import { isPlanned } from '#lib/model/clusters/shown.ts';
@@ -93,9 +94,9 @@ export const maintenanceOf = (
   { verdict, summary }: ClusterRowDto,
   level: Level,
 ): { maintenance?: 'partial' | 'down' } => {
-  if (summary.nodes.maintenance === 0 || (level !== 'healthy' && !isPlanned({ ...verdict, level })))
+  if (summary.nodes.maintenance === 0 || level === 'unknown' || (level !== 'healthy' && !isPlanned(verdict)))
     return {};
-  return { maintenance: findingIn(verdict, 'all-in-maintenance') === undefined ? 'partial' : 'down' };
+  return { maintenance: hasFinding(verdict, 'all-in-maintenance') ? 'down' : 'partial' };
 };
 
 /** What users of the clusters may know: no names of nodes, no causes. */
@@ -122,11 +123,15 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
         id: cluster.id,
         name: cluster.name,
         level,
+        ...(level !== 'unknown' &&
+          effectOf(cluster.verdict) === 'stops-some-writes' && { isPartlyLost: true }),
         ...maintenanceOf(cluster, level),
         strip,
         uptime: share,
         observedMs,
-        outages: outages.slice(0, MAX_OUTAGES).map(({ from, to }) => ({ from: iso(from), to: iso(to) })),
+        outages: outages
+          .slice(0, MAX_OUTAGES)
+          .map((each) => ({ ...each, from: iso(each.from), to: iso(each.to) })),
       };
     }),
   };

@@ -53,6 +53,8 @@ const frame = {
 const availability = z.array(
   ClusterRowSchema.pick({ id: true, name: true }).extend({
     level: z.enum(LEVELS),
+    /** Some of its writes fail. */
+    isPartlyLost: z.literal(true).optional(),
     /** Some of its nodes are in maintenance, or it is `down` for it. Absent: none is, or something has failed besides. */
     maintenance: z.enum(['partial', 'down']).optional(),
     strip: ClusterRowSchema.shape.summary.shape.strip,
@@ -60,7 +62,7 @@ const availability = z.array(
     uptime: z.number().nullable(),
     observedMs: z.number(),
     /** Newest first. One that goes on ends at `at`. */
-    outages: z.array(z.object({ from: instant, to: instant })),
+    outages: z.array(z.object({ from: instant, to: instant, isPartial: z.literal(true).optional() })),
   }),
 );
 

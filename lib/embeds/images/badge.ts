@@ -7,6 +7,7 @@ import { cachedBody } from '#lib/http/response-cache.ts';
 import type { SharedBody } from '#lib/http/shared-body.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { toMarkup } from '#lib/model/strings/markup.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 
@@ -54,8 +55,12 @@ const drawBadge = async (query: URLSearchParams, lang: Lang): Promise<string> =>
   if (data.panel !== 'cluster') throw new Error(`the panel is ${data.panel}`); // for the type
   const { name, verdict, summary } = data.cluster;
   const level = observedLevel(verdict.level, summary.strip, data.at);
-  const state = renderText({ code: `ui.level.${level}`, params: {} }, lang);
-  return badge(name, state, FILLS[level]);
+  const isPartlyLost = level !== 'unknown' && effectOf(verdict) === 'stops-some-writes';
+  const state = renderText(
+    { code: isPartlyLost ? 'incidents.partly-lost' : `ui.level.${level}`, params: {} },
+    lang,
+  );
+  return badge(name, state, FILLS[isPartlyLost ? 'lost' : level]);
 };
 
 /** The state of one cluster as an image, for the same token as its panel. */

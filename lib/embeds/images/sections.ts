@@ -106,14 +106,16 @@ const uptimeSection = ({ clusters, at }: EmbedOf<'uptime' | 'status'>, t: Transl
           uptime === null ? '?' : t('embed.uptime.share', { percent: Math.floor(uptime * 10_000) / 100 }),
       })),
       ...clusters.flatMap(({ name, outages }) =>
-        outages.map(({ from, to }): Row => ({
+        outages.map(({ from, to, isPartial }): Row => ({
           tone: 'down',
           name,
           middle: zonedText(from, 'minute'),
           value:
             to === at
               ? t('embed.uptime.ongoing')
-              : t('embed.uptime.lasted', { spanMs: Date.parse(to) - Date.parse(from) }),
+              : t(isPartial ? 'embed.uptime.lasted-partly' : 'embed.uptime.lasted', {
+                  spanMs: Date.parse(to) - Date.parse(from),
+                }),
         })),
       ),
     ],

@@ -90,6 +90,7 @@ export const explanationOf = (
     evidence: found.evidence.map(({ atom: { kind, value, subject, observer, quote = '' }, db }) => ({
       text: textDto({ code: `evidence.${kind}.${value}`, params: { node: subject, observer, quote } }, lang),
       observer,
+      isFromTraces: kind === 'requests',
       db,
     })),
     observations: found.observations,

@@ -18,9 +18,11 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, choices, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import type { Effect } from '#lib/model/clusters/finding.ts';
 import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { explanationOf } from './explanation.ts';
@@ -210,7 +212,9 @@ const impactsOf = async (
 ): Promise<IncidentPageDto['impacts']> => {
   const until = incident.endedAt ?? at;
   const during = history.filter((event) => event.at <= until); // the history goes on for a while
-  const concerned = incident.clusters.filter((id) => (clusters.get(id)?.status.quorum ?? null) !== null);
+  const concerned = incident.clusters.filter(
+    (id) => (clusters.get(id)?.status.system ?? 'heartbeats') !== 'heartbeats',
+  );
   return Promise.all(
     concerned.map(async (cluster) => {
       const { lanes } = await engine.history.timeline({
@@ -220,18 +224,19 @@ const impactsOf = async (
         node: null,
         kinds: ['level'],
       });
-      const lasted = (level: string): Ms =>
+      const lasted = (effect: Effect): Ms =>
         lanes
           .flatMap(({ segments }) => segments)
-          .filter(({ value }) => value === level)
+          .filter((segment) => effectDuring(segment) === effect)
           .reduce((sum, { from, to }) => sum + to - from, 0);
       return {
         cluster,
         name: clusters.get(cluster)?.status.name ?? cluster,
         leaderlessMs: leaderlessMs(during, cluster, until),
-        lostMs: lasted('lost'),
-        atRiskMs: lasted('at-risk'),
-        degradedMs: lasted('degraded'),
+        lostMs: lasted('stops-writes'),
+        partlyLostMs: lasted('stops-some-writes'),
+        atRiskMs: lasted('endangers'),
+        degradedMs: lasted('weakens'),
         elections: during.filter(({ kind, cluster: of }) => kind === 'leader.elected' && of === cluster)
           .length,
       };

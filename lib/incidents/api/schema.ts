@@ -79,6 +79,8 @@ export const ExplanationSchema = z.object({
       text: TextSchema,
       /** The monitor or member that reported it, or the service whose requests failed. */
       observer: z.string(),
+      /** Its observer is a service that has sent spans. */
+      isFromTraces: z.boolean(),
       /** One value for each of the first three hypotheses; null: no effect. */
       db: z.array(z.number().nullable()),
     }),
@@ -120,6 +122,8 @@ export const IncidentPageSchema = IncidentSchema.extend({
       leaderlessMs: z.number(),
       /** Without a quorum or a leader. */
       lostMs: z.number(),
+      /** Some writes failed. */
+      partlyLostMs: z.number(),
       atRiskMs: z.number(),
       degradedMs: z.number(),
       elections: z.number(),

@@ -3,19 +3,25 @@ import type { Level } from './node.ts';
 interface Available {
   readonly name: string;
   readonly level: Level;
+  readonly isPartlyLost?: true | undefined;
   readonly maintenance?: 'partial' | 'down' | undefined;
 }
 
+/** The worst first. */
+const NEWS = [
+  { kind: 'lost', mark: 'down' },
+  { kind: 'partly-lost', mark: 'down' },
+  { kind: 'unknown', mark: 'unknown' },
+  { kind: 'down', mark: 'maintenance' },
+  { kind: 'partial', mark: 'maintenance' },
+] as const;
+
+const kindOf = ({ level, isPartlyLost, maintenance }: Available): string =>
+  isPartlyLost === true ? 'partly-lost' : (maintenance ?? level);
+
 /** What a status page says first, and of which clusters; null: all are available, without maintenance. */
 export const availabilityNews = (clusters: readonly Available[]) =>
-  (['lost', 'unknown', 'down', 'partial'] as const)
-    .map((kind) => ({
-      kind,
-      mark: ({ lost: 'down', unknown: 'unknown', down: 'maintenance', partial: 'maintenance' } as const)[
-        kind
-      ],
-      names: clusters.flatMap(({ name, level, maintenance }) =>
-        (maintenance ?? level) === kind ? name : [],
-      ),
-    }))
-    .find(({ names }) => names.length > 0) ?? null;
+  NEWS.map((news) => ({
+    ...news,
+    names: clusters.filter((each) => kindOf(each) === news.kind).map(({ name }) => name),
+  })).find(({ names }) => names.length > 0) ?? null;

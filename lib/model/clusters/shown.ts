@@ -1,6 +1,6 @@
-import { findingIn } from './finding.ts';
+import { effectOf, explainingMaintenance } from './finding.ts';
 import type { Judged } from './finding.ts';
-import type { Level, NodeFlag, NodeState } from './node.ts';
+import type { NodeFlag, NodeState } from './node.ts';
 
 export type ShownState = NodeState | 'maintenance' | 'degraded';
 
@@ -31,20 +31,22 @@ export const STATE_RANK: Readonly<Record<ShownState, number>> = {
 };
 
 interface Verdict extends Judged {
-  readonly level: Level;
   readonly diagnosis?: object | null | undefined;
 }
 
-/** Whether maintenance is all that keeps a cluster from being healthy. It never excuses a lost quorum. */
+/** Whether maintenance is all that keeps a cluster from being healthy. */
 export const isPlanned = (verdict: Verdict): boolean =>
-  (verdict.level === 'at-risk' || verdict.level === 'degraded') &&
-  findingIn(verdict, 'maintenance') !== undefined &&
+  ['endangers', 'weakens'].includes(effectOf(verdict)) &&
+  explainingMaintenance(verdict) !== null &&
   verdict.diagnosis == null;
 
-const RANK = { lost: 0, 'at-risk': 1, degraded: 2, unknown: 3, planned: 4, healthy: 5 } as const;
+const WORST_FIRST = ['stops-writes', 'stops-some-writes', 'endangers', 'weakens', 'hides', 'planned', 'none'];
 
 /** For sorting clusters worst first: any failure comes before maintenance. */
-export const verdictRank = (verdict: Verdict): number => RANK[isPlanned(verdict) ? 'planned' : verdict.level];
+export const verdictRank = (verdict: Verdict): number => {
+  const effect = effectOf(verdict);
+  return WORST_FIRST.indexOf(isPlanned(verdict) ? 'planned' : effect === 'slows' ? 'weakens' : effect);
+};
 
 type Detail = Readonly<Record<string, unknown>>;
 

@@ -1,41 +1,68 @@
 import type { Ms } from '../time.ts';
+import { effectOf, stopsWrites } from './finding.ts';
+import type { Effect } from './finding.ts';
+import { LEVELS } from './node.ts';
+
+export interface Outage {
+  readonly from: Ms;
+  readonly to: Ms;
+  /** Only some writes failed. */
+  readonly isPartial?: true;
+}
 
 /** How much of a range a cluster was available, as far as it was observed. */
 export interface Uptime {
   /** From 0 to 1; null: it was never observed. */
   readonly share: number | null;
   readonly observedMs: Ms;
-  /** When it was unavailable, newest first. */
-  readonly outages: readonly { readonly from: Ms; readonly to: Ms }[];
+  /** When writes failed, newest first. */
+  readonly outages: readonly Outage[];
 }
 
+interface LevelSegment {
+  readonly value: string;
+  readonly detail?: Readonly<Record<string, unknown>>;
+}
+
+/** What a segment of a cluster's level meant for its clients. It names its effect if the level doesn't tell that. */
+export const effectDuring = ({ value, detail }: LevelSegment): Effect =>
+  detail?.effect === 'stops-some-writes'
+    ? detail.effect
+    : effectOf({ level: LEVELS.find((level) => level === value) ?? 'healthy' });
+
 /**
- * The uptime of a cluster from the segments of its level. Only `lost` is an outage. Gaps and `unknown` count neither as
- * available nor as unavailable, because nobody knows what happened then. While a share of the checks fail, that share
- * of the time is unavailable.
+ * How available a cluster is, from 0 to 1; null: nobody knows. The loss of a part of its data counts in full, because
+ * Quorate can't tell how many clients need that part.
+ * @param failedShare of the checks, if only some of them fail
  */
+export const availabilityOf = (effect: Effect, failedShare?: number): number | null => {
+  if (effect === 'hides') return null;
+  if (effect === 'stops-writes') return 0;
+  return 1 - (failedShare ?? Number(stopsWrites(effect)));
+};
+
+/** The uptime of a cluster from the segments of its level. Gaps and unknown times count neither for it nor against it. */
 export const uptimeOf = (
-  segments: readonly {
-    readonly from: Ms;
-    readonly to: Ms;
-    readonly value: string;
-    readonly detail?: Readonly<Record<string, unknown>>;
-  }[],
+  segments: readonly (LevelSegment & { readonly from: Ms; readonly to: Ms })[],
 ): Uptime => {
   let observedMs = 0;
   let lostMs = 0;
-  const outages: { from: Ms; to: Ms }[] = [];
-  for (const { from, to, value, detail } of segments) {
-    if (value === 'unknown') continue;
+  const outages: Outage[] = [];
+  for (const segment of segments) {
+    const { from, to, detail } = segment;
+    const effect = effectDuring(segment);
+    const available = availabilityOf(
+      effect,
+      typeof detail?.failedShare === 'number' ? detail.failedShare : undefined,
+    );
+    if (available === null) continue;
     observedMs += to - from;
-    if (value !== 'lost') {
-      if (typeof detail?.failedShare === 'number') lostMs += detail.failedShare * (to - from);
-      continue;
-    }
-    lostMs += to - from;
-    const last = outages.at(-1);
-    if (last?.to === from) last.to = to;
-    else outages.push({ from, to });
+    lostMs += (1 - available) * (to - from);
+    if (!stopsWrites(effect)) continue;
+    // An outage that was complete for any time isn't partial.
+    const earlier = outages.at(-1)?.to === from ? outages.pop() : undefined;
+    const isPartial = effect === 'stops-some-writes' && (earlier === undefined || earlier.isPartial === true);
+    outages.push({ from: earlier?.from ?? from, to, ...(isPartial && { isPartial }) });
   }
   return {
     share: observedMs === 0 ? null : (observedMs - lostMs) / observedMs,

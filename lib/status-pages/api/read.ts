@@ -4,27 +4,32 @@ import { LRUCache } from 'lru-cache';
 
 import { maintenanceOf } from '#lib/embeds/api/panels.ts';
 import { within } from '#lib/http/prompt.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
+import type { Effect } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readClusters, readStatus } from '#lib/status/read.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { firstDay, publicStatus } from '../public-status.ts';
-import type { Observed } from '../public-status.ts';
-import type { PublicState, PublicStatus, StatusPage } from './schema.ts';
+import type { ComponentState, Observed } from '../public-status.ts';
+import type { PublicStatus, StatusPage } from './schema.ts';
 import { live } from './services.ts';
 
 const PATIENCE_MS: Ms = 3000;
-const STATES = {
-  healthy: 'operational',
-  degraded: 'degraded',
-  'at-risk': 'degraded',
-  lost: 'outage',
-  unknown: 'unknown',
-} as const;
+const STATES: Readonly<Record<Effect, ComponentState>> = {
+  'stops-writes': 'outage',
+  'stops-some-writes': 'partial-outage',
+  hides: 'unknown',
+  endangers: 'degraded',
+  slows: 'degraded',
+  weakens: 'degraded',
+  none: 'operational',
+};
 
-const stateOf = (cluster: ClusterRowDto): PublicState =>
+/** What the public learns of a cluster. */
+const stateOf = (cluster: ClusterRowDto): ComponentState =>
   maintenanceOf(cluster, cluster.verdict.level).maintenance === undefined
-    ? STATES[cluster.verdict.level]
+    ? STATES[effectOf(cluster.verdict)]
     : 'maintenance';
 
 const readStates = async (): Promise<Observed['states']> => {

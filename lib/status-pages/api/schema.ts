@@ -68,6 +68,9 @@ export type PublicState = (typeof PUBLIC_STATES)[number];
 /** The share of the observed time in which it was available, in percent and rounded down; null: it wasn't observed. */
 const uptimePercent = z.number().nullable();
 
+/** Only some writes fail in this outage. */
+const isPartial = z.literal(true).optional();
+
 /** All that the public learns. Each text in it was written for the page. */
 export const PublicStatusSchema = z.object({
   title: z.string(),
@@ -78,13 +81,14 @@ export const PublicStatusSchema = z.object({
     z.object({
       name: z.string(),
       state: z.enum(PUBLIC_STATES),
+      isPartial,
       uptimePercent,
       /** Days in UTC, oldest first. */
       days: z.array(z.object({ date: z.iso.date(), uptimePercent })),
     }),
   ),
   /** As Quorate detected them, newest first. `to` is null while one goes on. */
-  outages: z.array(z.object({ component: z.string(), from: instant, to: instant.nullable() })),
+  outages: z.array(z.object({ component: z.string(), from: instant, to: instant.nullable(), isPartial })),
   /** Newest first, like their updates. */
   notices: z.array(
     NoticeSchema.pick({ id: true, title: true, window: true, updates: true, changedAt: true }).extend({

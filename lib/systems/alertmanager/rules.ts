@@ -52,6 +52,7 @@ export const rules = [
   tested(
     {
       name: 'AlertmanagerConfigInconsistent',
+      isClusterless: true,
       expr: 'count by (job) (count_values by (job) ("hash", alertmanager_config_hash)) > 1',
       forMs: 20 * MINUTES,
       severity: 'warning',

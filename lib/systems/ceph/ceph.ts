@@ -64,6 +64,7 @@ export const ceph: System = {
   fields: { ping },
   termKind: 'epoch',
   leadership: 'monitors',
+  maintenanceAlarms: /^(MON_DOWN|MGR_DOWN|OSD_DOWN|OSD_HOST_DOWN|OSD_FLAGS|OSDMAP_FLAGS|PG_DEGRADED)$/,
   // Monitors follow a silent leader for ten seconds (twice `mon_lease`), and then wait five for all votes.
   electionTimeoutMs: 8000,
   peerSilenceMs: 15_000,

@@ -47,7 +47,7 @@ export const rules = [
       severity: 'warning',
       summary: '{{ $labels.cluster }} reports HEALTH_WARN.',
       description:
-        'It has done so for 15 minutes. Run `ceph health detail`. To accept a warning, mute it: `ceph health mute CODE`.',
+        'It has done so for {for}. Run `ceph health detail`. To accept a warning, mute it: `ceph health mute CODE`.',
     },
     1,
     '14m',
@@ -67,7 +67,7 @@ export const rules = [
     severity: 'warning',
     summary: 'OSDs of {{ $labels.cluster }} are down.',
     description:
-      'They have been down for 5 minutes. Run `ceph osd tree down` to find them, and check their hosts, disks and logs.',
+      'They have been down for {for}. Run `ceph osd tree down` to find them, and check their hosts, disks and logs.',
   }),
   alarmRule('ceph', 'OSD_NEARFULL', 'cluster', {
     name: 'CephOSDNearFull',

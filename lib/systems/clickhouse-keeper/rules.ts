@@ -9,7 +9,7 @@ export const rules = [
       severity: 'warning',
       summary: '{{ $labels.node }} has too many requests in its queue.',
       description:
-        '{{ $value }} requests have been waiting for 5 minutes, so replicated tables are slow to accept data. Check the disk of {{ $labels.node }}, and insert larger batches less often.',
+        '{{ $value }} requests have been waiting for {for}, so replicated tables are slow to accept data. Check the disk of {{ $labels.node }}, and insert larger batches less often.',
     },
     {
       series: {

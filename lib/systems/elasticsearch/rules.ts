@@ -48,11 +48,12 @@ export const rules = [
   health(
     {
       name: 'ElasticsearchClusterYellow',
+      inMaintenance: 'withheld',
       forMs: 30 * MINUTES,
       severity: 'warning',
       summary: 'Some data of {{ $labels.cluster }} has no copy (status yellow).',
       description:
-        'Replica shards have not been assigned for 30 minutes. `GET _cluster/allocation/explain` says why. Often a node is missing, or disks are too full.',
+        'Replica shards have not been assigned for {for}. `GET _cluster/allocation/explain` says why. Often a node is missing, or disks are too full.',
     },
     1,
     '29m',

@@ -40,6 +40,8 @@ export const galera: System = {
   fields: { status },
   termKind: 'view',
   leadership: 'component',
+  // A member that rejoins holds up the others.
+  maintenanceAlarms: /^flow control$/,
   // A node that is down leaves the lists of the others.
   forgets: true,
   electionTimeoutMs: 5000,

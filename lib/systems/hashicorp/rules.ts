@@ -36,12 +36,13 @@ export const nomadRules = [
   tested(
     {
       name: 'NomadBlockedEvaluations',
+      isClusterless: true,
       expr: 'nomad_nomad_blocked_evals_total_blocked > 0',
       forMs: 15 * MINUTES,
       severity: 'warning',
       summary: 'Nomad can’t place some jobs.',
       description:
-        'No client has had enough resources for {{ $value }} evaluations for 15 minutes. `nomad eval list -status=blocked` lists them. Add clients, or let these jobs ask for less.',
+        'No client has had enough resources for {{ $value }} evaluations for {for}. `nomad eval list -status=blocked` lists them. Add clients, or let these jobs ask for less.',
     },
     {
       series: {

@@ -17,6 +17,7 @@ import {
 
 import { createKafka, hasKafka } from '#bench/harness/kafka.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { findingIn } from '#lib/consensus/findings/lookup.ts';
 import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { createConsumerGroups } from '#lib/consensus/view/partitions/consumer-groups.ts';
 import { evaluateAll } from '#lib/consensus/readings/rules.ts';
@@ -24,7 +25,6 @@ import { createUncleanElections } from '#lib/consensus/history/unclean-elections
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { hostOf, portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
-import { findingIn } from '#lib/model/clusters/finding.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

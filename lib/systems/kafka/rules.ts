@@ -28,12 +28,13 @@ export const rules = [
   tested(
     {
       name: 'KafkaUnderReplicatedPartitions',
+      inMaintenance: 'withheld',
       expr: 'quorate_cluster_groups_under_replicated > 0 and on (cluster) quorate_cluster_info{system=~"kafka.*"}',
       forMs: 10 * MINUTES,
       severity: 'warning',
       summary: 'Partitions of {{ $labels.cluster }} lack replicas.',
       description:
-        '{{ $value }} have had fewer replicas in sync than they should for 10 minutes. Check whether a broker is down, has a full or slow disk, or a slow network.',
+        '{{ $value }} have had fewer replicas in sync than they should for {for}. Check whether a broker is down, has a full or slow disk, or a slow network.',
     },
     {
       series: {

@@ -184,6 +184,7 @@ export const patroni: System = {
   logUnit: 'byte',
   indexPerTerm: true,
   leadership: 'lock',
+  maintenanceAlarms: /^pause$/,
   forgets: true,
   electionTimeoutMs: 5000,
   // PostgreSQL notices a silent replica after `wal_sender_timeout`: 60 s by default.

@@ -81,7 +81,7 @@ export const rules = [
     severity: 'warning',
     summary: 'Automatic failover of {{ $labels.cluster }} is off.',
     description:
-      'Patroni has been paused for 30 minutes. If the primary fails, no replica takes over. Run `patronictl resume` when the maintenance is over.',
+      'Patroni has been paused for {for}. If the primary fails, no replica takes over. Run `patronictl resume` when the maintenance is over.',
   }),
   refusalRule('PatroniWritesRefused', ['patroni'], ['replicas']),
 ];

@@ -11,7 +11,7 @@ export const rules = [
       severity: 'critical',
       summary: 'The master of {{ $labels.cluster }} is down, and no replica has replaced it.',
       description:
-        'The Sentinels have agreed on this for 1 minute. Check whether a majority of them is up, and whether a replica may become the master (`replica-priority`). Or start the master again.',
+        'The Sentinels have agreed on this for {for}. Check whether a majority of them is up, and whether a replica may become the master (`replica-priority`). Or start the master again.',
     },
     {
       series: {
@@ -32,7 +32,7 @@ export const rules = [
       severity: 'warning',
       summary: '{{ $labels.node }} has lost its master.',
       description:
-        'It has received no writes for 2 minutes, so its data is getting old. Check its log, the network, and `masterauth`. If it starts over again and again, raise `repl-backlog-size` and the output buffer of replicas.',
+        'It has received no writes for {for}, so its data is getting old. Check its log, the network, and `masterauth`. If it starts over again and again, raise `repl-backlog-size` and the output buffer of replicas.',
     },
     {
       series: {
@@ -94,6 +94,7 @@ export const rules = [
   tested(
     {
       name: 'RedisDataLost',
+      inMaintenance: 'sent',
       expr: 'quorate_redis_data_lost == 1',
       forMs: 0,
       severity: 'critical',

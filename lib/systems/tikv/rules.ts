@@ -33,7 +33,7 @@ export const rules = [
       severity: 'critical',
       summary: 'Some data on {{ $labels.instance }} is unavailable.',
       description:
-        '{{ $value }} regions have had no leader for 2 minutes, because most of their replicas are down. Start the other TiKV nodes that hold them.',
+        '{{ $value }} regions have had no leader for {for}, because most of their replicas are down. Start the other TiKV nodes that hold them.',
     },
     {
       series: {

@@ -91,6 +91,8 @@ export const tikv: System = {
   fields: { leader, metrics, members, stores, regions },
   termKind: 'term',
   leadership: 'placement',
+  // A host may run a store beside its PD member.
+  maintenanceAlarms: /is (disconnected|down)$/,
   // Its embedded etcd elects a leader after three seconds, which then waits until the lease of the last one has ended.
   electionTimeoutMs: 5000,
   peerSilenceMs: 6000,

@@ -11,7 +11,7 @@ export const rules = [
       severity: 'warning',
       summary: '{{ $labels.node }} has too many requests in its queue.',
       description:
-        '{{ $value }} requests have been waiting for 5 minutes. Check whether its disk is slow, and which clients of {{ $labels.cluster }} send so many.',
+        '{{ $value }} requests have been waiting for {for}. Check whether its disk is slow, and which clients of {{ $labels.cluster }} send so many.',
     },
     {
       series: {
@@ -27,6 +27,7 @@ export const rules = [
   tested(
     {
       name: 'ZooKeeperFollowersNotSynced',
+      inMaintenance: 'withheld',
       // Only the leader reports these.
       expr: 'quorate_zookeeper_learners - quorate_zookeeper_synced_followers - quorate_zookeeper_synced_observers > 0',
       forMs: 5 * MINUTES,

@@ -64,6 +64,7 @@ const INCIDENT: IncidentPageDto = {
       name: 'kv',
       leaderlessMs: 2600,
       lostMs: 0,
+      partlyLostMs: 0,
       atRiskMs: 0,
       degradedMs: 42_000,
       elections: 1,

@@ -53,11 +53,12 @@ export const incidentMarkdown = (
     ['incidents.recovered-at', endedAt === null || incident.isUnmonitored ? null : day(endedAt)],
     ['incidents.lasted', span(until - began.getTime())],
     ['incidents.owner', owner === null ? word('incidents.no-owner') : escaped(owner)],
-    ...impacts.flatMap(({ name, leaderlessMs, lostMs, atRiskMs, degradedMs }) => {
+    ...impacts.flatMap(({ name, leaderlessMs, lostMs, partlyLostMs, atRiskMs, degradedMs }) => {
       const lasted = (
         [
           ['incidents.leaderless', leaderlessMs],
           ['incidents.lost', lostMs],
+          ['incidents.partly-lost', partlyLostMs],
           ['incidents.at-risk', atRiskMs],
           ['incidents.degraded', degradedMs],
         ] as const

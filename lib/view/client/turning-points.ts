@@ -1,5 +1,6 @@
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { message } from '#lib/messages/message.ts';
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Text } from '#lib/model/text.ts';
 
 type Entry = IncidentPageDto['history'][number];
@@ -18,9 +19,14 @@ const KINDS = ['fault.injected', 'deploy', 'node.down', 'link.cut', 'leader.elec
 const FEW = 2;
 
 /** Events with the same key tell the same story; null: it is no turning point. */
-const keyOf = ({ id, kind, title, detail: { level, before } }: Entry): string | null => {
+const keyOf = (event: Entry): string | null => {
+  const {
+    id,
+    kind,
+    detail: { level, before },
+  } = event;
   if (kind === 'annotation') return id;
-  if (title.code === 'leader.found') return null;
+  if (isVariant(event, 'first-seen')) return null;
   if (kind !== 'cluster.level') return KINDS.includes(kind) ? kind : null;
   if (level === before) return null;
   return level === 'lost' ? 'stopped' : before === 'lost' ? 'resumed' : null;

@@ -69,7 +69,7 @@ export const attemptEvent = (
     cluster: null,
     node: null,
     title,
-    detail: { ...detail, error: posted.error },
+    detail: { ...detail, error: posted.error, ...(attempt.state === 'failed' && { variant: 'given-up' }) },
   };
 };
 

@@ -1,6 +1,7 @@
 import type { LastDelivery } from '#lib/alerting/notify/service/delivery-statuses.ts';
 import { integrationOf } from '#lib/alerting/notify/service/attempts.ts';
 import type { ReceiverView } from '#lib/alerting/service/services.ts';
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
@@ -20,7 +21,7 @@ const MAX_PAGES = 20;
 /** The delivery that a `notification.sent` or `notification.failed` event records. */
 export const deliveryOf = ({ at, kind, title, detail }: Event): LastDelivery => ({
   state:
-    kind === 'notification.sent' ? 'sent' : title.code === 'notification.given-up' ? 'failed' : 'waiting',
+    kind === 'notification.sent' ? 'sent' : isVariant({ title, detail }, 'given-up') ? 'failed' : 'waiting',
   receiver: String(detail.receiver),
   at,
   error: typeof detail.error === 'string' ? detail.error : null,

@@ -53,7 +53,7 @@ test('warnings about the same outage wait as long as NodeDown, and say so', () =
   ];
   const of = ruleAfter('NodeSuspect', overrides);
   assert.deepEqual([of('a-1').forMs, of('b-1').forMs], [120_000, 10_000]);
-  assert.match(of('a-1').annotations.description ?? '', /suspect for 2m\.$/);
+  assert.match(of('a-1').annotations.description ?? '', /suspect for 2 minutes\.$/);
   assert.equal(ruleAfter('QuorumLost', overrides)('a-1').forMs, 0);
   assert.equal(ruleAfter('NodeSuspect', overrides, [{ alert: 'NodeSuspect', forMs: 5 }])('a-1').forMs, 5);
 });

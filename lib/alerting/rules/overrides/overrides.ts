@@ -1,8 +1,8 @@
+import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
-import { formatDuration } from '#lib/model/time.ts';
 
-import { BUILTIN_RULES } from '../builtin-rules.ts';
+import { BUILTIN_RULES, DECLARED_RULES } from '../builtin-rules.ts';
 import type { GivenOverride, Rule } from '../rule.ts';
 import { thresholdOf, withThreshold } from './threshold.ts';
 
@@ -13,12 +13,9 @@ export interface FileOverride extends RuleOverride {
 
 /** Whoever tolerates a short outage of a node doesn't want these warnings about the same outage. */
 const FOLLOWING_NODE_DOWN = new Set(['NodeSuspect', 'QuorumAtRisk']);
-/** How descriptions state the duration of their rule. */
-const STATED_DURATION = /for \d+(?: s\b| minutes?|[a-z]\w*)/;
 
 /** Whether the alerts of a built-in rule name a cluster or one of its nodes. */
-export const isPerCluster = ({ annotations }: Rule): boolean =>
-  /\$labels\.(?:cluster|node|instance|target)\b/.test(Object.values(annotations).join());
+export const isPerCluster = ({ name }: Rule): boolean => DECLARED_RULES.get(name)?.isClusterless !== true;
 
 /** Why an override of the built-in rule with this name couldn't act; null: it can. */
 export const overrideProblem = (name: string, { clusters, ...changes }: RuleOverride): string | null => {
@@ -51,10 +48,10 @@ export const overridden = (rule: Rule, { forMs, threshold, severity, receiver }:
       ? rule.annotations
       : {
           ...rule.annotations,
-          description: (rule.annotations.description ?? '').replace(
-            STATED_DURATION,
-            `for ${formatDuration(forMs)}`,
-          ),
+          description: descriptionOf({
+            description: DECLARED_RULES.get(rule.name)?.description ?? '',
+            forMs,
+          }),
         },
   tests: '',
 });

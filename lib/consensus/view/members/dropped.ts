@@ -1,6 +1,7 @@
 import { isStrings } from '#lib/consensus/readings/statement.ts';
 import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 
 import type { NodeLiveness } from '../liveness.ts';
 import type { ClusterView, ViewMember } from '../view.ts';
@@ -22,7 +23,7 @@ export const withDropped = (
     .filter(isStrings)
     .flat();
   // The list of a minority says nothing about the rest.
-  if (listed.length === 0 || (status.level === 'lost' && registered.length === 0)) return status;
+  if (listed.length === 0 || (effectOf(status) === 'stops-writes' && registered.length === 0)) return status;
   const dropped = members
     // Configured members have no names from a list, and stay until they are deleted.
     .filter(({ names }) => names.length > 0 && !names.some((name) => registered.includes(name)))

@@ -4,10 +4,14 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ClientEvidence } from '../clients/client-checks.ts';
+import { divergenceOf } from '../log/divergence.ts';
 import type { ClusterSnapshot } from '../view.ts';
 
-const OBSTACLES = ['stuck', 'passive', 'diverged', 'behind', 'cut-off', 'unread'] as const;
-/** Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing; one that is `passive` wouldn't act on a failure. */
+const OBSTACLES = ['stuck', 'passive', 'diverged', 'disputed', 'behind', 'cut-off', 'unread'] as const;
+/**
+ * Why a member that responds can't be counted on. One that is `stuck` stores or serves nothing; one that is `passive` wouldn't
+ * act on a failure. The data of one that is `disputed` differs from that of another, and either may be right.
+ */
 export type MemberObstacle = (typeof OBSTACLES)[number];
 
 /** Some members' positions are known only through the leader, and so are a few seconds old. */
@@ -50,18 +54,6 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
 };
 
-/** Whether a member lacks more changes than the entries that it has yet to apply can hold. False without revisions. */
-const hasDiverged = ({ outlook }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
-  const lead = (other: NodeId, field: 'revision' | 'appliedIndex'): number =>
-    Number(known(other)[field] ?? NaN) - Number(known(node)[field] ?? NaN);
-  return (
-    known(node).revision != null &&
-    outlook.statedBy
-      .keys()
-      .some((other) => lead(other, 'revision') > Math.max(0, lead(other, 'appliedIndex')))
-  );
-};
-
 /** The requests of all members hang while their leader does, so a follower is only blamed if the leader serves. */
 const failsByItself = (
   { leader, outlook }: ClusterSnapshot,
@@ -91,7 +83,7 @@ export const obstacleOf = (
   if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
   if (isBehind(view, known, node) || lacksRequiredIndex(view, known, node)) return 'behind';
-  return hasDiverged(view, known, node) ? 'diverged' : null;
+  return divergenceOf(view, known, node);
 };
 
 /**
@@ -112,12 +104,12 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
       if (obstacle !== fell.get(node)?.obstacle) fell.delete(node);
-      if (obstacle !== 'behind' && obstacle !== 'diverged') continue;
+      if (obstacle !== 'behind' && obstacle !== 'diverged' && obstacle !== 'disputed') continue;
       const since = fell.get(node) ?? { ...now, obstacle };
       fell.set(node, since);
       // In an idle log, some systems never count the last few entries as applied.
       const isCertain =
-        obstacle === 'diverged' ||
+        obstacle !== 'behind' ||
         since.index !== now.index ||
         known(node).obstacle === 'behind' ||
         lacksRequiredIndex(view, known, node) ||
@@ -131,13 +123,15 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
 /** Lowers the margin to what the other members leave, but not below 0: whether writes fail needs evidence of its own. */
 export const withoutMembers = (
   view: ClusterSnapshot,
-  uncounted: ReadonlyMap<NodeId, unknown>,
+  uncounted: ReadonlyMap<NodeId, MemberObstacle>,
 ): ClusterSnapshot => {
   if (uncounted.size === 0) return view;
   const { writes, cluster, outlook, liveness } = view;
+  // Nothing shows which of the disputed members is at fault, so they keep their votes.
+  const counts = (node: NodeId): boolean => (uncounted.get(node) ?? 'disputed') === 'disputed';
   const left = Math.max(
     0,
-    outlook.marginWith((node) => !uncounted.has(node) && liveness(node).state !== 'down'),
+    outlook.marginWith((node) => counts(node) && liveness(node).state !== 'down'),
   );
   const { optimistic, pessimistic } = writes.quorum.margin;
   if (left >= optimistic) return view;

@@ -8,6 +8,7 @@ import type { Stops } from '#lib/maintenance/testdata/stops.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
@@ -80,16 +81,17 @@ const replyOf = (result: ClientResult | undefined): Reply => ({
 const hostOf = (target: ProbeTarget): string =>
   target.kind === 'http' ? new URL(target.url).hostname : target.host;
 
-/**
- * Replays recorded responses to the real watch; only its clock and its network are replaced. Times are relative to the
- * fault, and the replay starts 30 s before it. Returns one moment every 50 ms.
- */
-export const replayWatch = ({ config, endMs, respond, serve, killed = [], inspect }: Replay): readonly Moment[] => {
+/** A run of the real watch; only its clock and its network are replaced. Call `stop`, which restores the timers. */
+export const startReplay = (
+  { config, respond, serve, killed = [] }: Omit<Replay, 'endMs' | 'inspect'>,
+  onOutput: (events: readonly NewEvent[], series: readonly SeriesBatch[]) => void,
+  { fromMs = -WARM_UP_MS, wall = BASE, restoreWaitMs = 0 } = {},
+) => {
   const loaded = loadConfig(config, 'q.yml');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   let now = 0;
-  const tMs = (): Ms => now - WARM_UP_MS;
-  const clock = { wall: () => BASE + now, mono: () => now };
+  const tMs = (): Ms => now + fromMs;
+  const clock = { wall: () => wall + now, mono: () => now };
   let due: { at: Ms; run: () => void }[] = [];
   const resets: { host: string; run: () => void }[] = [];
 
@@ -127,18 +129,20 @@ export const replayWatch = ({ config, endMs, respond, serve, killed = [], inspec
   const counters = new Int32Array(loopCounters);
   mock.timers.enable({ apis: ['setInterval', 'setTimeout'] });
   const stopping = new AbortController();
-  const moments: Moment[] = [];
-  const series: SeriesBatch[] = [];
-  try {
-    const watch = createWatch(
-      { monitor: 'm', boot: 'b', config: loaded.config, found: [], loopCounters },
-      clock,
-      () => 0.37,
-      proberOf,
-      { ...createOutbox('b'), add: (_events, batches) => void series.push(...batches) },
-    );
-    void watch.run(stopping.signal);
-    while (tMs() < endMs) {
+  const boot = `b${fromMs}`;
+  const watch = createWatch(
+    { monitor: 'm', boot, config: loaded.config, found: [], loopCounters, restoreWaitMs },
+    clock,
+    () => 0.37,
+    proberOf,
+    { ...createOutbox(boot), add: onOutput },
+  );
+  void watch.run(stopping.signal);
+  return {
+    watch,
+    clock,
+    tMs,
+    step: (): void => {
       now += STEP_MS;
       THREADS.forEach((_name, i) => (counters[i] = (counters[i] ?? 0) + 1));
       for (const { host, at } of killed)
@@ -148,6 +152,26 @@ export const replayWatch = ({ config, endMs, respond, serve, killed = [], inspec
       due = due.filter(({ at }) => at > now);
       for (const { run } of landing) run();
       mock.timers.tick(STEP_MS);
+    },
+    stop: (): void => {
+      stopping.abort();
+      mock.timers.reset();
+    },
+  };
+};
+
+/**
+ * Replays recorded responses. Times are relative to the fault, and the replay starts 30 s before it. Returns one moment
+ * every 50 ms.
+ */
+export const replayWatch = ({ endMs, inspect, ...replay }: Replay): readonly Moment[] => {
+  const moments: Moment[] = [];
+  const series: SeriesBatch[] = [];
+  const { watch, clock, tMs, step, stop } = startReplay(replay, (_events, batches) => void series.push(...batches));
+  try {
+    while (tMs() < endMs) {
+      step();
+      const now = clock.mono();
       if (now % EVALUATION_MS !== 0) continue;
       const { clusters, nodes } = watch.services.detection.changesSince(0);
       const [cluster] = clusters;
@@ -157,8 +181,7 @@ export const replayWatch = ({ config, endMs, respond, serve, killed = [], inspec
       moments.push({ tMs: tMs(), cluster, series, stops, nodes: new Map(nodes.map((node) => [node.status.id, node])) });
     }
   } finally {
-    stopping.abort();
-    mock.timers.reset();
+    stop();
   }
   return moments;
 };

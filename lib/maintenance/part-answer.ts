@@ -4,8 +4,8 @@ import type { Text } from '#lib/model/text.ts';
 import type { ClusterAnswer } from './answer.ts';
 
 /** The answer by one of the things that a cluster needs. */
-export type Finding = Pick<ClusterAnswer, 'answer' | 'reason'> &
-  Partial<Pick<ClusterAnswer, 'margin' | 'groups' | 'assumption'>>;
+export type PartAnswer = Pick<ClusterAnswer, 'answer' | 'reason'> &
+  Partial<Pick<ClusterAnswer, 'margin' | 'groups' | 'assumption' | 'changesNothing' | 'onlyLosesData'>>;
 
 /** A cluster after the stop. */
 export interface After {
@@ -19,6 +19,6 @@ export interface After {
   mayCount(node: NodeId): boolean;
 }
 
-export const no = (reason: Text): Finding => ({ answer: 'no', reason });
-export const unknown = (reason: Text): Finding => ({ answer: 'unknown', reason });
-export const yes = (reason: Text): Finding => ({ answer: 'yes', reason });
+export const no = (reason: Text): PartAnswer => ({ answer: 'no', reason });
+export const unknown = (reason: Text): PartAnswer => ({ answer: 'unknown', reason });
+export const yes = (reason: Text): PartAnswer => ({ answer: 'yes', reason });

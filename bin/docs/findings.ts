@@ -1,0 +1,51 @@
+import type { Kind } from '#lib/consensus/findings/kind.ts';
+import { KINDS } from '#lib/consensus/findings/registry.ts';
+import { withoutLabel } from '#lib/messages/message.ts';
+import { renderText } from '#lib/messages/render.ts';
+import { LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
+
+import { withRunbook } from './lists.ts';
+import { code, page, table } from './markdown.ts';
+
+const PLACEHOLDERS = {
+  name: '_cluster_',
+  system: '',
+  nodes: '_members_',
+  count: 2,
+  reason: '',
+  dependency: '_dependency_',
+};
+
+const alertsCell = ({ alerts = [] }: Kind): string =>
+  'none' in alerts
+    ? `None. ${alerts.none}`
+    : alerts.map((alert) => withRunbook(typeof alert === 'string' ? alert : alert.name)).join(', ');
+
+const stepCell = ({ next }: Kind): string => {
+  if (next === undefined) return '';
+  return typeof next === 'function'
+    ? renderText(withoutLabel(next(PLACEHOLDERS)), 'en')
+    : `None. ${next.none}`;
+};
+
+export const findingsPage = (): string =>
+  page('Findings', [
+    'A [finding](../concepts.md#findings) is one problem in a cluster. The API lists them in `verdict.findings`, and rules can read them as `quorate_cluster_finding`. A release may add kinds, so match their `effect` in scripts and rules.',
+    'An alert fires once its finding has lasted for the [duration of its rule](alerts.md). Heartbeat jobs only have the alerts about nodes. A message may have a better next step than the one below, if the diagnosis or the `reason` of a refusal tells more. The last column says whether a [maintenance](../maintenance.md#what-is-withheld) can explain the finding.',
+    ...Object.entries(LEVEL_OF_EFFECT).flatMap(([effect, level]) => [
+      `## ${effect}`,
+      `If this effect decides the verdict, the level of the cluster is ${code(level)}.`,
+      table(
+        ['Kind', 'Meaning', 'Alerts', 'Next step', 'Can be planned'],
+        Object.entries(KINDS)
+          .filter(([, kind]) => kind.effect === effect)
+          .map(([name, kind]) => [
+            code(name),
+            kind.meaning,
+            alertsCell(kind),
+            stepCell(kind),
+            kind.canBePlanned === undefined ? '' : 'yes',
+          ]),
+      ),
+    ]),
+  ]);

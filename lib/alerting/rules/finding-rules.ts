@@ -1,0 +1,55 @@
+import type { FindingAlert } from '#lib/consensus/findings/alerts.ts';
+import { alertsOf, KINDS } from '#lib/consensus/findings/registry.ts';
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+import { tested } from '#lib/systems/tested-rule.ts';
+
+import { TESTS } from './builtin-tests.ts';
+
+const EVALUATION_MS = 15_000;
+
+const exprOf = ({ series, measure, unless }: FindingAlert, kinds: readonly string[]): string => {
+  const found = `quorate_cluster_finding{kind=~"${kinds.join('|')}"}`;
+  const expr =
+    series ??
+    (measure === undefined ? `max by (cluster) (${found})` : `${measure} and on (cluster) ${found}`);
+  return unless === undefined ? expr : `${expr} unless on (cluster) ${unless}`;
+};
+
+/** A rule that only reads findings gets its unit test here. */
+const withTest = (rule: Omit<BuiltinRule, 'tests'>, kind: string): BuiltinRule => {
+  const tests = TESTS[rule.name];
+  if (tests !== undefined) return { ...rule, tests };
+  const steps = Math.ceil((rule.forMs ?? 0) / EVALUATION_MS) + 4;
+  return tested(rule, {
+    series: {
+      [`quorate_cluster_finding{cluster="main", kind="${kind}"}`]: `1x${steps}`,
+      'quorate_cluster_finding{cluster="other", kind="suspect"}': `1x${steps}`,
+    },
+    firesAt: `${(steps * EVALUATION_MS) / 1000}s`,
+    labels: { cluster: 'main' },
+  });
+};
+
+const reports = Object.entries(KINDS).flatMap(([name, kind]) =>
+  alertsOf(kind).map((alert) => ({ alert, name, kind })),
+);
+
+/** The built-in rules that report findings: one for each alert that any kind lists. */
+export const FINDING_RULES: readonly BuiltinRule[] = [...Map.groupBy(reports, ({ alert }) => alert)].map(
+  ([alert, own]) => {
+    const {
+      series: _series,
+      measure: _measure,
+      unless: _unless,
+      reportsOutage: _reportsOutage,
+      ...rule
+    } = alert;
+    const names = own.map(({ name }) => name);
+    // A critical alert is sent whatever is planned.
+    const canWait = rule.severity === 'warning' && own.some(({ kind }) => kind.canBePlanned !== undefined);
+    return withTest(
+      { ...rule, expr: exprOf(alert, names), ...(canWait && { inMaintenance: 'withheld' }) },
+      names[0] ?? '',
+    );
+  },
+);

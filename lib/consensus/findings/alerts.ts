@@ -1,0 +1,131 @@
+import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+
+/** An alert that reports some kinds of finding. Its rule is generated from the kinds that list it. */
+export interface FindingAlert extends Omit<BuiltinRule, 'expr' | 'tests'> {
+  /** PromQL that must hold besides one of the findings. It gives the alert its value and its labels. */
+  readonly measure?: string;
+  /** PromQL for a series that sums up the findings, and that the rule reads in their place. */
+  readonly series?: string;
+  /** PromQL for the clusters that it leaves out. */
+  readonly unless?: string;
+  /** It says that writes fail, so `WritesFailing` doesn't begin besides it. */
+  readonly reportsOutage?: true;
+}
+
+const MINUTE_MS = 60_000;
+const FAILING = 'quorate_cluster_writes_failing == 1';
+const UNKNOWN = 'quorate_cluster_unknown == 1';
+const WORST_MARGIN = 'quorate_cluster_quorum_margin{view="pessimistic"}';
+
+export const WRITES_FAILING: FindingAlert = {
+  name: 'WritesFailing',
+  series: FAILING,
+  // A single write that gets through doesn't end an outage.
+  keepFiringForMs: 15_000,
+  severity: 'critical',
+  summary: 'Writes to {{ $labels.cluster }} fail.',
+  description: 'This alert lasts until writes get through again.',
+};
+
+export const QUORUM_LOST: FindingAlert = {
+  name: 'QuorumLost',
+  // The value is the number of missing voters.
+  measure: '-quorate_cluster_quorum_margin{view="optimistic"} > 0',
+  reportsOutage: true,
+  severity: 'critical',
+  summary: 'Too few members of {{ $labels.cluster }} are up and connected.',
+  description:
+    'Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.',
+};
+
+export const QUORUM_AT_RISK: FindingAlert = {
+  name: 'QuorumAtRisk',
+  measure: `${WORST_MARGIN} <= 0`,
+  // A cluster that stops, loses its leader or can't be read any more hasn't got a spare member back.
+  resolveWhen: `${WORST_MARGIN} unless on (cluster) quorate_cluster_finding{effect=~"stops-writes|hides"} unless on (cluster) quorate_cluster_finding{kind=~"electing|leader-unread"}`,
+  forMs: 15_000,
+  severity: 'warning',
+  summary: '{{ $labels.cluster }} can’t tolerate another failure.',
+  description:
+    'Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.',
+};
+
+export const NO_LEADER: FindingAlert = {
+  name: 'NoLeader',
+  measure: 'quorate_cluster_has_leader == 0',
+  // Some systems take up to ten seconds to elect the next leader.
+  forMs: 15_000,
+  severity: 'critical',
+  summary: '{{ $labels.cluster }} has no leader.',
+  description:
+    '{{ $labels.cluster }} has had no leader for {for}. Open the cluster to see why, and what that affects.',
+};
+
+export const GROUPS_WITHOUT_LEADER: FindingAlert = {
+  name: 'GroupsWithoutLeader',
+  measure: 'quorate_cluster_groups_without_leader > 0',
+  // A new leader takes a few seconds.
+  forMs: 15_000,
+  severity: 'critical',
+  summary: 'Partitions or queues of {{ $labels.cluster }} have no leader.',
+  description:
+    '{{ $value }} can’t be read or written. Open the cluster to see which ones and where their replicas are.',
+};
+
+export const CLUSTER_UNKNOWN: FindingAlert = {
+  name: 'ClusterUnknown',
+  series: UNKNOWN,
+  forMs: 20_000,
+  severity: 'critical',
+  summary: 'Quorate can’t tell whether {{ $labels.cluster }} works.',
+  description: 'While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.',
+};
+
+export const MEMBER_UNREADABLE: FindingAlert = {
+  name: 'MemberUnreadable',
+  measure: 'quorate_cluster_unreadable_members > 0',
+  unless: UNKNOWN,
+  forMs: 30_000,
+  severity: 'warning',
+  summary: 'Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.',
+  description: 'Check the address, the credentials and the TLS settings.',
+};
+
+export const MEMBERS_MISSING: FindingAlert = {
+  name: 'MembersMissing',
+  measure: 'quorate_cluster_missing_members > 0',
+  forMs: 15_000,
+  severity: 'warning',
+  summary: '{{ $labels.cluster }} lacks {{ $value }} of its voters.',
+  description: 'Replace what is missing, or accept the smaller cluster on its page.',
+};
+
+export const MEMBER_NOT_SERVING: FindingAlert = {
+  name: 'MemberNotServing',
+  unless: FAILING,
+  forMs: 15_000,
+  severity: 'warning',
+  summary: 'A member of {{ $labels.cluster }} is up, but serves no clients.',
+  description: 'Check its disk, its connection limit and its firewall.',
+};
+
+export const WRITES_SLOW: FindingAlert = {
+  name: 'WritesSlow',
+  unless: FAILING,
+  forMs: 5000,
+  keepFiringForMs: 30_000,
+  severity: 'warning',
+  summary: 'Writes to {{ $labels.cluster }} are slow.',
+  description: 'Check the disks of its members, and the network between them.',
+};
+
+/** For faults that need no alert of their own: the message has the cause and the next step. */
+export const CLUSTER_DEGRADED: FindingAlert = {
+  name: 'ClusterDegraded',
+  unless: `quorate_cluster_finding{effect=~"stops-.*|hides"}`,
+  forMs: MINUTE_MS,
+  keepFiringForMs: 15_000,
+  severity: 'warning',
+  summary: '{{ $labels.cluster }} has a fault that doesn’t pass by itself.',
+  description: 'Repair it before you stop a member.',
+};

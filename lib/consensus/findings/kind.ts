@@ -1,0 +1,104 @@
+import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
+import type { Effect, ShownFinding } from '#lib/model/clusters/finding.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Wording } from '../verdict/wording.ts';
+import type { FindingAlert } from './alerts.ts';
+import type { Facts } from './facts.ts';
+
+/** What a check has found, as far as the facts don't have it in that form. */
+export interface Evidence {
+  readonly subjects?: readonly NodeId[];
+  /** Verbatim. */
+  readonly error?: string;
+  readonly reason?: RefusalReason;
+  readonly domain?: SilentDomain;
+  readonly dependency?: string;
+  /** Wall clock. Absent: when it was first found. */
+  readonly since?: Ms;
+  /** In this case, it explains the verdict better than the causes that usually come before it. */
+  readonly isBestCause?: boolean;
+}
+
+/** Evidence with the name of its cluster, and its subjects as a list. */
+export interface NamedEvidence extends Evidence {
+  readonly name: string;
+  readonly nodes: string;
+  readonly count: number;
+  /** Without a full stop; empty if there is none. */
+  readonly error: string;
+}
+
+/** What the next step of a stored finding can name. */
+export interface StepParams {
+  readonly name: string;
+  readonly system: string;
+  readonly nodes: string;
+  readonly count: number;
+  readonly reason: string;
+  readonly dependency: string;
+}
+
+/** Why a kind with an effect has no alert, or no next step. */
+export interface Exemption {
+  readonly none: string;
+}
+
+interface Declared {
+  /** For the reference page. */
+  readonly meaning: string;
+  readonly effect: Effect;
+  /** The check. Null and false: the cluster doesn't have this finding. */
+  readonly find: (facts: Facts) => readonly Evidence[] | Evidence | boolean | null;
+  /** The rules that report it. Those that are only named are about single nodes or systems, and read other series. */
+  readonly alerts?: readonly (FindingAlert | string)[] | Exemption;
+  readonly next?: ((params: StepParams) => Text) | Exemption;
+  /**
+   * Whether a maintenance can explain it. True: it does so for the members that are in maintenance. Absent: it is
+   * reported whatever is planned.
+   */
+  readonly canBePlanned?: true | ((facts: Facts, evidence: Evidence) => boolean | null);
+}
+
+/** A finding about a whole cluster. The worst one decides the verdict. */
+export interface Impact extends Declared {
+  readonly role: 'impact';
+  readonly say: (facts: Facts, evidence: NamedEvidence) => Wording | null;
+  /** Absent: the first cause says why. */
+  readonly why?: (facts: Facts, evidence: NamedEvidence) => Text | null;
+  /** Whether its sentence says why, so that its next step is the best one. */
+  readonly namesCause?: (finding: Pick<ShownFinding, 'reason'>) => boolean;
+  /** How long it must stop writes before `WritesFailing` fires. Absent: longer than an election. */
+  readonly outageAfterMs?: (finding: Pick<ShownFinding, 'reason'>) => Ms;
+}
+
+/** A finding that explains an impact. Without one, it only weakens a cluster. */
+export interface Cause extends Declared {
+  readonly role: 'cause';
+  readonly why: (facts: Facts, evidence: NamedEvidence) => Text | null;
+  /** A diagnosis may tell what is behind it. */
+  readonly isSymptom?: true;
+}
+
+/** A finding that forbids saying that a cluster works, but gives way to any other bad news. */
+export interface Doubt extends Declared {
+  readonly role: 'doubt';
+  /** @param effect that of the verdict */
+  readonly say: (evidence: NamedEvidence, effect: Effect) => Wording | null;
+}
+
+/** All that there is to know about one kind of finding. */
+export type Kind = Impact | Cause | Doubt;
+
+export const impact = (kind: Omit<Impact, 'role'>): Impact => ({ role: 'impact', ...kind });
+export const cause = (kind: Omit<Cause, 'role'>): Cause => ({ role: 'cause', ...kind });
+export const doubt = (kind: Omit<Doubt, 'role'>): Doubt => ({ role: 'doubt', ...kind });
+
+/** Evidence about some members; null if there are none. */
+export const about = (members: readonly (NodeId | { readonly node: NodeId })[]): Evidence | null =>
+  members.length === 0
+    ? null
+    : { subjects: members.map((each) => (typeof each === 'string' ? each : each.node)) };

@@ -1,0 +1,89 @@
+import { message } from '#lib/messages/message.ts';
+
+import { conditionReason, downReason, failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import { CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alerts.ts';
+import { reported } from '../facts.ts';
+import { about, cause } from '../kind.ts';
+import { membersIn } from '../nodes.ts';
+
+/** Causes that the failure detector finds. */
+export const ABSENCES = {
+  withheld: cause({
+    meaning: 'Quorate can’t reach a member that other members or observers still hear.',
+    effect: 'weakens',
+    find: reported(({ cluster }) =>
+      about(cluster.brokenLinks.filter(({ by }) => by === 'monitor').map(({ from }) => from)),
+    ),
+    why: (_facts, { nodes }) => message('why.withheld', { nodes }),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [MEMBER_UNREADABLE],
+    next: ({ nodes }) => message('next.path', { nodes }),
+  }),
+  unstarted: cause({
+    meaning: 'A voter was added, but has never run.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const { hasQuorum, unstarted } = facts.view;
+      if (!hasQuorum || unstarted.length === 0) return null;
+      return membersIn(facts, 'down').every((node) => unstarted.includes(node)) && about(unstarted);
+    }),
+    why: (_facts, { nodes }) => message('why.unstarted', { nodes }),
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.start-or-remove', { nodes }),
+  }),
+  down: cause({
+    meaning: 'A member is down.',
+    effect: 'weakens',
+    find: (facts) => about(membersIn(facts, 'down')),
+    why: downReason,
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: ['NodeDown'],
+    next: ({ nodes }) => message('next.bring-back', { nodes }),
+  }),
+  suspect: cause({
+    meaning: 'A member has been silent for longer than usual.',
+    effect: 'weakens',
+    find: (facts) => about(membersIn(facts, 'suspect')),
+    why: failingReason('suspect'),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: ['NodeSuspect'],
+    next: ({ nodes }) => message('next.load', { nodes }),
+  }),
+  condition: cause({
+    meaning: 'A member is slow, fails checks or restarts often.',
+    effect: 'weakens',
+    find: reported(
+      ({ view }) =>
+        view.hasQuorum &&
+        about(view.cluster.members.filter(({ node }) => view.liveness(node).condition !== undefined)),
+    ),
+    why: conditionReason,
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: ['NodeDegraded', 'NodeUnstable'],
+    next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+  recovering: cause({
+    meaning: 'A member responds again, but hasn’t proved stable or hasn’t rejoined yet.',
+    effect: 'weakens',
+    find: (facts) => facts.view?.hasQuorum === true && about(membersIn(facts, 'recovering')),
+    why: (_facts, { nodes }) => message('why.recovering', { nodes }),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: { none: 'It is the end of a failure that `NodeDown` has reported.' },
+    next: { none: 'It passes by itself.' },
+  }),
+  unheard: cause({
+    meaning: 'A member has never been heard from.',
+    effect: 'weakens',
+    find: (facts) => about(membersIn(facts, 'unknown')),
+    why: failingReason('unheard'),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [MEMBER_UNREADABLE],
+    next: ({ nodes }) => message('next.address', { nodes }),
+  }),
+};

@@ -1,0 +1,87 @@
+import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+
+import { NO_LEADER } from '../alerts.ts';
+import { reported } from '../facts.ts';
+import type { ReportedFacts } from '../facts.ts';
+import { about, cause } from '../kind.ts';
+import type { Evidence } from '../kind.ts';
+import { ruleOf } from '../votes.ts';
+
+/** The member that holds the lock, but whose database isn't the primary. */
+const holderOf = (facts: ReportedFacts): NodeId | undefined =>
+  ruleOf(facts).hasAgents && facts.view.leader.state !== 'one'
+    ? facts.view.outlook.statedBy.values().find(({ role }) => role === 'candidate')?.node
+    : undefined;
+
+/** The holder of the lock, if its database is stopped or silent. */
+export const troubledHolder = (facts: ReportedFacts): { node: NodeId; isStopped: boolean } | null => {
+  const node = holderOf(facts);
+  const state = node === undefined ? null : facts.known?.(node).databaseState;
+  return node === undefined || state == null ? null : { node, isStopped: state === 'stopped' };
+};
+
+const holderThatIs =
+  (state: 'stopped' | 'silent') =>
+  (facts: ReportedFacts): Evidence | null => {
+    const holder = troubledHolder(facts);
+    return holder?.isStopped === (state === 'stopped') ? about([holder]) : null;
+  };
+
+/** Whether no member holds the lock. */
+export const isLockFree = (facts: ReportedFacts): boolean =>
+  ruleOf(facts).hasAgents && facts.view.leader.state === 'none' && holderOf(facts) === undefined;
+
+/** Causes where an agent beside each database competes for a lock: why none is the primary, or why two may be. */
+export const LOCK_FAULTS = {
+  unfenced: cause({
+    meaning:
+      'The agent of a former primary is down, and its database takes connections without telling its role.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const { view, nodes, clients, known } = facts;
+      if (!ruleOf(facts).hasAgents || view.leader.state !== 'one') return null;
+      return about(
+        nodes.filter(({ node, state }) => {
+          const last = clients?.members.get(node);
+          const mayWrite = last?.outcome === 'ok' && last.isWritable === undefined;
+          return state === 'down' && mayWrite && known?.(node).role === 'leader';
+        }),
+      );
+    }),
+    why: (_facts, { nodes }) => message('why.unfenced', { nodes }),
+    alerts: ['NodeDown'],
+    next: ({ nodes }) => message('next.fence', { nodes }),
+  }),
+  unpromotable: cause({
+    meaning: 'Nobody holds the lock, and all replicas are too far behind to take it.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      if (!isLockFree(facts)) return null;
+      const ready = [...facts.view.outlook.statedBy.values()].filter(({ standby }) => standby === 'ready');
+      const areBehind = ready.every(({ node }) => facts.uncounted?.get(node) === 'behind');
+      return areBehind && about(ready.map(({ node }) => node).sort());
+    }),
+    why: (_facts, { nodes }) => message('why.unpromotable', { nodes }),
+    alerts: [NO_LEADER],
+    next: () => message('next.former-primary'),
+  }),
+  'holder-stopped': cause({
+    meaning: 'The database isn’t running on the member that holds the lock.',
+    effect: 'weakens',
+    find: reported(holderThatIs('stopped')),
+    why: (_facts, { nodes }) => message('why.holder-stopped', { nodes }),
+    canBePlanned: true,
+    alerts: [NO_LEADER],
+    next: ({ nodes }) => message('next.database', { nodes }),
+  }),
+  'holder-silent': cause({
+    meaning: 'The database doesn’t answer its agent on the member that holds the lock.',
+    effect: 'weakens',
+    find: reported(holderThatIs('silent')),
+    why: (_facts, { nodes }) => message('why.holder-silent', { nodes }),
+    canBePlanned: true,
+    alerts: [NO_LEADER],
+    next: ({ nodes }) => message('next.database', { nodes }),
+  }),
+};

@@ -1,0 +1,163 @@
+import { message } from '#lib/messages/message.ts';
+import { listed } from '#lib/model/strings/listed.ts';
+
+import { MEMBER_NOT_SERVING, CLUSTER_DEGRADED } from '../alerts.ts';
+import type { FindingAlert } from '../alerts.ts';
+import { reported } from '../facts.ts';
+import type { Facts } from '../facts.ts';
+import { about, cause } from '../kind.ts';
+import { idleMembers, membersWith } from '../nodes.ts';
+import { ruleOf } from '../votes.ts';
+
+const MAX_DIRECTORIES = 5;
+const MAX_LINKS = 4;
+
+const MEMBER_DIVERGED: FindingAlert = {
+  name: 'MemberDiverged',
+  forMs: 15_000,
+  // Under load, the positions of members are often too far apart to compare.
+  keepFiringForMs: 60_000,
+  severity: 'critical',
+  summary: 'Members of {{ $labels.cluster }} have different data.',
+  description: 'What a client reads depends on the member that it asks.',
+};
+
+const linksBetweenMembers = ({ cluster }: Facts) => cluster.brokenLinks.filter(({ by }) => by === 'member');
+
+/** Causes in members that are up. */
+export const MEMBER_FAULTS = {
+  'log-offline': cause({
+    meaning: 'A log directory of a broker has failed.',
+    effect: 'weakens',
+    find: reported(({ view }) => about([...new Set(view.writes.replicas?.offline?.map(({ node }) => node))])),
+    why: reported(({ view }) => {
+      const places =
+        view.writes.replicas?.offline?.map(({ node, directory }) => `${node}:${directory}`) ?? [];
+      return message('why.log-offline', {
+        directories: listed(places, MAX_DIRECTORIES),
+        count: places.length,
+      });
+    }),
+    alerts: ['KafkaOfflineLogDirectory'],
+    next: ({ nodes, count }) => message('next.disks', { nodes, count }),
+  }),
+  stuck: cause({
+    meaning: 'A member is up, but stores or serves nothing.',
+    effect: 'weakens',
+    find: (facts) => about(membersWith(facts, 'stuck')),
+    why: (_facts, { nodes, count }) => message('why.stuck', { nodes, count }),
+    canBePlanned: true,
+    alerts: [MEMBER_NOT_SERVING],
+    next: ({ nodes, count }) => message('next.disks', { nodes, count }),
+  }),
+  'no-connections': cause({
+    meaning: 'New connections to a member fail.',
+    effect: 'weakens',
+    find: ({ clients }) => {
+      const closed = [...(clients?.failing ?? [])].filter(([, { outcome }]) => outcome === 'unreachable');
+      const [first] = closed;
+      return first !== undefined && { subjects: closed.map(([node]) => node), error: first[1].error ?? '' };
+    },
+    why: (_facts, { nodes, error }) => message('why.no-connections', { nodes, error }),
+    canBePlanned: true,
+    alerts: [MEMBER_NOT_SERVING],
+    next: ({ nodes }) => message('next.connections', { nodes }),
+  }),
+  diverged: cause({
+    meaning: 'A member has applied the same log as the majority, but has other data.',
+    effect: 'weakens',
+    find: (facts) => about(membersWith(facts, 'diverged')),
+    why: (_facts, { nodes }) => message('why.diverged', { nodes }),
+    alerts: [MEMBER_DIVERGED],
+    next: ({ nodes }) => message('next.diverged', { nodes }),
+  }),
+  'data-disputed': cause({
+    meaning: 'Members have applied the same log, but have different data, and no majority agrees.',
+    effect: 'weakens',
+    find: (facts) => about(membersWith(facts, 'disputed')),
+    why: (_facts, { nodes }) => message('why.data-disputed', { nodes }),
+    alerts: [MEMBER_DIVERGED],
+    next: () => message('next.data-disputed'),
+  }),
+  'not-serving': cause({
+    meaning: 'A member reports that it can’t serve clients.',
+    effect: 'weakens',
+    find: reported((facts) => about(idleMembers(facts))),
+    why: (_facts, { nodes }) => message('why.not-serving', { nodes }),
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+  disagrees: cause({
+    meaning: 'A member doesn’t follow the leader, or isn’t in the primary component.',
+    effect: 'weakens',
+    find: reported(({ cluster }) => about(cluster.members.filter(({ agrees }) => agrees === false))),
+    why: reported((facts, { nodes }) => {
+      const { hasQuorum, writes, leader } = facts.view;
+      const { rule } = writes.quorum;
+      return hasQuorum && ruleOf(facts).isByView
+        ? message('why.not-primary', { rule, nodes })
+        : message('why.disagrees', { rule, nodes, leader: leader.node });
+    }),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.peers', { nodes }),
+  }),
+  links: cause({
+    meaning: 'Members that are up don’t receive each other’s messages.',
+    effect: 'weakens',
+    find: (facts) => linksBetweenMembers(facts).length > 0,
+    why: (facts) => {
+      const links = linksBetweenMembers(facts).map(({ from, to }) => `${from} → ${to}`);
+      return message('why.links', { links: listed(links, MAX_LINKS) });
+    },
+    isSymptom: true,
+    canBePlanned: (facts) =>
+      linksBetweenMembers(facts).every(({ from, to }) =>
+        [from, to].some((node) => facts.liveness(node).isMaintained === true),
+      ),
+    alerts: [
+      {
+        name: 'MembersDisconnected',
+        forMs: 30_000,
+        severity: 'warning',
+        summary: 'Members of {{ $labels.cluster }} can’t reach each other.',
+        description: 'Its topology shows the broken links.',
+      },
+    ],
+    next: () => message('next.links'),
+  }),
+  alarm: cause({
+    meaning: 'A member reports an alarm of its own system.',
+    effect: 'weakens',
+    // A server outside of its group may accept writes, which is worse than being outside.
+    find: reported(
+      (facts) =>
+        facts.view.alarms.length > 0 && {
+          isBestCause:
+            ruleOf(facts).hasLeader === 'sometimes' && facts.nodes.every(({ state }) => state === 'up'),
+        },
+    ),
+    why: reported(({ view }) => message('why.alarm', { alarms: view.alarms.join(', ') })),
+    canBePlanned: reported(({ view, liveness, maintenanceAlarms }) =>
+      view.outlook.statedBy
+        .values()
+        .every(
+          ({ node, alarms }) =>
+            liveness(node).isMaintained === true || alarms.every((alarm) => maintenanceAlarms?.test(alarm)),
+        ),
+    ),
+    alerts: [
+      {
+        name: 'MemberAlarm',
+        // The rules of each system report its urgent alarms.
+        forMs: 1_800_000,
+        severity: 'warning',
+        summary: '{{ $labels.cluster }} has an alarm that hasn’t ended.',
+        description: 'The manual of its system explains the alarm.',
+      },
+    ],
+    next: ({ name }) => message('next.member-logs', { name }),
+  }),
+};

@@ -1,0 +1,76 @@
+import { message } from '#lib/messages/message.ts';
+
+import { groupNames } from '#lib/consensus/verdict/group-sentences.ts';
+import { MEMBERS_MISSING } from '../alerts.ts';
+import { writesShow } from '../clients.ts';
+import { dependenciesThatAre } from '../dependencies.ts';
+import { reported } from '../facts.ts';
+import { groupsWithoutSpare } from '../groups.ts';
+import { about, cause } from '../kind.ts';
+import { membersIn } from '../nodes.ts';
+import { removedVoters } from '../votes.ts';
+
+/** Causes that leave a cluster healthy. */
+export const NOTES = {
+  maintenance: cause({
+    meaning: 'Members are in maintenance, and nothing else has failed.',
+    effect: 'none',
+    // It depends on all other findings: see `planning.ts`.
+    find: () => false,
+    why: (_facts, { nodes }) => message('why.maintenance', { nodes }),
+  }),
+  returning: cause({
+    meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',
+    effect: 'none',
+    find: (facts) => facts.view?.hasQuorum !== true && about(membersIn(facts, 'recovering')),
+    why: (_facts, { nodes }) => message('why.recovering', { nodes }),
+  }),
+  'few-replicas': cause({
+    meaning: 'Some partitions need every replica that they have.',
+    effect: 'none',
+    find: reported(({ view }) => view.hasQuorum && groupsWithoutSpare(view).length > 0),
+    why: reported(({ view }) => message('why.few-replicas', { names: groupNames(groupsWithoutSpare(view)) })),
+    next: () => message('next.add-replicas'),
+  }),
+  'write-check-broken': cause({
+    meaning: 'The write check is denied, or has never reached its address.',
+    effect: 'none',
+    find: reported(writesShow('broken')),
+    why: (_facts, { error }) => message('why.write-check-broken', { error }),
+    alerts: [
+      {
+        name: 'WriteCheckFailing',
+        forMs: 10_000,
+        keepFiringForMs: 15_000,
+        severity: 'warning',
+        summary: 'The write check of {{ $labels.cluster }} can’t run.',
+        description: 'Check its address, its credentials and its permissions.',
+      },
+    ],
+  }),
+  assumption: cause({
+    meaning: 'The verdict assumes something that Quorate can’t read.',
+    effect: 'none',
+    find: reported(({ view }) => view.writes.rules.assumes !== null),
+    why: reported(({ view }) => message('why.assumes', { assumes: view.writes.rules.assumes ?? 'other' })),
+  }),
+  removed: cause({
+    meaning: 'These voters were removed after a failure.',
+    effect: 'none',
+    find: reported((facts) => about(removedVoters(facts))),
+    why: (_facts, { nodes }) => message('why.missing', { nodes }),
+    alerts: [MEMBERS_MISSING],
+  }),
+  'dependency-alone': cause({
+    meaning: 'A cluster in `depends_on` tolerates no failure by design.',
+    effect: 'none',
+    find: dependenciesThatAre('alone'),
+    why: (_facts, { dependency = '' }) => message('why.dependency-alone', { dependency }),
+  }),
+  'dependency-unknown': cause({
+    meaning: 'The health of a cluster in `depends_on` is unknown.',
+    effect: 'none',
+    find: dependenciesThatAre('unknown'),
+    why: (_facts, { dependency = '' }) => message('why.dependency-unknown', { dependency }),
+  }),
+};

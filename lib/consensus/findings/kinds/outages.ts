@@ -1,0 +1,167 @@
+import { message } from '#lib/messages/message.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { leaderlessGroupsWording } from '#lib/consensus/verdict/group-sentences.ts';
+import { replicasDownWording } from '#lib/consensus/verdict/node-sentences.ts';
+import { noLeaderWording, quorumLostWording } from '#lib/consensus/verdict/vote-sentences.ts';
+import { worded } from '#lib/consensus/verdict/wording.ts';
+import { GROUPS_WITHOUT_LEADER, NO_LEADER, QUORUM_LOST, WRITES_FAILING } from '../alerts.ts';
+import { isStallLocal, requestsShow, writesShow } from '../clients.ts';
+import { lastedMs, reported } from '../facts.ts';
+import type { ReportedFacts } from '../facts.ts';
+import { leaderlessGroups, servesWithoutVotes } from '../groups.ts';
+import { about, impact } from '../kind.ts';
+import { areAll, areMostReplicasDown, countsNodes, downReplicas, idleMembers } from '../nodes.ts';
+import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
+import { troubledHolder } from './lock.ts';
+import { refusing } from './refusals.ts';
+
+/** How long after writes began to queue the cluster counts as stalled. */
+const STALLED_MS: Ms = 4000;
+
+const hasSeveralComponents = (facts: ReportedFacts): boolean =>
+  ruleOf(facts).isByView && facts.view.leader.state === 'contested' && lacksVotes(facts);
+
+/** For findings that take repeated failures to be found. */
+export const AT_ONCE = (): Ms => 0;
+
+/** Impacts that stop all writes. */
+export const OUTAGES = {
+  split: impact({
+    meaning: 'Several parts of the cluster accept writes, so their data diverges.',
+    effect: 'stops-writes',
+    find: reported(({ cluster }) => about(cluster.splitLeaders ?? [])),
+    say: (_facts, { name, count }) =>
+      worded(message('verdict.split', { name, parts: count }), 'headline.split'),
+    why: (_facts, { nodes }) => message('why.split', { nodes }),
+    namesCause: () => true,
+    alerts: [
+      {
+        name: 'ClusterSplit',
+        reportsOutage: true,
+        severity: 'critical',
+        summary: 'Several parts of {{ $labels.cluster }} accept writes.',
+        description: 'Their data is diverging. Keep clients away from all parts but one.',
+      },
+    ],
+    next: ({ name }) => message('next.split-brain', { cluster: name }),
+  }),
+  'all-down': impact({
+    meaning: 'All nodes are down.',
+    effect: 'stops-writes',
+    find: (facts) => {
+      const { view, cluster, nodes } = facts;
+      if (view?.hasQuorum === true)
+        return view.writes.areAllDown && !ruleOf({ ...facts, view }).stopsWithoutQuorum;
+      const isSeenWhole = cluster.quorum === null && (view?.unmonitored ?? 0) === 0;
+      return nodes.length > 0 && areAll(facts, 'down') && isSeenWhole && countsNodes(facts);
+    },
+    say: ({ nodes }, { name }) =>
+      worded(message('verdict.nodes-none', { name, size: nodes.length === 1 ? 'one' : 'many' })),
+    alerts: ['NodeDown', WRITES_FAILING],
+    next: ({ name }) => message('next.members', { name }),
+  }),
+  'no-primary': impact({
+    meaning: 'The database is stopped or silent on the member that holds the leader lock.',
+    effect: 'stops-writes',
+    find: reported((facts) => facts.view.leaderless && troubledHolder(facts) !== null),
+    say: (_facts, { name }) => worded(message('verdict.no-primary', { name })),
+    alerts: [WRITES_FAILING, NO_LEADER],
+    next: ({ name }) => message('next.election', { name }),
+  }),
+  'quorum-lost': impact({
+    meaning: 'Too few voters are up and connected.',
+    effect: 'stops-writes',
+    find: reported(
+      (facts) => lacksVotes(facts) && !servesWithoutVotes(facts) && !hasSeveralComponents(facts),
+    ),
+    say: reported(quorumLostWording),
+    alerts: [QUORUM_LOST, NO_LEADER],
+    next: ({ name }) => message('next.members', { name }),
+  }),
+  'no-leader': impact({
+    meaning: 'There has been no leader for two election timeouts, although enough voters are up.',
+    effect: 'stops-writes',
+    find: reported((facts) => facts.view.leaderless && ruleOf(facts).stopsWithoutLeader && hasVotes(facts)),
+    say: reported(noLeaderWording),
+    alerts: [NO_LEADER],
+    next: ({ name }) => message('next.election', { name }),
+  }),
+  'several-components': impact({
+    meaning: 'Several groups of members each take themselves for the primary component.',
+    effect: 'stops-writes',
+    find: reported(hasSeveralComponents),
+    say: (_facts, { name }) =>
+      worded(message('verdict.contested', { rule: 'component', name }), 'headline.contested'),
+    alerts: [QUORUM_LOST, NO_LEADER],
+    next: ({ name }) => message('next.split-brain', { cluster: name }),
+  }),
+  'none-serving': impact({
+    meaning: 'Every member that is up reports that it can’t serve clients.',
+    effect: 'stops-writes',
+    find: reported((facts) => {
+      const idle = facts.view.unmonitored > 0 ? [] : idleMembers(facts);
+      return (
+        idle.length > 0 && facts.nodes.every(({ node, state }) => state === 'down' || idle.includes(node))
+      );
+    }),
+    say: (_facts, { name }) => worded(message('verdict.none-serving', { name })),
+    alerts: [WRITES_FAILING],
+    next: ({ name }) => message('next.member-logs', { name }),
+  }),
+  'all-groups-leaderless': impact({
+    meaning: 'No partition, queue or stream has a leader.',
+    effect: 'stops-writes',
+    find: reported((facts) => leaderlessGroups(facts) === 'all'),
+    say: reported(leaderlessGroupsWording),
+    alerts: [GROUPS_WITHOUT_LEADER],
+    next: () => message('next.replicas'),
+  }),
+  'most-replicas-down': impact({
+    meaning: 'Most members are down, and there is no leader.',
+    effect: 'stops-writes',
+    find: reported((facts) => areMostReplicasDown(facts) && about(downReplicas(facts))),
+    say: replicasDownWording,
+    alerts: [WRITES_FAILING, NO_LEADER],
+    next: ({ nodes }) => message('next.bring-back', { nodes }),
+  }),
+  'refuses-writes': impact({
+    meaning: 'The system says that it refuses all writes. The finding has the `reason`.',
+    effect: 'stops-writes',
+    ...refusing('all'),
+  }),
+  'write-fails': impact({
+    meaning: 'The write check fails.',
+    effect: 'stops-writes',
+    find: reported(writesShow('all-fail')),
+    say: (_facts, { name, error }) =>
+      worded(message('verdict.write-fails', { name, error }), 'headline.no-writes', 'why.write-fails'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: () => message('next.writes'),
+  }),
+  'writes-stalled': impact({
+    meaning: 'Writes have been queuing for some seconds, and none is committed.',
+    effect: 'stops-writes',
+    find: reported((facts) => {
+      const { hasQuorum, leader, stalled } = facts.view;
+      const isStalled = hasQuorum && stalled && leader.state === 'one' && leader.node !== null;
+      return isStalled && !isStallLocal(facts) && lastedMs(facts, 'stalled') >= STALLED_MS;
+    }),
+    say: (_facts, { name }) =>
+      worded(message('verdict.stalled', { name }), 'headline.no-writes', 'why.stalled'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: () => message('next.writes'),
+  }),
+  'requests-fail': impact({
+    meaning: 'The requests of a new client fail at the members that take writes.',
+    effect: 'stops-writes',
+    find: reported(requestsShow('all-fail')),
+    say: (_facts, { name, error }) =>
+      worded(message('verdict.requests-fail', { name, error }), 'headline.no-writes', 'why.requests-fail'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+};

@@ -1,0 +1,48 @@
+import { message } from '#lib/messages/message.ts';
+
+import { leaderlessGroupsWording } from '#lib/consensus/verdict/group-sentences.ts';
+import { worded } from '#lib/consensus/verdict/wording.ts';
+import { GROUPS_WITHOUT_LEADER, WRITES_FAILING } from '../alerts.ts';
+import { requestsShow, writesShow } from '../clients.ts';
+import { reported } from '../facts.ts';
+import { leaderlessGroups } from '../groups.ts';
+import { impact } from '../kind.ts';
+import { AT_ONCE } from './outages.ts';
+import { refusing } from './refusals.ts';
+
+/** Impacts that stop some writes. */
+export const PARTIAL_OUTAGES = {
+  'refuses-some-writes': impact({
+    meaning: 'The system refuses the writes to a part of its data. The finding has the `reason`.',
+    effect: 'stops-some-writes',
+    ...refusing('some'),
+  }),
+  'groups-leaderless': impact({
+    meaning: 'Some partitions, queues or streams have no leader.',
+    effect: 'stops-some-writes',
+    find: reported((facts) => leaderlessGroups(facts) === 'some'),
+    say: reported(leaderlessGroupsWording),
+    alerts: [GROUPS_WITHOUT_LEADER],
+    next: () => message('next.replicas'),
+  }),
+  'some-writes-fail': impact({
+    meaning: 'The write check fails for a part of the data, or again and again.',
+    effect: 'stops-some-writes',
+    find: reported(writesShow('some-fail')),
+    say: (_facts, { name, error }) =>
+      worded(message('verdict.some-writes-fail', { name, error }), 'headline.partly'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: () => message('next.writes'),
+  }),
+  'some-requests-fail': impact({
+    meaning: 'The requests of a new client fail at some members, and clients need each of them.',
+    effect: 'stops-some-writes',
+    find: reported(requestsShow('some-fail')),
+    say: (_facts, { name, error }) =>
+      worded(message('verdict.some-requests-fail', { name, error }), 'headline.partly'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+};

@@ -1,0 +1,143 @@
+import { message } from '#lib/messages/message.ts';
+
+import { behindReason } from '#lib/consensus/verdict/group-sentences.ts';
+import { failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import { CLUSTER_DEGRADED, MEMBER_UNREADABLE, NO_LEADER } from '../alerts.ts';
+import { reported } from '../facts.ts';
+import { about, cause } from '../kind.ts';
+import { areSomeAway, lacksOnlyMaintained } from '../nodes.ts';
+import { isLockFree } from './lock.ts';
+
+/** Causes that show in how the members replicate, and in what can be seen of that. */
+export const REPLICATION_FAULTS = {
+  stalled: cause({
+    meaning: 'Writes are queued, but the commit index doesn’t advance.',
+    effect: 'weakens',
+    find: reported(({ view }) => view.hasQuorum && view.stalled),
+    why: () => message('why.stalled'),
+    alerts: [CLUSTER_DEGRADED],
+    next: () => message('next.writes'),
+  }),
+  lagging: cause({
+    meaning: 'A member is too far behind the leader to count.',
+    effect: 'weakens',
+    find: reported(
+      ({ view, uncounted }) =>
+        view.hasQuorum &&
+        about(
+          view.members.filter(
+            ({ node, isLagging }) =>
+              view.liveness(node).state !== 'down' &&
+              (isLagging === true || uncounted?.get(node) === 'behind'),
+          ),
+        ),
+    ),
+    why: (_facts, { nodes }) => message('why.lagging', { nodes }),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.lag', { nodes }),
+  }),
+  'groups-behind': cause({
+    meaning: 'Partitions, queues or streams have replicas that are out of sync.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const { groups, outlook } = facts.view;
+      if (groups === null || groups.belowMinIsr + groups.underReplicated === 0) return null;
+      const behind = outlook.groups
+        ?.placements()
+        ?.flatMap(({ replicas, inSync }) => replicas.filter((node) => !inSync.includes(node)));
+      // Queues that have stopped explain refused writes better than the nodes that are away.
+      const isBestCause = groups.withoutLeader === 0 && groups.belowMinIsr > 0 && areSomeAway(facts);
+      return { subjects: [...new Set(behind)].sort(), isBestCause };
+    }),
+    why: reported(behindReason),
+    canBePlanned: true,
+    alerts: [
+      {
+        name: 'GroupsBelowMinIsr',
+        measure: 'quorate_cluster_groups_below_min_isr > 0',
+        forMs: 60_000,
+        severity: 'warning',
+        summary: 'Partitions or queues of {{ $labels.cluster }} have too few replicas in sync.',
+        description: '{{ $value }} may reject writes. Restore the nodes that hold the missing replicas.',
+      },
+      {
+        name: 'ReplicasOutOfSync',
+        // `KafkaUnderReplicatedPartitions` says the same.
+        unless: 'quorate_cluster_info{system=~"kafka.*"}',
+        // A member that returns needs some minutes to catch up.
+        forMs: 600_000,
+        severity: 'warning',
+        summary: 'Replicas of {{ $labels.cluster }} stay out of sync.',
+        description: 'Stop no other member until they have caught up.',
+      },
+    ],
+    next: ({ nodes, count }) => (count === 0 ? message('next.replicas') : message('next.lag', { nodes })),
+  }),
+  unread: cause({
+    meaning: 'A member isn’t down, but its status can’t be read.',
+    effect: 'weakens',
+    find: (facts) => {
+      const { view, nodes, liveness } = facts;
+      const members: readonly { node: string; readError: string | null }[] = view?.cluster.members ?? nodes;
+      const unread = members.filter(
+        ({ node, readError }) => readError !== null && liveness(node).state !== 'down',
+      );
+      return unread.length > 0 && !lacksOnlyMaintained(facts) && about(unread);
+    },
+    why: failingReason('unreadable'),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [MEMBER_UNREADABLE],
+    next: ({ nodes }) => message('next.address', { nodes }),
+  }),
+  contested: cause({
+    meaning: 'Several members claim to lead, and none has a majority.',
+    effect: 'weakens',
+    find: reported(({ view: { leader } }) => leader.state === 'contested' && about(leader.claims)),
+    why: (_facts, { nodes }) => message('why.contested', { nodes }),
+    isSymptom: true,
+    alerts: [
+      {
+        name: 'LeaderContested',
+        measure: 'quorate_cluster_contested == 1',
+        forMs: 5000,
+        severity: 'critical',
+        summary: 'More than one member claims to lead {{ $labels.cluster }}.',
+        description:
+          'Several members of {{ $labels.cluster }} have claimed leadership for {for}. Open the cluster to see whose claim is valid.',
+      },
+    ],
+    next: ({ name }) => message('next.rivals', { cluster: name }),
+  }),
+  'no-lock': cause({
+    meaning: 'No member holds the leader lock.',
+    effect: 'weakens',
+    find: reported(isLockFree),
+    why: () => message('why.no-lock'),
+    canBePlanned: true,
+    alerts: [NO_LEADER],
+    next: ({ name }) => message('next.store', { name }),
+  }),
+  'slow-disk': cause({
+    meaning: 'A member reports that its disk takes long to sync.',
+    effect: 'weakens',
+    find: reported(({ view }) => about(view.slow.disks)),
+    why: (_facts, { nodes }) => message('why.slow-disk', { nodes }),
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.slow-disk', { nodes }),
+  }),
+  unlisted: cause({
+    meaning: 'A voter in the configuration of the cluster isn’t monitored.',
+    effect: 'weakens',
+    find: reported(({ cluster, view: { writes, leaderless } }) => {
+      const isWorking = writes.quorum.margin.optimistic >= 0 && !leaderless;
+      return writes.rules.unlisted.length > 0 && isWorking && cluster.leader?.state !== 'unknown';
+    }),
+    why: reported(({ view }) => message('why.unmonitored', { members: view.writes.rules.unlisted.length })),
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ name }) => message('next.list-members', { name }),
+  }),
+};

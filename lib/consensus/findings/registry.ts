@@ -1,0 +1,62 @@
+import type { FindingAlert } from './alerts.ts';
+import type { Facts } from './facts.ts';
+import type { Evidence, Kind } from './kind.ts';
+import { ABSENCES } from './kinds/absences.ts';
+import { DEGRADATIONS } from './kinds/degradations.ts';
+import { DOUBTS } from './kinds/doubts.ts';
+import { LOCK_FAULTS } from './kinds/lock.ts';
+import { MEMBER_FAULTS } from './kinds/members.ts';
+import { NOTES } from './kinds/notes.ts';
+import { OUTAGES } from './kinds/outages.ts';
+import { PARTIAL_OUTAGES } from './kinds/partial-outages.ts';
+import { REPLICATION_FAULTS } from './kinds/replication.ts';
+import { RISKS } from './kinds/risks.ts';
+import { UNKNOWNS } from './kinds/unknowns.ts';
+
+/** Every kind of finding. Among impacts with the same effect, and among causes, the earlier one counts. */
+export const KINDS = {
+  ...OUTAGES,
+  ...PARTIAL_OUTAGES,
+  ...UNKNOWNS,
+  ...RISKS,
+  ...DEGRADATIONS,
+  ...LOCK_FAULTS,
+  ...ABSENCES,
+  ...MEMBER_FAULTS,
+  ...REPLICATION_FAULTS,
+  ...NOTES,
+  ...DOUBTS,
+};
+export type FindingKind = keyof typeof KINDS;
+
+/** Something that a check has found in a cluster. */
+export interface Finding extends Evidence {
+  readonly kind: FindingKind;
+  /** A maintenance explains it. */
+  readonly isPlanned?: true;
+}
+
+const isKind = (name: string): name is FindingKind => Object.hasOwn(KINDS, name);
+const NAMES = Object.keys(KINDS).filter(isKind);
+
+/** The record of a finding; undefined if another release has stored a kind that this one lacks. */
+export const kindOf = ({ kind }: { readonly kind: string }): Kind | undefined =>
+  isKind(kind) ? KINDS[kind] : undefined;
+
+/** The alerts whose rules are generated from a kind. */
+export const alertsOf = (kind: Kind | undefined): FindingAlert[] =>
+  kind?.alerts === undefined || 'none' in kind.alerts
+    ? []
+    : kind.alerts.filter((each) => typeof each !== 'string');
+
+/** Runs all checks of a cluster. */
+export const findAll = (facts: Facts): Finding[] => {
+  const findings: Finding[] = [];
+  for (const kind of NAMES) {
+    const found = KINDS[kind].find(facts);
+    if (found === true) findings.push({ kind });
+    else if (found !== null && found !== false)
+      for (const evidence of [found].flat()) findings.push({ kind, ...evidence });
+  }
+  return findings;
+};

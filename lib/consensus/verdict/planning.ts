@@ -1,0 +1,69 @@
+import { explainingMaintenance, stopsWrites } from '#lib/model/clusters/finding.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Facts } from '../findings/facts.ts';
+import { KINDS } from '../findings/registry.ts';
+import type { Finding } from '../findings/registry.ts';
+import { effectOfKind } from './ranking.ts';
+
+/** Members are often slow, behind or out of touch for a moment while another one stops or starts. */
+const SETTLING_MS: Ms = 10_000;
+
+/** When a finding was first found. The members that a maintenance explains have their own time. */
+export const sinceOf = (finding: Finding, { before, now }: Facts): Ms => {
+  const isSplit = (finding.subjects?.length ?? 0) > 0 && !stopsWrites(effectOfKind(finding));
+  const known = before?.findings?.find(
+    ({ kind, isPlanned }) => kind === finding.kind && (!isSplit || isPlanned === finding.isPlanned),
+  );
+  return finding.since ?? known?.since ?? now;
+};
+
+/** Marks a finding as planned, or splits off the members that are in maintenance. */
+const marked = (finding: Finding, facts: Facts, maintained: ReadonlySet<NodeId>): Finding[] => {
+  const { canBePlanned } = KINDS[finding.kind];
+  const planned = { ...finding, isPlanned: true } as const;
+  if (canBePlanned === undefined || (maintained.size === 0 && finding.dependency === undefined))
+    return [finding];
+  if (canBePlanned !== true) return [canBePlanned(facts, finding) === true ? planned : finding];
+  const { subjects = [] } = finding;
+  const others = subjects.filter((node) => !maintained.has(node));
+  if (others.length === 0) return [planned];
+  if (others.length === subjects.length || KINDS[finding.kind].role === 'impact') return [finding];
+  return [
+    { ...finding, subjects: others },
+    { ...planned, subjects: subjects.filter((node) => maintained.has(node)) },
+  ];
+};
+
+/** Whether a finding shows that something has failed besides the maintenance. */
+const isFurtherFault = (finding: Finding, facts: Facts): boolean => {
+  const { effect, role } = KINDS[finding.kind];
+  if (finding.isPlanned === true || effect === 'none' || effect === 'hides') return false;
+  if (role === 'impact' || facts.now - sinceOf(finding, facts) >= SETTLING_MS) return true;
+  return finding.kind === 'down';
+};
+
+/**
+ * Decides what a maintenance explains: alerts, incidents and pages all go by the result. If it explains everything, the
+ * finding `maintenance` says so. It never explains that writes fail, and it changes no level, because the risk is real.
+ */
+export const withMaintenance = (findings: readonly Finding[], facts: Facts): readonly Finding[] => {
+  const own = facts.nodes.filter(({ isMaintained }) => isMaintained === true);
+  const needed = findings.flatMap(({ kind, dependency = '' }) => {
+    const status = kind === 'dependency-at-risk' ? facts.dependencies?.get(dependency) : null;
+    return status == null ? [] : (explainingMaintenance(status) ?? []);
+  });
+  if (own.length + needed.length === 0 || findings.map(effectOfKind).some(stopsWrites)) return findings;
+  const maintained = new Set(own.map(({ node }) => node));
+  const all = findings.flatMap((finding) => marked(finding, facts, maintained));
+  // An impact follows from the causes, so it is only planned if they all are.
+  if (all.some((finding) => isFurtherFault(finding, facts)))
+    return all.map(({ isPlanned, ...finding }) =>
+      isPlanned === true && KINDS[finding.kind].role !== 'impact' ? { ...finding, isPlanned } : finding,
+    );
+  const away = own.filter(({ state }) => state !== 'up');
+  const isNoticed = away.length > 0 || all.some(({ isPlanned }) => isPlanned === true);
+  const subjects = [...(away.length > 0 ? away : own).map(({ node }) => node), ...needed];
+  return isNoticed ? [{ kind: 'maintenance', subjects }, ...all] : all;
+};

@@ -177,8 +177,8 @@ test('etcd: another revision than the majority’s is other data, unless the log
 });
 
 test('etcd: if no majority has the same data, nobody is blamed', () => {
-  const allDiffer = responding((i, path) => {
-    const header = { cluster_id: '9', member_id: `${i}`, revision: `${1300 + i}` };
+  const allDiffer = responding((i, path, tMs) => {
+    const header = { cluster_id: '9', member_id: `${i}`, revision: `${1300 + (tMs < 0 ? 0 : i)}` };
     const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: '1446' };
     return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
   });

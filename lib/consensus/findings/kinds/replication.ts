@@ -5,11 +5,34 @@ import { failingReason } from '#lib/consensus/verdict/node-sentences.ts';
 import { CLUSTER_DEGRADED, MEMBER_UNREADABLE, NO_LEADER } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, cause } from '../kind.ts';
-import { areSomeAway, lacksOnlyMaintained } from '../nodes.ts';
+import { areSomeAway, lacksOnlyMaintained, membersIn } from '../nodes.ts';
+import { ruleOf } from '../votes.ts';
 import { isLockFree } from './lock.ts';
 
 /** Causes that show in how the members replicate, and in what can be seen of that. */
 export const REPLICATION_FAULTS = {
+  'not-streaming': cause({
+    meaning: 'A replica runs and is behind, but no member streams the log to it.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const { view, uncounted, known } = facts;
+      const stated = [...view.outlook.statedBy.values()];
+      // Only the member that would stream to it can tell, so all must have been read.
+      const isSeen =
+        view.leader.state === 'one' &&
+        membersIn(facts, 'up').every((node) => view.outlook.statedBy.has(node));
+      if (!ruleOf(facts).hasAgents || !isSeen) return null;
+      const fed = stated.flatMap(({ peers }) => peers.map(({ id }) => id));
+      const behind = stated.filter(
+        ({ node, role }) => role === 'follower' && uncounted?.get(node) === 'behind',
+      );
+      return about(behind.filter(({ node }) => known?.(node).databaseState == null && !fed.includes(node)));
+    }),
+    why: (_facts, { nodes, count }) => message('why.not-streaming', { nodes, count }),
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.reinit', { nodes }),
+  }),
   stalled: cause({
     meaning: 'Writes are queued, but the commit index doesn’t advance.',
     effect: 'weakens',

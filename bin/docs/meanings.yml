@@ -317,7 +317,7 @@ series:
   quorate_zookeeper_max_file_descriptors: Their limit.
 
 events:
-  cluster.level: The level of a cluster changed, or a part of its status that no other kind covers.
+  cluster.level: The level of a cluster changed, some of its writes began or ceased to fail, or a part of its status changed that no other kind covers.
   cluster.split: A cluster split into parts with leaders of their own.
   cluster.rebuilt: A cluster was restored or rebuilt. It has a new ID, or its term or commit index went back.
   cluster.resized: A cluster was accepted without its missing members.

@@ -7,7 +7,7 @@ import { SummaryLines } from '#components/summary/summary.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { explainingMaintenance } from '#lib/model/clusters/finding.ts';
+import { effectOf, explainingMaintenance, stopsWrites } from '#lib/model/clusters/finding.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Basis } from './basis.tsx';
@@ -16,7 +16,7 @@ import type { RoleHistory } from './use-role-history.ts';
 
 /** Whether the verdict matters more than who leads. */
 const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
-  verdict.level === 'lost' || verdict.level === 'unknown' || missingMembers.length > 0;
+  stopsWrites(effectOf(verdict)) || effectOf(verdict) === 'hides' || missingMembers.length > 0;
 
 /** Who leads, how many members agree and who disagrees. Empty without a leader. */
 const useSentence = () => {

@@ -3,7 +3,7 @@ import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { availabilityNews } from '#lib/model/clusters/availability.ts';
+import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { PanelFrame, usePanelNow } from './frame.tsx';
@@ -16,6 +16,11 @@ type Row = EmbedOf<'uptime'>['clusters'][number];
 const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
 
 const MAX_NAMED = 2;
+
+const wordOf = (level: Row['level'], isPartlyLost: Row['isPartlyLost'], maintenance: Row['maintenance']) => {
+  if (isPartlyLost) return 'incidents.partly-lost';
+  return maintenance === undefined ? (`ui.level.${level}` as const) : 'ui.state.maintenance';
+};
 
 const useSentence = (clusters: readonly Row[]): { glyph: GlyphName; sentence: string } => {
   const t = useTranslations();
@@ -76,21 +81,25 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
       names={clusters.map(({ name }) => name)}
     >
       <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.33}>
-        {({ id, name, level, maintenance, strip, uptime, observedMs }, short) => (
+        {({ id, name, level, isPartlyLost, maintenance, strip, outages, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
             <span
               className="flex w-[38%] flex-none items-center gap-2"
-              title={t(maintenance === undefined ? `ui.level.${level}` : 'ui.state.maintenance')}
+              title={t(wordOf(level, isPartlyLost, maintenance))}
             >
-              <Glyph name={maintenance === undefined ? LEVEL_GLYPH[level] : 'maintenance'} />
+              <Glyph
+                name={maintenance === undefined ? LEVEL_GLYPH[isPartlyLost ? 'lost' : level] : 'maintenance'}
+              />
               <b className="truncate">{short}</b>
-              <span className="sr-only">
-                {t(maintenance === undefined ? `ui.level.${level}` : 'ui.state.maintenance')}
-              </span>
+              <span className="sr-only">{t(wordOf(level, isPartlyLost, maintenance))}</span>
             </span>
             <span className="min-w-0 flex-1">
               <RangeStrip
-                bands={strip.map((each) => ({ from: each.from, to: each.to, ...LEVEL_SHAPES[each.level] }))}
+                bands={withOutages(strip, outages).map(({ from, to, level: each }) => ({
+                  from,
+                  to,
+                  ...LEVEL_SHAPES[each],
+                }))}
                 at={at}
                 rangeMs={rangeMs}
                 label={`${name}: ${t('ui.levels')}`}

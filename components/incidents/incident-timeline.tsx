@@ -8,6 +8,8 @@ import { LoadingChart } from '#components/shell/failure.tsx';
 import { MomentProvider } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
+import type { Effect } from '#lib/model/clusters/finding.ts';
+import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
@@ -18,13 +20,18 @@ const LEFT = 140;
 const NAME_CHARS = 19;
 const ROW = 20;
 const MAX_LANES = 5;
-const WORD_OF_LEVEL: Readonly<Record<string, string>> = { healthy: 'up', 'at-risk': 'suspect', lost: 'down' };
+/** The lane of writes shows only whether they work, not how close the cluster is to failing. */
+const MARK_OF_EFFECT: Readonly<Partial<Record<Effect, string>>> = {
+  'stops-writes': 'down',
+  'stops-some-writes': 'suspect',
+  hides: 'unknown',
+};
 const LEGEND = [
   ['leader', 'ui.role.leader'],
   ['follower', 'ui.role.follower'],
-  ['up', 'ui.level.healthy'],
-  ['suspect', 'ui.level.at-risk'],
-  ['down', 'ui.level.lost'],
+  ['up', 'incidents.writes-work'],
+  ['suspect', 'incidents.some-writes-fail'],
+  ['down', 'incidents.writes-fail'],
 ] as const;
 
 interface Row {
@@ -77,7 +84,7 @@ const sectionsOf = (lanes: TimelineDto['lanes'], { summary, clusters, alerts, no
       name,
       segments: of('level', name).map((each) => ({
         ...each,
-        value: WORD_OF_LEVEL[each.value] ?? each.value,
+        value: MARK_OF_EFFECT[effectDuring(each)] ?? 'up',
       })),
     })),
     'incidents.roles': members.length > MAX_LANES ? members.filter(({ isNews }) => isNews) : members,

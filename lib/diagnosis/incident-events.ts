@@ -90,4 +90,4 @@ export const isMinor = ({
 }: Pick<LoggedEvent, 'kind' | 'severity' | 'detail'>): boolean =>
   OWN.has(kind) ||
   (MINOR.has(kind) && severity !== 'critical') ||
-  (kind === 'cluster.level' && detail.level === detail.before);
+  (kind === 'cluster.level' && detail.level === detail.before && detail.effect === detail.effectBefore);

@@ -3,9 +3,10 @@ import { after, test } from 'node:test';
 
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { EmbedSchema } from '#lib/embeds/api/schema.ts';
-import { IncidentsSchema } from '#lib/incidents/api/schema.ts';
+import { IncidentPageSchema, IncidentsSchema } from '#lib/incidents/api/schema.ts';
 import { PageSchema, PublicStatusSchema } from '#lib/status-pages/api/schema.ts';
 import { ClustersSchema } from '#lib/status/schema.ts';
+import { turningPoints } from '#lib/view/client/turning-points.ts';
 
 import { read, startQuorate } from './testdata/quorate.ts';
 import {
@@ -160,6 +161,16 @@ test('an incident that has ended tells of an outage if there was one, and only t
     const said = [summary.title, ...summary.impact].map(({ text }) => text).join(' ');
     const told = [severity === 'critical', /couldn’t accept writes|writes to kv failed/.test(said)];
     assert.deepEqual(told, [hadOutage, hadOutage], `${said} ${about(since(began))}`);
+  }
+});
+
+test('the beginning of each outage is a turning point of its incident', async () => {
+  const { incidents } = await read(IncidentsSchema, `GET /api/incidents?at=${iso(END_MS)}`);
+  for (const { id, since: began, endedAt } of incidents) {
+    const first = outages.find(({ from }) => from >= began && from <= (endedAt ?? ''));
+    const page = await read(IncidentPageSchema, `GET /api/incidents/${id}?at=${iso(END_MS)}`);
+    const told = turningPoints(page).find(({ event }) => event?.kind === 'cluster.level');
+    assert.equal(told?.at, first?.from, about(since(began)));
   }
 });
 

@@ -1,5 +1,6 @@
 import type { EventDraft, EventKind, JsonObject, Severity } from '#lib/model/event.ts';
 import type { ClusterStatus, BrokenLink, MemberStatus } from '#lib/events/projection.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { compareTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
@@ -81,7 +82,7 @@ export const transitions = (
       cluster: after.id,
       node,
       title: {
-        code: params.by === 'monitor' || params.by === 'component' ? `${kind}.${params.by}` : kind,
+        code: ['monitor', 'component', 'partial'].includes(String(params.by)) ? `${kind}.${params.by}` : kind,
         params: { cluster: after.name, ...params },
       },
       detail: { ...params, ...detail },
@@ -91,11 +92,7 @@ export const transitions = (
   if (!isLeaderUnread(known, after, stateOf)) leaderChanges(known, after.leader, emit);
   quorumChanges(before, after, emit);
   linkChanges(before, after, stateOf, emit);
-  if (before?.level !== after.level || drafts.length === 0)
-    emit('cluster.level', before?.level === after.level ? 'info' : LEVEL_SEVERITY[after.level], {
-      level: after.level,
-      before: before?.level ?? null,
-    });
+  levelChange(before, after, drafts.length === 0, emit);
   // Unchanged members are left out: a group may have ten thousand, and they rarely change.
   const text = hasSameMembers ? textWithoutMembers(after) : JSON.stringify(after);
   const status = JSON.parse(text) as JsonObject; // already plain data
@@ -111,6 +108,27 @@ type Emit = (
   node?: string | null,
   detail?: JsonObject,
 ) => void;
+
+/** @param isOnlyEvent whether the status has changed in no way that another event tells */
+const levelChange = (
+  before: ClusterStatus | null,
+  after: ClusterStatus,
+  isOnlyEvent: boolean,
+  emit: Emit,
+): void => {
+  const [effectBefore, effect] = [before && effectOf(before), effectOf(after)];
+  const params = { level: after.level, before: before?.level ?? null };
+  // Failing writes share their level with a small margin.
+  if ((effectBefore === 'stops-some-writes') !== (effect === 'stops-some-writes')) {
+    const isPartial = effect === 'stops-some-writes';
+    const severity = isPartial ? 'critical' : LEVEL_SEVERITY[after.level];
+    emit('cluster.level', severity, { ...params, ...(isPartial && { by: 'partial' }) }, null, {
+      effect,
+      effectBefore,
+    });
+  } else if (before?.level !== after.level) emit('cluster.level', LEVEL_SEVERITY[after.level], params);
+  else if (isOnlyEvent) emit('cluster.level', 'info', params);
+};
 
 const memberChanges = (
   before: ClusterStatus | null,

@@ -9,7 +9,8 @@ import type { ClusterSnapshot } from '../view/view.ts';
 
 const STATES: Readonly<Record<string, NodeState>> = { u: 'up', s: 'suspect', d: 'down', r: 'recovering' };
 
-export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>> {
+export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>>, Partial<Pick<Facts, 'before' | 'now' | 'uncounted'>> {
+  readonly maintained?: readonly string[];
   /** Members as letters: u(p), s(uspect), d(own), r(ecovering), ? (never heard). */
   readonly states: string;
   readonly rule?: QuorumRule;
@@ -19,9 +20,9 @@ export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>> {
   readonly broken?: readonly { readonly from: string; readonly to: string }[];
 }
 
-export const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], ...more }: Case): ClusterStatus => {
-  const nodes = [...states].map((letter, i) => ({ node: `n${i + 1}`, state: STATES[letter] ?? 'unknown', labels: {}, readError: null }));
-  const liveness: Facts['liveness'] = (id) => ({ state: nodes.find(({ node }) => node === id)?.state ?? 'up', withheld: false });
+export const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], maintained = [], before = null, now = 0, uncounted = new Map(), ...more }: Case): ClusterStatus => {
+  const nodes = [...states].map((letter, i) => ({ node: `n${i + 1}`, state: STATES[letter] ?? 'unknown', labels: {}, readError: null, isMaintained: maintained.includes(`n${i + 1}`) }));
+  const liveness: Facts['liveness'] = (id) => ({ state: nodes.find(({ node }) => node === id)?.state ?? 'up', withheld: false, isMaintained: maintained.includes(id) });
   const empty = createClusterView({
     ...{ id: 'kv', name: 'kv', system: 'raft', protocol: 'raft', termKind: 'term', leadership: 'named' },
     ...{ electionTimeoutMs: 1000, staleMs: {}, peerSilenceMs: 0, restored: null },
@@ -40,7 +41,7 @@ export const statusOf = ({ states, rule = 'majority', leader: state = 'one', mar
     brokenLinks: broken.map((link) => ({ ...link, by: 'member' })),
   };
   const view = { ...empty, cluster, leader, writes: { ...empty.writes, quorum }, everRead: nodes.length, ...more };
-  return judge({ cluster, nodes, liveness, unreadable: [], view, before: null, now: 0 });
+  return judge({ cluster, nodes, liveness, unreadable: [], view, uncounted, before, now });
 };
 
 /** The level and the sentences of a cluster that was read completely. */

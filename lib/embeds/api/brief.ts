@@ -1,6 +1,7 @@
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import type { EmbedOf } from './schema.ts';
@@ -20,8 +21,9 @@ export const headlineOf = (
 ): EmbedOf<'fleet'>['headline'] => {
   const [first] = clusters;
   const level = first?.verdict.level ?? 'unknown';
+  const effect = first && effectOf(first.verdict);
   const worst =
-    clusters.find(({ verdict }) => verdict.level === level && verdict.diagnosis !== null) ??
+    clusters.find(({ verdict }) => effectOf(verdict) === effect && verdict.diagnosis !== null) ??
     (level !== 'healthy' || clusters.length === 1 ? first : undefined);
   if (worst === undefined) {
     const hasChecks = clusters.some(({ system }) => system === 'heartbeats');

@@ -2,7 +2,7 @@ import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
-import { availabilityNews } from '#lib/model/clusters/availability.ts';
+import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 import { shownState, verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ShownState } from '#lib/model/clusters/shown.ts';
@@ -97,10 +97,10 @@ const uptimeSection = ({ clusters, at }: EmbedOf<'uptime' | 'status'>, t: Transl
             count: names.length || clusters.length,
           }),
     rows: [
-      ...clusters.map(({ name, level, maintenance, strip, uptime }): Row => ({
-        tone: maintenance === undefined ? LEVELS[level].tone : 'maintenance',
+      ...clusters.map(({ name, level, isPartlyLost, maintenance, strip, outages, uptime }): Row => ({
+        tone: maintenance === undefined ? LEVELS[isPartlyLost ? 'lost' : level].tone : 'maintenance',
         name,
-        middle: levelBands(strip),
+        middle: levelBands(withOutages(strip, outages)),
         // Rounded down, so that 100 % means that there was no outage.
         value:
           uptime === null ? '?' : t('embed.uptime.share', { percent: Math.floor(uptime * 10_000) / 100 }),

@@ -25,3 +25,17 @@ export const availabilityNews = (clusters: readonly Available[]) =>
     ...news,
     names: clusters.filter((each) => kindOf(each) === news.kind).map(({ name }) => name),
   })).find(({ names }) => names.length > 0) ?? null;
+
+interface Span {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** A strip of levels in which partial outages are drawn as outages. Times are ISO 8601, in UTC. */
+export const withOutages = (
+  strip: readonly (Span & { readonly level: Level })[],
+  outages: readonly Span[],
+): (Span & { readonly level: Level })[] =>
+  strip.map((each) =>
+    outages.some(({ from, to }) => from <= each.from && each.to <= to) ? { ...each, level: 'lost' } : each,
+  );

@@ -28,3 +28,27 @@ test('only lost time counts as an outage, and time that nobody observed counts a
   assert.equal(uptimeOf(segments([0, 50, 'unknown'])).share, null);
   assert.equal(uptimeOf([]).share, null);
 });
+
+test('a time in which some writes fail is a partial outage, unless all fail in the same one', () => {
+  const partial = (from: number, to: number, more = {}) => ({
+    from,
+    to,
+    value: 'at-risk',
+    detail: { effect: 'stops-some-writes', ...more },
+  });
+  const uptime = uptimeOf([
+    partial(0, 10),
+    { from: 10, to: 40, value: 'at-risk' },
+    partial(40, 60, { failedShare: 0.5 }),
+    { from: 60, to: 70, value: 'lost' },
+    { from: 70, to: 100, value: 'healthy' },
+  ]);
+  assert.deepEqual(uptime, {
+    share: 0.7,
+    observedMs: 100,
+    outages: [
+      { from: 40, to: 70 },
+      { from: 0, to: 10, isPartial: true },
+    ],
+  });
+});

@@ -70,3 +70,14 @@ export const uptimeOf = (
     outages: outages.reverse(),
   };
 };
+
+/** What the detail of an event `cluster.level` meant for clients, before and after. */
+export const effectsAround = ({
+  before,
+  effectBefore,
+  level,
+  effect,
+}: Readonly<Record<string, unknown>>): [Effect, Effect] => [
+  effectDuring({ value: String(before), detail: { effect: effectBefore } }),
+  effectDuring({ value: String(level), detail: { effect } }),
+];

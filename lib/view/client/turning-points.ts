@@ -1,5 +1,7 @@
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { message } from '#lib/messages/message.ts';
+import { stopsWrites } from '#lib/model/clusters/finding.ts';
+import { effectsAround } from '#lib/model/clusters/uptime.ts';
 import { isVariant } from '#lib/model/event-variant.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -20,16 +22,13 @@ const FEW = 2;
 
 /** Events with the same key tell the same story; null: it is no turning point. */
 const keyOf = (event: Entry): string | null => {
-  const {
-    id,
-    kind,
-    detail: { level, before },
-  } = event;
+  const { id, kind } = event;
   if (kind === 'annotation') return id;
   if (isVariant(event, 'first-seen')) return null;
   if (kind !== 'cluster.level') return KINDS.includes(kind) ? kind : null;
-  if (level === before) return null;
-  return level === 'lost' ? 'stopped' : before === 'lost' ? 'resumed' : null;
+  const [before, after] = effectsAround(event.detail);
+  if (before === after) return null;
+  return stopsWrites(after) ? after : stopsWrites(before) ? 'resumed' : null;
 };
 
 /** The few events that tell an incident, with people's notes, oldest first. */

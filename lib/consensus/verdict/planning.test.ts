@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import { hasUnplannedFault } from '#lib/model/clusters/finding.ts';
+
+import { statusOf } from '../testdata/judged.ts';
+import type { Case } from '../testdata/judged.ts';
+
+/** The findings once a case has lasted. Planned ones have a star. */
+const after = (ms: number, given: Case): ClusterStatus =>
+  statusOf({ ...given, before: statusOf(given), now: ms });
+const listed = ({ findings = [] }: ClusterStatus): string =>
+  findings
+    .map(({ kind, subjects, isPlanned }) => [`${kind}${isPlanned ? '*' : ''}`, ...subjects].join(' '))
+    .join(', ');
+
+test('a maintenance explains that its member is away, and the margin that follows', () => {
+  const status = after(60_000, { states: 'uud', maintained: ['n3'] });
+  assert.equal(listed(status), 'no-spare*, maintenance n3, down* n3');
+  assert.deepEqual([status.level, hasUnplannedFault(status)], ['at-risk', false]);
+});
+
+test('another member that is down counts at once, and is named first', () => {
+  const status = after(0, { states: 'uuudd', maintained: ['n4'] });
+  assert.equal(listed(status), 'no-spare, down n5, down* n4');
+  assert.ok(hasUnplannedFault(status));
+});
+
+test('any other fault counts once it has lasted', () => {
+  const faults: Partial<Case>[] = [
+    { states: 'uuusd' },
+    { stalled: true },
+    { broken: [{ from: 'n1', to: 'n2' }] },
+    { slow: { disks: ['n2'], requests: [] } },
+    { uncounted: new Map([['n2', 'stuck']]) },
+    { uncounted: new Map([['n5', 'diverged']]) },
+  ];
+  for (const fault of faults) {
+    const given = { states: 'uuuud', maintained: ['n5'], ...fault };
+    assert.deepEqual(
+      [1000, 10_000].map((ms) => hasUnplannedFault(after(ms, given))),
+      [false, true],
+      Object.keys(fault)[0],
+    );
+  }
+});
+
+test('nothing is planned while writes fail', () => {
+  const status = after(0, { states: 'udd', leader: 'none', maintained: ['n2', 'n3'] });
+  assert.equal(listed(status), 'quorum-lost, down n2 n3');
+});

@@ -169,7 +169,9 @@ test('the beginning of each outage is a turning point of its incident', async ()
   for (const { id, since: began, endedAt } of incidents) {
     const first = outages.find(({ from }) => from >= began && from <= (endedAt ?? ''));
     const page = await read(IncidentPageSchema, `GET /api/incidents/${id}?at=${iso(END_MS)}`);
-    const told = turningPoints(page).find(({ event }) => event?.kind === 'cluster.level');
+    const told = turningPoints(page).find(
+      ({ event }) => event?.kind === 'cluster.level' && event.severity === 'critical',
+    );
     assert.equal(told?.at, first?.from, about(since(began)));
   }
 });

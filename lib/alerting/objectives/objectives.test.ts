@@ -60,8 +60,7 @@ const nodes = {
     ['a', 'b', 'c'].map((node) => [`quorate_member_info{cluster="kv", node="${node}"}`, '1x9']),
   ),
 };
-const margin = 'quorate_cluster_quorum_margin{cluster="kv", view="optimistic"}';
-const leader = 'quorate_cluster_has_leader{cluster="kv"}';
+const available = 'quorate_cluster_availability{cluster="kv"}';
 const latency = { kind: 'latency', service: 'web', thresholdMs: 1000 } as const;
 const durations = (buckets: string, count: number) => ({
   [`traces_spanmetrics_latency{${server}}`]: `{{schema:0 count:0 sum:0 buckets:[0 0]}}+{{schema:0 count:${count} sum:0 buckets:[${buckets}]}}x9`,
@@ -76,15 +75,16 @@ const CASES: readonly (readonly [
 ])[] = [
   ['all nodes', { kind: 'nodes', cluster: '' }, nodes, 3, 1],
   ['the nodes of a cluster', { kind: 'nodes', cluster: 'kv' }, nodes, 2, 1],
-  ['a healthy cluster', { kind: 'cluster', cluster: 'kv' }, { [margin]: '0x9', [leader]: '1x9' }, 1, 0],
+  ['a cluster that accepts writes', { kind: 'cluster', cluster: 'kv' }, { [available]: '1x9' }, 1, 0],
+  ['a cluster whose writes fail', { kind: 'cluster', cluster: 'kv' }, { [available]: '0x9' }, 1, 1],
   [
-    'a cluster without a leader',
+    'a cluster whose writes fail at times',
     { kind: 'cluster', cluster: 'kv' },
-    { [margin]: '1x9', [leader]: '0x9' },
+    { [available]: '0.7x9' },
     1,
-    1,
+    0.3,
   ],
-  ['a cluster without a quorum', { kind: 'cluster', cluster: 'kv' }, { [margin]: '-1x9' }, 1, 1],
+  ['a cluster whose health is unknown', { kind: 'cluster', cluster: 'kv' }, { other: '1x9' }, null, null],
   [
     'targets',
     { kind: 'targets', job: 'j' },

@@ -1,6 +1,7 @@
 import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
+import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
@@ -179,6 +180,8 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
   ),
 });
 
+const placeOf = ({ name }: Pick<BuiltinRule, 'name'>): number => RUNBOOKS.findIndex((each) => each === name);
+
 const FOR_ALL: readonly BuiltinRule[] = [
   ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
   ...FINDING_RULES,
@@ -187,7 +190,7 @@ const FOR_ALL: readonly BuiltinRule[] = [
     ...rule,
     isClusterless: true as const,
   })),
-];
+].sort((a, b) => placeOf(a) - placeOf(b));
 
 /** The rules for all clusters, which use only metrics that this monitor generates. */
 export const builtinRules = groupOf('quorate', FOR_ALL, 5000);

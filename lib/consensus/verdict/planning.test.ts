@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { hasUnplannedFault } from '#lib/model/clusters/finding.ts';
 
+import { plainGroup } from '../plain-group.ts';
 import { statusOf } from '../testdata/judged.ts';
 import type { Case } from '../testdata/judged.ts';
 
@@ -49,4 +50,20 @@ test('any other fault counts once it has lasted', () => {
 test('nothing is planned while writes fail', () => {
   const status = after(0, { states: 'udd', leader: 'none', maintained: ['n2', 'n3'] });
   assert.equal(listed(status), 'quorum-lost, down n2 n3');
+});
+
+test('in a job, too, a maintenance doesn’t explain that another node fails its checks', () => {
+  const plain = { labels: {}, readError: null };
+  const nodes = [
+    { ...plain, node: 'a', state: 'down', isMaintained: true },
+    { ...plain, node: 'b', state: 'up', condition: { kind: 'errors', share: 0.5, error: '500' } },
+  ] as const;
+  const status = plainGroup(
+    'web',
+    'heartbeats',
+    nodes,
+    plainGroup('web', 'heartbeats', nodes, null, 0),
+    10_000,
+  );
+  assert.equal(listed(status), 'nodes-away, condition b, down* a');
 });

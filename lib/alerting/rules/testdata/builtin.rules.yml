@@ -31,6 +31,69 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is unstable."
           description: This alert lasts until it has kept running for a while.
+      - alert: QuorumAtRisk
+        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_finding{kind=~"dependency-lost|store-lost|few-known-voters|no-spare|no-spare-since-removal"}
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} can’t tolerate another failure."
+          description: Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.
+          quorate_resolve_when: quorate_cluster_quorum_margin{view="pessimistic"} unless on (cluster) quorate_cluster_finding{effect=~"stops-writes|hides"} unless on (cluster) quorate_cluster_finding{kind=~"electing|leader-unread"}
+      - alert: QuorumLost
+        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 and on (cluster) quorate_cluster_finding{kind=~"quorum-lost|several-components|management-quorum-lost"}
+        labels:
+          severity: critical
+        annotations:
+          summary: Too few members of {{ $labels.cluster }} are up and connected.
+          description: Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.
+      - alert: ClusterUnknown
+        expr: quorate_cluster_unknown == 1
+        for: 20s
+        labels:
+          severity: critical
+        annotations:
+          summary: Quorate can’t tell whether {{ $labels.cluster }} works.
+          description: While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.
+      - alert: MemberUnreadable
+        expr: quorate_cluster_unreadable_members > 0 and on (cluster) quorate_cluster_finding{kind=~"withheld|unheard|unread"} unless on (cluster) quorate_cluster_unknown == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
+          description: Check the address, the credentials and the TLS settings.
+      - alert: NoLeader
+        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|no-lock"}
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.cluster }} has no leader."
+          description: "{{ $labels.cluster }} has had no leader for 15 s. Open the cluster to see why, and what that affects."
+      - alert: LeaderContested
+        expr: quorate_cluster_contested == 1 and on (cluster) quorate_cluster_finding{kind=~"contested"}
+        for: 5s
+        labels:
+          severity: critical
+        annotations:
+          summary: More than one member claims to lead {{ $labels.cluster }}.
+          description: Several members of {{ $labels.cluster }} have claimed leadership for 5 s. Open the cluster to see whose claim is valid.
+      - alert: ClusterSplit
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"split"})
+        labels:
+          severity: critical
+        annotations:
+          summary: Several parts of {{ $labels.cluster }} accept writes.
+          description: Their data is diverging. Keep clients away from all parts but one.
+      - alert: MembersMissing
+        expr: quorate_cluster_missing_members > 0 and on (cluster) quorate_cluster_finding{kind=~"no-spare-since-removal|voters-missing|removed"}
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} lacks {{ $value }} of its voters."
+          description: Replace what is missing, or accept the smaller cluster on its page.
       - alert: LeaderChurn
         expr: changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)
         labels:
@@ -38,6 +101,22 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} changes leaders too often."
           description: The leader of {{ $labels.cluster }} changed about {{ printf "%.0f" $value }} times in 10 minutes. Check for slow disks, long pauses and packet loss.
+      - alert: GroupsWithoutLeader
+        expr: quorate_cluster_groups_without_leader > 0 and on (cluster) quorate_cluster_finding{kind=~"all-groups-leaderless|groups-leaderless"}
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: Partitions or queues of {{ $labels.cluster }} have no leader.
+          description: "{{ $value }} can’t be read or written. Open the cluster to see which ones and where their replicas are."
+      - alert: GroupsBelowMinIsr
+        expr: quorate_cluster_groups_below_min_isr > 0 and on (cluster) quorate_cluster_finding{kind=~"groups-behind"}
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Partitions or queues of {{ $labels.cluster }} have too few replicas in sync.
+          description: "{{ $value }} may reject writes. Restore the nodes that hold the missing replicas."
       - alert: ConsumerGroupBehind
         expr: quorate_consumer_group_lag_seconds > 600
         labels:
@@ -104,13 +183,6 @@ groups:
         annotations:
           summary: Quorate doesn’t know whether {{ $labels.watchdog }} ran.
           description: Quorate couldn’t receive pings when one was due, and none has arrived since. Check the job yourself.
-      - alert: ClusterSplit
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"split"})
-        labels:
-          severity: critical
-        annotations:
-          summary: Several parts of {{ $labels.cluster }} accept writes.
-          description: Their data is diverging. Keep clients away from all parts but one.
       - alert: WritesFailing
         expr: quorate_cluster_writes_failing == 1
         keep_firing_for: 15s
@@ -119,70 +191,6 @@ groups:
         annotations:
           summary: Writes to {{ $labels.cluster }} fail.
           description: This alert lasts until writes get through again.
-      - alert: NoLeader
-        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|no-lock"}
-        for: 15s
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.cluster }} has no leader."
-          description: "{{ $labels.cluster }} has had no leader for 15 s. Open the cluster to see why, and what that affects."
-      - alert: QuorumLost
-        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 and on (cluster) quorate_cluster_finding{kind=~"quorum-lost|several-components|management-quorum-lost"}
-        labels:
-          severity: critical
-        annotations:
-          summary: Too few members of {{ $labels.cluster }} are up and connected.
-          description: Bring back or reconnect at least {{ $value }} member{{ if ne $value 1.0 }}s{{ end }} of {{ $labels.cluster }}.
-      - alert: GroupsWithoutLeader
-        expr: quorate_cluster_groups_without_leader > 0 and on (cluster) quorate_cluster_finding{kind=~"all-groups-leaderless|groups-leaderless"}
-        for: 15s
-        labels:
-          severity: critical
-        annotations:
-          summary: Partitions or queues of {{ $labels.cluster }} have no leader.
-          description: "{{ $value }} can’t be read or written. Open the cluster to see which ones and where their replicas are."
-      - alert: ClusterUnknown
-        expr: quorate_cluster_unknown == 1
-        for: 20s
-        labels:
-          severity: critical
-        annotations:
-          summary: Quorate can’t tell whether {{ $labels.cluster }} works.
-          description: While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.
-      - alert: WriteCheckUnreachable
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"write-unreachable"})
-        labels:
-          severity: critical
-        annotations:
-          summary: The write check can no longer connect to {{ $labels.cluster }}.
-          description: Try the same address from where its clients run.
-      - alert: QuorumAtRisk
-        expr: quorate_cluster_quorum_margin{view="pessimistic"} <= 0 and on (cluster) quorate_cluster_finding{kind=~"dependency-lost|store-lost|few-known-voters|no-spare|no-spare-since-removal"}
-        for: 15s
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.cluster }} can’t tolerate another failure."
-          description: Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.
-          quorate_resolve_when: quorate_cluster_quorum_margin{view="pessimistic"} unless on (cluster) quorate_cluster_finding{effect=~"stops-writes|hides"} unless on (cluster) quorate_cluster_finding{kind=~"electing|leader-unread"}
-      - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|unstarted|not-serving|disagrees|stalled|lagging|slow-disk|unlisted"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
-        for: 1m
-        keep_firing_for: 15s
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.cluster }} has a fault that doesn’t pass by itself."
-          description: Repair it before you stop a member.
-      - alert: MembersMissing
-        expr: quorate_cluster_missing_members > 0 and on (cluster) quorate_cluster_finding{kind=~"no-spare-since-removal|voters-missing|removed"}
-        for: 15s
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.cluster }} lacks {{ $value }} of its voters."
-          description: Replace what is missing, or accept the smaller cluster on its page.
       - alert: WritesSlow
         expr: max by (cluster) (quorate_cluster_finding{kind=~"writes-slow"}) unless on (cluster) quorate_cluster_writes_failing == 1
         for: 5s
@@ -192,14 +200,14 @@ groups:
         annotations:
           summary: Writes to {{ $labels.cluster }} are slow.
           description: Check the disks of its members, and the network between them.
-      - alert: MemberUnreadable
-        expr: quorate_cluster_unreadable_members > 0 and on (cluster) quorate_cluster_finding{kind=~"withheld|unheard|unread"} unless on (cluster) quorate_cluster_unknown == 1
+      - alert: MembersDisconnected
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"links"})
         for: 30s
         labels:
           severity: warning
         annotations:
-          summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
-          description: Check the address, the credentials and the TLS settings.
+          summary: Members of {{ $labels.cluster }} can’t reach each other.
+          description: Its topology shows the broken links.
       - alert: MemberNotServing
         expr: max by (cluster) (quorate_cluster_finding{kind=~"stuck|no-connections"}) unless on (cluster) quorate_cluster_writes_failing == 1
         for: 15s
@@ -217,14 +225,6 @@ groups:
         annotations:
           summary: Members of {{ $labels.cluster }} have different data.
           description: What a client reads depends on the member that it asks.
-      - alert: MembersDisconnected
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"links"})
-        for: 30s
-        labels:
-          severity: warning
-        annotations:
-          summary: Members of {{ $labels.cluster }} can’t reach each other.
-          description: Its topology shows the broken links.
       - alert: MemberAlarm
         expr: max by (cluster) (quorate_cluster_finding{kind=~"alarm"})
         for: 30m
@@ -233,14 +233,15 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
-      - alert: GroupsBelowMinIsr
-        expr: quorate_cluster_groups_below_min_isr > 0 and on (cluster) quorate_cluster_finding{kind=~"groups-behind"}
+      - alert: ClusterDegraded
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|unstarted|not-serving|disagrees|not-streaming|stalled|lagging|slow-disk|unlisted"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
+        keep_firing_for: 15s
         labels:
           severity: warning
         annotations:
-          summary: Partitions or queues of {{ $labels.cluster }} have too few replicas in sync.
-          description: "{{ $value }} may reject writes. Restore the nodes that hold the missing replicas."
+          summary: "{{ $labels.cluster }} has a fault that doesn’t pass by itself."
+          description: Repair it before you stop a member.
       - alert: ReplicasOutOfSync
         expr: max by (cluster) (quorate_cluster_finding{kind=~"groups-behind"}) unless on (cluster) quorate_cluster_info{system=~"kafka.*"}
         for: 10m
@@ -249,14 +250,13 @@ groups:
         annotations:
           summary: Replicas of {{ $labels.cluster }} stay out of sync.
           description: Stop no other member until they have caught up.
-      - alert: LeaderContested
-        expr: quorate_cluster_contested == 1 and on (cluster) quorate_cluster_finding{kind=~"contested"}
-        for: 5s
+      - alert: WriteCheckUnreachable
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"write-unreachable"})
         labels:
           severity: critical
         annotations:
-          summary: More than one member claims to lead {{ $labels.cluster }}.
-          description: Several members of {{ $labels.cluster }} have claimed leadership for 5 s. Open the cluster to see whose claim is valid.
+          summary: The write check can no longer connect to {{ $labels.cluster }}.
+          description: Try the same address from where its clients run.
       - alert: WriteCheckFailing
         expr: max by (cluster) (quorate_cluster_finding{kind=~"write-check-broken"})
         for: 10s
@@ -266,14 +266,6 @@ groups:
         annotations:
           summary: The write check of {{ $labels.cluster }} can’t run.
           description: Check its address, its credentials and its permissions.
-      - alert: CertificateExpiring
-        expr: min by (certificate, target) (label_replace(label_replace(quorate_certificate_expiry_timestamp_seconds, "target", "$1", "node", "(.+)"), "target", "$1", "instance", "(.+)")) - time() < 14 * 86400
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} {{ if lt $value 0.0 }}has expired{{ else }}expires soon{{ end }}.
-          description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
       - alert: MonitorDiskFailing
         expr: quorate_monitor_trouble{kind="disk-failing"} == 1
         labels:
@@ -372,6 +364,14 @@ groups:
         annotations:
           summary: Quorate can’t notify {{ $labels.subject }}.
           description: "Its messages don’t arrive. Test it under Settings ▸ Notifications. Details: {{ $labels.reason }}"
+      - alert: CertificateExpiring
+        expr: min by (certificate, target) (label_replace(label_replace(quorate_certificate_expiry_timestamp_seconds, "target", "$1", "node", "(.+)"), "target", "$1", "instance", "(.+)")) - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.certificate }} certificate for {{ $labels.target }} {{ if lt $value 0.0 }}has expired{{ else }}expires soon{{ end }}.
+          description: Renew it. Once it has expired, new connections to {{ $labels.target }} fail.
       - alert: ServiceFailing
         expr: quorate_service_caused_error_ratio > 0.05
         for: 1m

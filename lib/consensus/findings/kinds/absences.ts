@@ -55,11 +55,7 @@ export const ABSENCES = {
   condition: cause({
     meaning: 'A member is slow, fails checks or restarts often.',
     effect: 'weakens',
-    find: reported(
-      ({ view }) =>
-        view.hasQuorum &&
-        about(view.cluster.members.filter(({ node }) => view.liveness(node).condition !== undefined)),
-    ),
+    find: ({ nodes }) => about(nodes.filter(({ condition }) => condition !== undefined)),
     why: conditionReason,
     isSymptom: true,
     canBePlanned: true,

@@ -126,6 +126,6 @@ export const CLUSTER_DEGRADED: FindingAlert = {
   forMs: MINUTE_MS,
   keepFiringForMs: 15_000,
   severity: 'warning',
-  summary: '{{ $labels.cluster }} has a fault that doesn’t pass by itself.',
+  summary: '{{ $labels.cluster }} has a lasting fault.',
   description: 'Repair it before you stop a member.',
 };

@@ -240,7 +240,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.cluster }} has a fault that doesn’t pass by itself."
+          summary: "{{ $labels.cluster }} has a lasting fault."
           description: Repair it before you stop a member.
       - alert: ReplicasOutOfSync
         expr: max by (cluster) (quorate_cluster_finding{kind=~"groups-behind"}) unless on (cluster) quorate_cluster_info{system=~"kafka.*"}

@@ -187,12 +187,6 @@ test('each lasting outage is paged, and nothing else is paged as one', () => {
     );
 });
 
-test('a lost quorum never resolves the warning about the margin', () => {
-  const resolved = delivered.filter(({ name, status }) => name === 'QuorumAtRisk' && status === 'resolved');
-  for (const { toMs } of resolved)
-    assert.ok(![0, 6000].every((ms) => faultsAt(episodes, toMs - ms).includes('quorum-lost')), about(toMs));
-});
-
 test('a maintenance alone sends nothing, and a member that falls behind during one is reported', async () => {
   const sentIn = (episode: number) =>
     delivered.filter(({ fromMs }) => Math.floor(fromMs / EPISODE_MS) === episode);

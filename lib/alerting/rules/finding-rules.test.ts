@@ -7,8 +7,11 @@ import { LANGS } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 
-import { BUILTIN_RULES } from './builtin-rules.ts';
+import { BUILTIN_RULES, builtinRules } from './builtin-rules.ts';
+import { testFileOf } from './builtin-tests.ts';
 import { FINDING_RULES } from './finding-rules.ts';
+import { failureText, runTestFile } from './unit-test/run.ts';
+import { readTestFile } from './unit-test/test-file.ts';
 
 const WITH_EFFECT = Object.entries(KINDS).filter(([, { effect }]) => effect !== 'none');
 const SENTENCE = /^\S+( \S+){2,}\.$/;
@@ -48,4 +51,29 @@ test('each alert about findings has a runbook', () => {
     FINDING_RULES.map(({ name }) => name).filter((name) => !RUNBOOKS.some((each) => each === name)),
     [],
   );
+});
+
+test('the warning about the margin outlasts a lost quorum, an unknown state and an election', () => {
+  const firing = 'count(ALERTS{alertname="QuorumAtRisk", alertstate="firing"})';
+  for (const worse of ['effect="stops-writes"', 'effect="hides"', 'kind="electing"']) {
+    const text = testFileOf([
+      `
+  - interval: 5s
+    input_series:
+      - { series: 'quorate_cluster_quorum_margin{cluster="kv", view="pessimistic"}', values: 0x5 -1x5 1x5 }
+      - { series: 'quorate_cluster_finding{cluster="kv", kind="no-spare"}', values: 1x5 stale }
+      - { series: 'quorate_cluster_finding{cluster="kv", ${worse}}', values: _x6 1x5 stale }
+    promql_expr_test:
+      - { expr: '${firing}', eval_time: 50s, exp_samples: [{ labels: '{}', value: 1 }] }
+      - { expr: '${firing}', eval_time: 70s, exp_samples: [] }
+`,
+    ]);
+    const read = readTestFile(text, 'margin.test.yml');
+    assert.ok(read.ok, JSON.stringify(read));
+    assert.deepEqual(
+      runTestFile(read.file, [builtinRules]).flatMap(({ failures }) => failures.map(failureText)),
+      [],
+      worse,
+    );
+  }
 });

@@ -184,3 +184,14 @@ test('etcd: if no majority has the same data, nobody is blamed', () => {
   });
   assert.equal(verdictOf('etcd', allDiffer), 'degraded 1, data-disputed n1 n2 n3');
 });
+
+test('etcd: a learner with the data of one voter doesn’t outvote the other two', () => {
+  const respond = responding((i, path, tMs) => {
+    const header = { cluster_id: '9', member_id: `${i}`, revision: `${1300 + (tMs >= 0 && i > 2 ? 5 : 0)}` };
+    const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: '1446' };
+    return path === '/v3/maintenance/status'
+      ? { header, leader: '1', isLearner: i === 4, ...log }
+      : undefined;
+  });
+  assert.equal(verdictOf('etcd', respond, { members: 4 }), 'at-risk 0, no-spare, diverged n3 n4');
+});

@@ -16,7 +16,7 @@ const lacksChanges = (own: Fields, other: Fields): boolean => {
  * @returns `diverged` if such a majority differs from it, `disputed` if some differ and there is no such majority
  */
 export const divergenceOf = (
-  { outlook, writes }: ClusterSnapshot,
+  { cluster, outlook, writes }: ClusterSnapshot,
   known: (node: NodeId) => Fields,
   node: NodeId,
 ): 'diverged' | 'disputed' | null => {
@@ -26,9 +26,13 @@ export const divergenceOf = (
   const stated = [...outlook.statedBy.keys()].filter((each) => known(each).revision != null);
   const rivals = stated.filter((other) => differ(node, other));
   if (rivals.length === 0) return null;
+  // A learner has its data from one voter, so it is no further witness.
+  const voters = stated.filter((each) =>
+    cluster.members.some((member) => member.node === each && member.membership === 'voter'),
+  );
   /** Whether a majority is on the side of one member, and against another. */
   const outvotes = (winner: NodeId, loser: NodeId): boolean =>
-    stated.filter((each) => !differ(each, winner) && differ(each, loser)).length >= writes.quorum.quorumSize;
+    voters.filter((each) => !differ(each, winner) && differ(each, loser)).length >= writes.quorum.quorumSize;
   if (rivals.some((rival) => outvotes(rival, node))) return 'diverged';
   return rivals.every((rival) => outvotes(node, rival)) ? null : 'disputed';
 };

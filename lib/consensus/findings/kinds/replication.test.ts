@@ -10,11 +10,11 @@ import { simulate } from '#lib/systems/testdata/simulate.ts';
 const positionAt = (tMs: number): number => 1e9 + 1000 * tMs;
 
 /** Cause and next step for a Patroni whose replica `n3` stops at the time 0. @param feeder the member that streams to it */
-const summaryWith = (feeder: number | null): string => {
+const summaryWith = (feeder: number | null, receiver = 'n3'): string => {
   const respond = responding((i, path, tMs) => {
     if (path === '/config') return {};
     if (path !== '/leader') return path === '/liveness' ? {} : undefined;
-    const receivers = [...(i === 1 ? ['n2'] : []), ...(i === (tMs < 0 ? 1 : feeder) ? ['n3'] : [])];
+    const receivers = [...(i === 1 ? ['n2'] : []), ...(i === (tMs < 0 ? 1 : feeder) ? [receiver] : [])];
     const position = positionAt(i === 3 ? Math.min(tMs, 0) : tMs);
     return {
       state: 'running',
@@ -52,4 +52,8 @@ test('a replica that nobody streams to isn’t merely lagging', () => {
 test('one that the primary or another replica streams to is never told to start over', () => {
   for (const feeder of [1, 2])
     assert.match(summaryWith(feeder), /^Replication lag on n3\. Next: check the disk/);
+});
+
+test('nor is one that may stream under a name that Quorate doesn’t know', () => {
+  assert.match(summaryWith(1, 'standby'), /^Replication lag on n3\./);
 });

@@ -23,6 +23,8 @@ export const REPLICATION_FAULTS = {
         membersIn(facts, 'up').every((node) => view.outlook.statedBy.has(node));
       if (!ruleOf(facts).hasAgents || !isSeen) return null;
       const fed = stated.flatMap(({ peers }) => peers.map(({ id }) => id));
+      // A receiver with another name may be any of them.
+      if (fed.some((id) => view.cluster.members.every(({ node }) => node !== id))) return null;
       const behind = stated.filter(
         ({ node, role }) => role === 'follower' && uncounted?.get(node) === 'behind',
       );

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { plainGroup } from '#lib/consensus/plain-group.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
+import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 
 import { explainedBy, maintenancesAt } from './maintenance.ts';
 import { silenceMatchers } from './silence.ts';
@@ -21,7 +22,7 @@ const silence = {
 
 const isWithheld = (
   labels: Record<string, string>,
-  { down = ['a'], at = 60_000, since = 2000 } = {},
+  { down = ['a'], at = 60_000, since = 2000, findings = [] as StoredFinding[] } = {},
 ): boolean => {
   const nodeOf = (id: string): NodeStatus => ({
     id,
@@ -55,6 +56,8 @@ const isWithheld = (
     nodes: new Map(['a', 'b', 'c', 'x'].map((id) => [id, nodeOf(id)])),
     clusters: new Map([clusterOf('own', ['a', 'b', 'c']), clusterOf('other', ['x'])]),
   };
+  const own = projection.clusters.get('own') ?? assert.fail();
+  if (findings.length > 0) projection.clusters.set('own', { ...own, findings });
   return explainedBy(maintenancesAt([silence], projection, at), labels, since, projection, at).length > 0;
 };
 
@@ -78,4 +81,16 @@ test('after its end, only its own alerts get time to resolve, and only while the
   assert.ok(isWithheld({ node: 'a' }, after));
   for (const other of [{ down: ['a'] }, { since: 0 }, { since: END + 1 }, { at: END + 180_000 }])
     assert.ok(!isWithheld({ node: 'a' }, { ...after, ...other }), JSON.stringify(other));
+});
+
+test('after its end, it explains that its own node is behind, but no fault of the others', () => {
+  const isWithheldWith = (kind: string, subjects: string[]): boolean =>
+    isWithheld(
+      { alertname: 'QuorumAtRisk', cluster: 'own' },
+      { down: [], at: END + 5000, findings: [{ kind, subjects, effect: 'weakens', since: 0 }] },
+    );
+  assert.ok(isWithheldWith('lagging', ['a']));
+  assert.ok(!isWithheldWith('lagging', ['b']));
+  assert.ok(!isWithheldWith('links', []));
+  assert.ok(!isWithheldWith('dependency-lost', []));
 });

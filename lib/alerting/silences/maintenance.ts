@@ -51,9 +51,9 @@ export const maintenancesAt = (silences: readonly Silence[], projection: Project
 /** Whether all that is still wrong with a cluster after a maintenance is that its nodes are catching up. */
 const isRecovering = (status: ClusterStatus, own: ReadonlySet<NodeId>): boolean => {
   const causes = causesIn(status).filter(({ effect, isPlanned }) => effect !== 'none' && isPlanned !== true);
-  return (
-    !stopsWrites(effectOf(status)) && causes.every(({ subjects }) => subjects.every((node) => own.has(node)))
-  );
+  const isOwn = ({ subjects }: (typeof causes)[number]): boolean =>
+    subjects.length > 0 && subjects.every((node) => own.has(node));
+  return !stopsWrites(effectOf(status)) && causes.length > 0 && causes.every(isOwn);
 };
 
 /**

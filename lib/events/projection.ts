@@ -83,6 +83,7 @@ export const FindingSchema = z.object({
   kind: z.string(),
   effect: z.string(),
   subjects: z.array(z.string()),
+  moreSubjects: z.number().optional(),
   since: z.number(),
   reason: z.string().optional(),
   place: z.string().optional(),

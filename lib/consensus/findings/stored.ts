@@ -28,9 +28,9 @@ export const nextStepFor = (
   { name, system }: Pick<ClusterStatus, 'name' | 'system'>,
   nameOf: (node: NodeId) => string = (node) => node,
 ): Text | null => {
-  const { subjects, reason = '', dependency = '', isPlanned } = finding;
+  const { subjects, moreSubjects = 0, reason = '', dependency = '', isPlanned } = finding;
   const next = kindOf(finding)?.next;
   if (typeof next !== 'function' || isPlanned === true) return null;
-  const nodes = subjects.map(nameOf).join(', ');
-  return next({ name, system, nodes, count: subjects.length, reason, dependency });
+  const nodes = [...subjects.map(nameOf), ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
+  return next({ name, system, nodes, count: subjects.length + moreSubjects, reason, dependency });
 };

@@ -22,6 +22,7 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     kind,
     effect: effectOfKind(finding),
     subjects: subjects.slice(0, MAX_SUBJECTS),
+    ...(subjects.length > MAX_SUBJECTS ? { moreSubjects: subjects.length - MAX_SUBJECTS } : {}),
     since: Math.round(sinceOf(finding, facts)),
     ...(reason === undefined ? {} : { reason }),
     ...(domain === undefined ? {} : { place: placeName(domain) }),

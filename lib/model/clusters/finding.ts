@@ -34,6 +34,8 @@ export interface StoredFinding {
   readonly effect: string;
   /** The first few members that it is about. */
   readonly subjects: readonly NodeId[];
+  /** How many more there are. Absent: none. */
+  readonly moreSubjects?: number | undefined;
   /** Wall clock. */
   readonly since: Ms;
   /** Why writes are refused. */

@@ -64,7 +64,11 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   },
   'mysql-group-replication': { left: `Two open connections. ${UNRESOLVED}`, seen: '9.6' },
   nats: { left: NO_LINES, seen: '2.9' },
-  nomad: { left: NO_LINES, seen: '1.11' },
+  nomad: {
+    left: NO_LINES,
+    written: 'the variable `quorate/write-check`, and an entry in the Raft log for each write.',
+    seen: '1.11',
+  },
   patroni: {
     left: 'Neither Patroni nor PostgreSQL logs them. With a login, a session named `quorate` for each client check.',
     written:

@@ -398,6 +398,7 @@ export const createGroup = (
       const { status: cluster = shown, events = [] } =
         identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);
+      const unclean = elections.events();
       const judged = judge({
         cluster,
         nodes: plainMembers(plan, liveness),
@@ -408,6 +409,8 @@ export const createGroup = (
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
         maintenanceAlarms: adapter.maintenanceAlarms,
+        isProbedAtClientPort: adapter.isProbedAtClientPort,
+        hasUncleanElection: unclean.length > 0,
         dependencies,
         known: view.known,
         before: status,
@@ -421,7 +424,7 @@ export const createGroup = (
         adapter.forgets === true
           ? withDropped(judged, plan.members, snapshot.evidence.fresh, view.known, liveness)
           : judged;
-      const drafts = history.follow(status, snapshot, liveness, [...elections.events(), ...events], {
+      const drafts = history.follow(status, snapshot, liveness, [...unclean, ...events], {
         mono,
         wall,
       });

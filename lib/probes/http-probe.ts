@@ -1,3 +1,4 @@
+import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
@@ -63,7 +64,10 @@ const landResponse = (
   if (isExpected(expected, status)) landing.land('ok', null, response);
   else {
     const text = `${maskQuery(url)} ${describeResponse(status, body)}, expected ${expected.join(' or ') || '2xx'}`;
-    const reason = tokenPath === undefined ? undefined : etcdReasonIn(body.toString('latin1', 0, 512));
+    const start = body.toString('latin1', 0, 512);
+    const reason =
+      (tokenPath === undefined ? undefined : etcdReasonIn(start)) ??
+      (status >= 500 ? faultWordsIn(start) : undefined);
     landing.land('http-status', reason === undefined ? text : `${text}: ${reason}`, { status, date });
   }
 };

@@ -16,6 +16,7 @@ let token = 'first.1';
 const server = createServer(({ url, method, headers }, response) => {
   if (url === '/moved') response.writeHead(301, { location: '/empty' }).end();
   else if (url === '/empty') response.writeHead(204).end();
+  else if (url === '/sealed') response.writeHead(503).end('{"sealed":true,"secret":1}');
   else if (url === '/closed')
     response
       .writeHead(Number(headers['x-status'] ?? (headers.authorization === undefined ? 404 : 403)))
@@ -53,6 +54,7 @@ test('a heartbeat accepts 2xx, follows redirects, and names the condition that f
     'path: /moved': 'ok',
     'path: /moved, status: [301]': 'ok',
     'path: /moved, follow_redirects: false': 'answered 301, expected 2xx',
+    'path: /sealed': 'answered 503 (JSON, 26 bytes), expected 2xx: it is sealed',
     'body_contains: UP': 'its body lacks "UP"',
     'body_matches: "D.WN"': 'ok',
     'body_matches: "^DOWN"': 'doesn’t match ^DOWN',

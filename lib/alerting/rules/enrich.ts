@@ -1,7 +1,7 @@
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
-import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { clusterSummary, impactSentence } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
@@ -98,7 +98,7 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
         isOfCondition || node.flags.includes('flapping')
           ? conditionCause(node)
           : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
-      const impact = clusters.map(({ sentence }) => sentence);
+      const impact = clusters.map(impactSentence);
       const check = clusters.find(({ system, members }) => system === 'heartbeats' && members.length === 1);
       return {
         summary:
@@ -123,9 +123,10 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
         ),
       };
     const { cause, next } = clusterSummary(cluster, (id) => now.nodes.get(id));
+    const impact = [impactSentence(cluster)];
     return {
-      description: joined(cluster.sentence, ...cause, next, description),
-      ...summaryAnnotations({ impact: [cluster.sentence], cause, next }, textOf),
+      description: joined(...impact, ...cause, next, description),
+      ...summaryAnnotations({ impact, cause, next }, textOf),
     };
   };
 

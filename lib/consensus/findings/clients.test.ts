@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { statusOf } from '#lib/consensus/testdata/judged.ts';
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { etcd } from '#lib/systems/etcd/etcd.ts';
 import { between, leadersIn, levelsIn, simulate } from '#lib/systems/testdata/simulate.ts';
@@ -239,4 +241,24 @@ test('writes that failed while the monitor had no network are no outage afterwar
   assert.ok(
     moments.every(({ cluster: { status } }) => status.level !== 'lost' && status.level !== 'unknown'),
   );
+});
+
+test('a write that can’t connect to a silent leader is an outage once its host is known to be down', () => {
+  const failure = { ...UNREACHABLE, did: 'write', sentAt: 0, at: 0 } as const;
+  const limits = { intervalMs: 5000, timeoutMs: 5000, slowMs: 300, address: null };
+  const write = { limits, last: failure, recent: [failure], wasReached: true, failure };
+  const clients = { members: new Map(), failing: new Map(), writable: [], write, writers: 'leader' } as const;
+  const effectWith = (states: string, isHostDown: boolean) =>
+    effectOf(statusOf({ states, seen: { n1: { isHostDown: () => isHostDown } }, facts: { clients } }));
+  assert.deepEqual(
+    [effectWith('suu', false), effectWith('suu', true), effectWith('usu', false)],
+    ['hides', 'stops-writes', 'stops-writes'],
+  );
+});
+
+test('writes stay slow although one gets through between two stalls', () => {
+  const write: Of<Partial<ClientResult>> = (_member, tMs) => ({
+    durationMs: tMs >= 0 && tMs < 45_000 && (tMs < 20_000 || tMs >= 25_000) ? 1100 : 5,
+  });
+  assert.deepEqual(levelsIn(play({ write }, 70_000)), ['healthy', 'degraded', 'healthy']);
 });

@@ -12,20 +12,25 @@ type Shown<Fault> = readonly [Fault, Evidence] | null;
 
 const errorOf = ({ error = '' }: Checked): Evidence => ({ error });
 
-const writeFault = ({
-  clients,
-  cluster,
-  liveness,
-}: ReportedFacts): Shown<'broken' | 'unreachable' | 'all-fail' | 'some-fail'> => {
+/** Whether a member that takes writes is silent, and may be so only to us. */
+const mayBeHidden = ({ clients, cluster, view: { leader }, liveness }: ReportedFacts): boolean => {
+  const writer = clients?.writers === 'leader' && leader.state === 'one' ? leader.node : null;
+  return cluster.members.some(({ node }) => {
+    const { state, withheld, isHostDown } = liveness(node);
+    const isSilent = state === 'suspect' || state === 'unknown';
+    return isSilent && node === (writer ?? node) && (withheld || isHostDown?.() !== true);
+  });
+};
+
+const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all-fail' | 'some-fail'> => {
+  const { clients } = facts;
   if (clients?.write == null) return null;
   const { last, recent, failure, wasReached, limits } = clients.write;
   if (last.outcome === 'denied' || (last.outcome === 'unreachable' && !wasReached))
     return ['broken', errorOf(last)];
   if (failure !== null) {
-    const mayBeOurPath =
-      limits.address !== null ||
-      cluster.members.some(({ node }) => ['suspect', 'unknown'].includes(liveness(node).state));
-    if (failure.outcome === 'unreachable' && mayBeOurPath) return ['unreachable', errorOf(failure)];
+    if (failure.outcome === 'unreachable' && (limits.address !== null || mayBeHidden(facts)))
+      return ['unreachable', errorOf(failure)];
     return [failure.isPartial === true ? 'some-fail' : 'all-fail', errorOf(failure)];
   }
   const onsets = recent.filter(({ outcome }, i) => outcome === 'failed' && recent[i - 1]?.outcome === 'ok');

@@ -41,6 +41,9 @@ export interface Facts {
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
   /** See `Adapter`. */
   readonly maintenanceAlarms?: RegExp | undefined;
+  readonly isProbedAtClientPort?: boolean | undefined;
+  /** Since the last verdict. */
+  readonly hasUncleanElection?: boolean;
   readonly dependencies?: Dependencies | undefined;
   /** The last verdict, for how long findings have lasted. */
   readonly before: ClusterStatus | null;

@@ -71,6 +71,8 @@ export interface Impact extends Declared {
   readonly why?: (facts: Facts, evidence: NamedEvidence) => Text | null;
   /** Whether its sentence says why, so that its next step is the best one. */
   readonly namesCause?: (finding: Pick<ShownFinding, 'reason'>) => boolean;
+  /** What an incident says of it once it is over. Absent: nothing but how long writes failed. */
+  readonly recall?: (name: string) => Text;
   /** How long it must stop writes before `WritesFailing` fires. Absent: longer than an election. */
   readonly outageAfterMs?: (finding: Pick<ShownFinding, 'reason'>) => Ms;
 }
@@ -81,6 +83,10 @@ export interface Cause extends Declared {
   readonly why: (facts: Facts, evidence: NamedEvidence) => Text | null;
   /** A diagnosis may tell what is behind it. */
   readonly isSymptom?: true;
+  /** For direct evidence, which outranks all other causes: its sentence about any of its subjects. */
+  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count'>) => Text;
+  /** A restart doesn't cure it, so it stays the cause while the member is down. */
+  readonly outlastsRestart?: true;
 }
 
 /** A finding that forbids saying that a cluster works, but gives way to any other bad news. */
@@ -95,6 +101,9 @@ export type Kind = Impact | Cause | Doubt;
 
 export const impact = (kind: Omit<Impact, 'role'>): Impact => ({ role: 'impact', ...kind });
 export const cause = (kind: Omit<Cause, 'role'>): Cause => ({ role: 'cause', ...kind });
+export const directCause = (
+  kind: Omit<Cause, 'role' | 'effect' | 'why' | 'isSymptom'> & Required<Pick<Cause, 'tell'>>,
+): Cause => cause({ ...kind, effect: 'weakens', why: (_facts, evidence) => kind.tell(evidence) });
 export const doubt = (kind: Omit<Doubt, 'role'>): Doubt => ({ role: 'doubt', ...kind });
 
 /** Evidence about some members; null if there are none. */

@@ -2,6 +2,7 @@ import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
 import type { Evidence, Kind } from './kind.ts';
 import { ABSENCES } from './kinds/absences.ts';
+import { DATA_FAULTS } from './kinds/data.ts';
 import { DEGRADATIONS } from './kinds/degradations.ts';
 import { DOUBTS } from './kinds/doubts.ts';
 import { LOCK_FAULTS } from './kinds/lock.ts';
@@ -11,6 +12,7 @@ import { OUTAGES } from './kinds/outages.ts';
 import { PARTIAL_OUTAGES } from './kinds/partial-outages.ts';
 import { REPLICATION_FAULTS } from './kinds/replication.ts';
 import { RISKS } from './kinds/risks.ts';
+import { STATED_FAULTS } from './kinds/stated.ts';
 import { UNKNOWNS } from './kinds/unknowns.ts';
 
 /** Every kind of finding. Among impacts with the same effect, and among causes, the earlier one counts. */
@@ -18,8 +20,10 @@ export const KINDS = {
   ...OUTAGES,
   ...PARTIAL_OUTAGES,
   ...UNKNOWNS,
+  ...DATA_FAULTS,
   ...RISKS,
   ...DEGRADATIONS,
+  ...STATED_FAULTS,
   ...LOCK_FAULTS,
   ...ABSENCES,
   ...MEMBER_FAULTS,
@@ -36,7 +40,7 @@ export interface Finding extends Evidence {
   readonly isPlanned?: true;
 }
 
-const isKind = (name: string): name is FindingKind => Object.hasOwn(KINDS, name);
+export const isKind = (name: string): name is FindingKind => Object.hasOwn(KINDS, name);
 const NAMES = Object.keys(KINDS).filter(isKind);
 
 /** The record of a finding; undefined if another release has stored a kind that this one lacks. */

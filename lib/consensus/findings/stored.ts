@@ -16,6 +16,24 @@ export const isSymptom = (finding: ShownFinding): boolean => {
   return kind?.role === 'cause' && kind.isSymptom === true;
 };
 
+/** Whether a finding is a cause that members state or show themselves. */
+export const isDirect = (finding: Pick<ShownFinding, 'kind'>): boolean => {
+  const kind = kindOf(finding);
+  return kind?.role === 'cause' && kind.tell !== undefined;
+};
+
+/** What direct evidence says about one member; null: the finding is no such evidence. */
+export const toldOf = (finding: ShownFinding, name: string): Text | null => {
+  const kind = kindOf(finding);
+  return (kind?.role === 'cause' ? kind.tell?.({ nodes: name, count: 1 }) : null) ?? null;
+};
+
+/** What an incident says of a finding that is over; null: nothing. */
+export const recalled = (finding: Pick<ShownFinding, 'kind'>, name: string): Text | null => {
+  const kind = kindOf(finding);
+  return (kind?.role === 'impact' ? kind.recall?.(name) : null) ?? null;
+};
+
 /** Whether a finding is an impact whose sentence says why. */
 export const namesCause = (finding: Pick<ShownFinding, 'kind' | 'reason'>): boolean => {
   const kind = kindOf(finding);

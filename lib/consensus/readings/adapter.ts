@@ -57,6 +57,8 @@ export interface Adapter<Own extends string = never> {
   readonly logUnit?: LogUnit;
   /** Log indexes begin again in every term. */
   readonly indexPerTerm?: true;
+  /** Clients use the port that is probed, so they fail as the probes do if its certificate expires. */
+  readonly isProbedAtClientPort?: true;
   /** Absent: clients may use any member, at the address that is probed. */
   readonly clients?: Clients;
 }

@@ -10,6 +10,9 @@ import type { ClusterSnapshot } from '../view/view.ts';
 const STATES: Readonly<Record<string, NodeState>> = { u: 'up', s: 'suspect', d: 'down', r: 'recovering' };
 
 export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>>, Partial<Pick<Facts, 'before' | 'now' | 'uncounted'>> {
+  readonly facts?: Partial<Facts>;
+  /** More of what the detector knows of members. */
+  readonly seen?: Readonly<Record<string, Partial<ReturnType<Facts['liveness']>>>>;
   readonly maintained?: readonly string[];
   /** Members as letters: u(p), s(uspect), d(own), r(ecovering), ? (never heard). */
   readonly states: string;
@@ -20,9 +23,9 @@ export interface Case extends Partial<Omit<ClusterSnapshot, 'leader'>>, Partial<
   readonly broken?: readonly { readonly from: string; readonly to: string }[];
 }
 
-export const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], maintained = [], before = null, now = 0, uncounted = new Map(), ...more }: Case): ClusterStatus => {
+export const statusOf = ({ states, rule = 'majority', leader: state = 'one', margin, broken = [], maintained = [], before = null, now = 0, uncounted = new Map(), facts, seen, ...more }: Case): ClusterStatus => {
   const nodes = [...states].map((letter, i) => ({ node: `n${i + 1}`, state: STATES[letter] ?? 'unknown', labels: {}, readError: null, isMaintained: maintained.includes(`n${i + 1}`) }));
-  const liveness: Facts['liveness'] = (id) => ({ state: nodes.find(({ node }) => node === id)?.state ?? 'up', withheld: false, isMaintained: maintained.includes(id) });
+  const liveness: Facts['liveness'] = (id) => ({ state: nodes.find(({ node }) => node === id)?.state ?? 'up', withheld: false, isMaintained: maintained.includes(id), ...seen?.[id] });
   const empty = createClusterView({
     ...{ id: 'kv', name: 'kv', system: 'raft', protocol: 'raft', termKind: 'term', leadership: 'named' },
     ...{ electionTimeoutMs: 1000, staleMs: {}, peerSilenceMs: 0, restored: null },
@@ -41,7 +44,7 @@ export const statusOf = ({ states, rule = 'majority', leader: state = 'one', mar
     brokenLinks: broken.map((link) => ({ ...link, by: 'member' })),
   };
   const view = { ...empty, cluster, leader, writes: { ...empty.writes, quorum }, everRead: nodes.length, ...more };
-  return judge({ cluster, nodes, liveness, unreadable: [], view, uncounted, before, now });
+  return judge({ cluster, nodes, liveness, unreadable: [], view, uncounted, before, now, ...facts });
 };
 
 /** The level and the sentences of a cluster that was read completely. */

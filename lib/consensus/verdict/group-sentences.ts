@@ -11,6 +11,8 @@ import type { Wording } from './wording.ts';
 
 const MAX_GROUPS = 3;
 const MAX_NODES = 5;
+/** Kafka keeps the positions of its consumer groups in this topic. */
+const OFFSETS = /^__consumer_offsets\b/;
 
 /** The first few names, and how many more there are. */
 export const groupNames = (names: readonly string[], count = names.length): string => {
@@ -25,7 +27,11 @@ export const affected = (
 ): { named: string; names: string } => {
   const names = groups?.worst.flatMap((group) => (group.state === state ? group.id : [])) ?? [];
   const count = state === 'no-leader' ? groups?.withoutLeader : groups?.belowMinIsr;
-  return names.length === 0 ? { named: 'no', names: '' } : { named: 'yes', names: groupNames(names, count) };
+  if (names.length === 0) return { named: 'no', names: '' };
+  return {
+    named: names.some((name) => OFFSETS.test(name)) ? 'offsets' : 'yes',
+    names: groupNames(names, count),
+  };
 };
 
 export const leaderlessGroupsWording = ({ cluster: { name }, view: { groups } }: ReportedFacts): Wording =>

@@ -35,7 +35,6 @@ test('any other fault counts once it has lasted', () => {
     { broken: [{ from: 'n1', to: 'n2' }] },
     { slow: { disks: ['n2'], requests: [] } },
     { uncounted: new Map([['n2', 'stuck']]) },
-    { uncounted: new Map([['n5', 'diverged']]) },
   ];
   for (const fault of faults) {
     const given = { states: 'uuuud', maintained: ['n5'], ...fault };
@@ -45,6 +44,11 @@ test('any other fault counts once it has lasted', () => {
       Object.keys(fault)[0],
     );
   }
+});
+
+test('harm to the data counts at once, even on the member in maintenance', () => {
+  const given = { states: 'uuuud', maintained: ['n5'], uncounted: new Map([['n5', 'diverged']] as const) };
+  assert.ok(hasUnplannedFault(after(0, given)));
 });
 
 test('nothing is planned while writes fail', () => {

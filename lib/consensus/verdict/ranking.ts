@@ -4,7 +4,7 @@ import type { Effect } from '#lib/model/clusters/finding.ts';
 import type { Kind } from '../findings/kind.ts';
 import { KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
-import { namesCause } from '../findings/stored.ts';
+import { isDirect, namesCause } from '../findings/stored.ts';
 
 const WORST_FIRST: readonly string[] = Object.keys(LEVEL_OF_EFFECT);
 const DECLARED: readonly string[] = Object.keys(KINDS);
@@ -30,9 +30,10 @@ const impactRank = (finding: Finding): number => {
 /** A maintenance is only found if it explains all the rest. Otherwise, what it explains is the least news. */
 const causeRank = (finding: Finding): number => {
   if (finding.kind === 'maintenance') return 0;
-  if (effectOfKind(finding) === 'none') return 4;
-  if (finding.isPlanned === true) return 3;
-  return finding.isBestCause === true ? 1 : 2;
+  if (effectOfKind(finding) === 'none') return 5;
+  if (finding.isPlanned === true) return 4;
+  if (isDirect(finding)) return 1;
+  return finding.isBestCause === true ? 2 : 3;
 };
 
 export const rank = (findings: readonly Finding[]): RankedFindings => {

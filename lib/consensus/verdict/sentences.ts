@@ -5,8 +5,10 @@ import type { Facts } from '../findings/facts.ts';
 import type { NamedEvidence } from '../findings/kind.ts';
 import { KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
+import { isDirect } from '../findings/stored.ts';
 import { stoppedWording } from './dependency-sentences.ts';
 import { countsWording, maintenanceWording } from './node-sentences.ts';
+import { effectOfKind } from './ranking.ts';
 import type { RankedFindings } from './ranking.ts';
 import { marginWording } from './vote-sentences.ts';
 import type { Wording } from './wording.ts';
@@ -57,7 +59,15 @@ export const wordingOf = (ranked: RankedFindings, facts: Facts): Wording => {
 /** Why a cluster has its verdict; null: nothing more is known. */
 export const reasonOf = (ranked: RankedFindings, facts: Facts): Text | null => {
   if (stoppedWording(ranked, facts) !== null) return null;
-  for (const finding of [...ranked.impacts.slice(0, 1), ...ranked.causes]) {
+  const [impact] = ranked.impacts;
+  const causes = ranked.causes.filter(({ kind }) => kind !== 'stalled' || impact?.kind !== 'writes-stalled');
+  // Direct evidence tells more than which members can't be read.
+  const isBetter = impact !== undefined && effectOfKind(impact) === 'hides';
+  for (const finding of [
+    ...(isBetter ? causes.filter(isDirect) : []),
+    ...ranked.impacts.slice(0, 1),
+    ...causes,
+  ]) {
     const kind = KINDS[finding.kind];
     if (kind.role !== 'doubt' && kind.why !== undefined) return kind.why(facts, named(finding, facts));
   }

@@ -7,6 +7,7 @@ import { withDependencies } from '../findings/dependencies.ts';
 import type { Facts } from '../findings/facts.ts';
 import { findAll } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
+import { withLasting } from './lasting.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
 import { sinceOf, withMaintenance } from './planning.ts';
@@ -38,7 +39,7 @@ const isSameState = (before: ClusterStatus, effect: Effect): boolean =>
 
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (own: Facts): ClusterStatus => {
-  const findings = withMaintenance(withoutRefuted(findAll(own), own), own);
+  const findings = withMaintenance(withoutRefuted(withLasting(findAll(own), own), own), own);
   const facts = { ...own, cluster: withDependencies(own, findings) };
   const { cluster, before, now } = facts;
   const ranking = rank(findings);

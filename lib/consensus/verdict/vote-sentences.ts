@@ -19,8 +19,8 @@ const lackOf = ({ rule, alive, quorumSize }: QuorumStatus): string => {
 /** The votes, and what they count if more voters are up than are connected. */
 const votesOf = (facts: ReportedFacts) => {
   const { alive, voters, quorumSize } = quorumOf(facts);
-  const { cutOff, isLed } = reachOf(facts.cluster, (node) => facts.liveness(node).state);
-  const reach = cutOff.length === 0 ? 'up' : isLed ? 'leader' : 'peers';
+  const { cutOff, isLed, isTied } = reachOf(facts.cluster, (node) => facts.liveness(node).state);
+  const reach = cutOff.length === 0 && !isTied ? 'up' : isLed ? 'leader' : 'peers';
   return { name: facts.cluster.name, alive: alive.optimistic, voters, quorumSize, reach };
 };
 
@@ -92,10 +92,11 @@ export const marginWording = (facts: ReportedFacts, isHealthy: boolean): Wording
     rule,
     margin: { pessimistic: margin },
   } = quorumOf(facts);
+  const detail = rule === 'majority' ? null : 'why.margin';
   if (!isHealthy)
-    return worded(message('verdict.degraded', { rule, name, margin }), 'headline.degraded', detailOf(rule));
+    return worded(message('verdict.degraded', { rule, name, margin }), 'headline.degraded', detail);
   if (margin > 0)
-    return worded(message('verdict.healthy', { rule, name, margin }), 'ui.heading.one-well', detailOf(rule));
+    return worded(message('verdict.healthy', { rule, name, margin }), 'ui.heading.one-well', detail);
   return limit === null
     ? worded(message('verdict.by-design', { rule, name }), 'ui.heading.one-well')
     : worded(message('verdict.no-spare', { name, limit }), 'headline.at-risk');

@@ -13,6 +13,10 @@ export interface NodeLiveness {
   readonly isDelayed?: boolean;
   /** Whether it is in maintenance. Absent: false. */
   readonly isMaintained?: boolean;
+  /** Whether it takes connections, if its last probe timed out. Absent: unknown. */
+  readonly accepts?: boolean | undefined;
+  /** Whether another node on its host is down for want of connections, and none there is known to run. Absent: no. */
+  readonly isHostDown?: () => boolean;
   readonly failure?: CheckFailure | undefined;
   /** The worst reason why it is degraded or unstable. */
   readonly condition?: NodeCondition | undefined;

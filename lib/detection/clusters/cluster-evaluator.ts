@@ -7,6 +7,7 @@ import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';
+import { isHostDown } from './host-down.ts';
 import { heardCounts } from '../series/series.ts';
 import { silentSince } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
@@ -91,6 +92,8 @@ export const createClusterEvaluator = (
         isRelayed,
         isDelayed: failure?.kind === 'delayed',
         isMaintained,
+        accepts: entry.runtime.last()?.accepted,
+        isHostDown: () => isHostDown(output.projection().nodes, node),
         failure,
         condition,
         silentSince: silentSince(entry, at.mono, at.wall),

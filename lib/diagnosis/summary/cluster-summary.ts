@@ -1,11 +1,12 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
-import { causesIn, isSymptom, namesCause, nextStepFor } from '#lib/consensus/findings/stored.ts';
+import { causesIn, isDirect, isSymptom, namesCause, nextStepFor } from '#lib/consensus/findings/stored.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { isBad } from '../incidents/troubles.ts';
@@ -40,9 +41,12 @@ const nextStep = (
     findings.map((finding) => nextStepFor(finding, cluster, (id) => nodeOf(id)?.name ?? id));
   const findings = findingsIn(cluster);
   const causes = causesIn(cluster).filter(({ effect }) => effect !== 'none');
+  const felt = findings.filter(({ effect }) => effect === 'harms-data' || effect === 'slows');
   const steps = [
     ...stepsFor(findings.filter(namesCause)),
     ...stepsFor(causes.slice(0, 1).filter((cause) => !isSymptom(cause))),
+    // A member that is down comes first, since the next failure may stop the cluster.
+    ...(only === undefined ? stepsFor(felt) : []),
     diagnosis?.next,
     only !== undefined && second === undefined ? nodeCause(only, []).next : null,
     ...stepsFor(causes),
@@ -50,6 +54,31 @@ const nextStep = (
   ];
   return steps.find((step) => step != null) ?? null;
 };
+
+/** The diagnosis, unless it only guesses at the fault of members that respond, and that state or show it themselves. */
+const inferredFor = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
+  const diagnosis = currentDiagnosis(cluster, nodeOf);
+  const [first] = causesIn(cluster);
+  if (diagnosis === null || first === undefined || !isDirect(first)) return diagnosis;
+  const isTold = (id: NodeId): boolean => {
+    const node = nodeOf(id);
+    const isGone = node?.state === 'down' && node.failure === undefined;
+    return node === undefined || (!isGone && (first.subjects.length === 0 || first.subjects.includes(id)));
+  };
+  return diagnosis.nodes.every(isTold) ? null : diagnosis;
+};
+
+/** Whether the cause quotes the same error as the verdict, or names the fault that this error states. */
+const isErrorTold = (cluster: ClusterStatus): boolean => {
+  const { sentence, why } = cluster;
+  const { error } = sentence.params;
+  if (typeof error !== 'string' || why === null) return false;
+  return why.params.error === error || (faultIn(error) ?? '') === causesIn(cluster)[0]?.kind;
+};
+
+/** The verdict in one sentence, without what its cause says. */
+export const impactSentence = (cluster: ClusterStatus): Text =>
+  isErrorTold(cluster) ? headlineOf(cluster) : cluster.sentence;
 
 /** Why a cluster isn't well, and what to do. @param failed its members that are */
 export const clusterCause = (
@@ -60,12 +89,13 @@ export const clusterCause = (
   const { why } = cluster;
   const place = placeCauseOf(cluster);
   if (place !== null) return { cause: [place], next: message('next.zone') };
-  const diagnosis = currentDiagnosis(cluster, nodeOf);
+  const diagnosis = inferredFor(cluster, nodeOf);
   const down = failed.filter(({ state }) => state === 'down');
   const [first] = causesIn(cluster);
   const isExplained =
     diagnosis !== null &&
     diagnosis.isQuiet !== true &&
+    effectOf(cluster) !== 'harms-data' &&
     (first === undefined || first.effect === 'none' || isSymptom(first)) &&
     down.every(({ id }) => diagnosis.nodes.includes(id));
   return {
@@ -79,7 +109,7 @@ export const clusterImpact = (cluster: ClusterStatus, nodeOf: NodeLookup): Text[
   const { why, quorum, members } = cluster;
   const effect = effectOf(cluster);
   const isOfPlace = placeCauseOf(cluster) !== null;
-  const detail = isOfPlace ? null : detailOf(cluster);
+  const detail = isOfPlace || isErrorTold(cluster) ? null : detailOf(cluster);
   if (detail !== null || effect === 'hides') return detail === null ? [] : [detail];
   if (quorum === null) {
     if (effect === 'none' || stopsWrites(effect)) return [];

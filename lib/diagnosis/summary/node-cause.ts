@@ -1,4 +1,4 @@
-import { nextStepFor } from '#lib/consensus/findings/stored.ts';
+import { nextStepFor, toldOf } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { findingsIn } from '#lib/model/clusters/finding.ts';
@@ -53,8 +53,21 @@ const diagnosedCause = ({ id, name }: NodeStatus, clusters: readonly ClusterStat
   return { cause: news.flatMap(own), next: (next && own(next)[0]) ?? null };
 };
 
+/** What a node has stated or shown itself; null: nothing. */
+const directCause = ({ id, name }: NodeStatus, clusters: readonly ClusterStatus[]): Cause | null => {
+  for (const cluster of clusters)
+    for (const finding of findingsIn(cluster)) {
+      const told = finding.subjects.includes(id) ? toldOf(finding, name) : null;
+      const own = { ...finding, subjects: [name], moreSubjects: 0 };
+      if (told !== null) return { cause: [told], next: nextStepFor(own, cluster) };
+    }
+  return null;
+};
+
 /** Why a node is down or suspect, and what to do. It is about no other node. */
 export const nodeCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Cause => {
+  const direct = directCause(node, clusters);
+  if (direct !== null) return direct;
   const diagnosed = diagnosedCause(node, clusters);
   // A process that waits for its dependency looks frozen, and recovers with it.
   const isCrashed = node.state === 'down' && node.certainty.kind === 'certain' && node.failure === undefined;

@@ -10,6 +10,8 @@ export const LEVEL_OF_EFFECT = {
   'stops-some-writes': 'at-risk',
   /** Quorate can't tell whether it works. */
   hides: 'unknown',
+  /** It has lost data, or its members have different data. */
+  'harms-data': 'at-risk',
   /** The next failure would stop it. */
   endangers: 'at-risk',
   slows: 'degraded',
@@ -93,6 +95,9 @@ export const effectOf = (verdict: Judged): Effect => {
 /** Whether some or all writes fail. */
 export const stopsWrites = (effect: string): boolean =>
   effect === 'stops-writes' || effect === 'stops-some-writes';
+
+/** Whether writes fail or data is harmed. An incident with either is critical. */
+export const harmsClients = (effect: string): boolean => stopsWrites(effect) || effect === 'harms-data';
 
 /** The members whose maintenance is all that is wrong with a cluster; null: there are none, or something has failed besides. */
 export const explainingMaintenance = (verdict: Judged): readonly NodeId[] | null =>

@@ -40,7 +40,16 @@ export const isPlanned = (verdict: Verdict): boolean =>
   explainingMaintenance(verdict) !== null &&
   verdict.diagnosis == null;
 
-const WORST_FIRST = ['stops-writes', 'stops-some-writes', 'endangers', 'weakens', 'hides', 'planned', 'none'];
+const WORST_FIRST = [
+  'stops-writes',
+  'stops-some-writes',
+  'harms-data',
+  'endangers',
+  'weakens',
+  'hides',
+  'planned',
+  'none',
+];
 
 /** For sorting clusters worst first: any failure comes before maintenance. */
 export const verdictRank = (verdict: Verdict): number => {

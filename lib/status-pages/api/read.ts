@@ -20,6 +20,7 @@ const STATES: Readonly<Record<Effect, ComponentState>> = {
   'stops-writes': 'outage',
   'stops-some-writes': 'partial-outage',
   hides: 'unknown',
+  'harms-data': 'degraded',
   endangers: 'degraded',
   slows: 'degraded',
   weakens: 'degraded',

@@ -72,6 +72,7 @@ export const elasticsearch: System = {
       okStatus: [200],
     },
   },
+  isProbedAtClientPort: true,
   liveness: 'alive',
   fields: {
     state,

@@ -178,6 +178,7 @@ export const etcd: System = {
   deniedStatus: [400],
   wrongRoleText: 'not supported for learner',
   clients: { writers: 'any', roleWithoutWrites: 'learner', hasRead: true, write: 'own' },
+  isProbedAtClientPort: true,
   liveness: 'status',
   fields: {
     status,

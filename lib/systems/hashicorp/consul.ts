@@ -31,6 +31,7 @@ export const consul: System = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  isProbedAtClientPort: true,
   liveness: 'agent',
   fields: {
     agent: {

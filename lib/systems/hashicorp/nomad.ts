@@ -25,6 +25,8 @@ export const nomad: System = {
     configuration: { ...SELDOM, path: '/v1/operator/raft/configuration?stale', optional: true },
     peers: { ...SELDOM, path: '/v1/status/peers?stale' },
   },
+  clients: { writers: 'any', write: 'own' },
+  isProbedAtClientPort: true,
   liveness: 'agent',
   fields: {
     agent: agentRules({

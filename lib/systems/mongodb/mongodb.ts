@@ -128,6 +128,7 @@ export const mongodb: System = {
     status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
   },
   clients: { writers: 'leader', roleWithoutWrites: 'arbiter', write: 'own' },
+  isProbedAtClientPort: true,
   liveness: 'hello',
   fields: { hello, config, hosts, status },
   termKind: 'term',

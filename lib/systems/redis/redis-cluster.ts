@@ -95,6 +95,7 @@ export const redisCluster: System = {
     saving: { ...SAVING, login },
   },
   clients: { writers: 'each', write: 'own' },
+  isProbedAtClientPort: true,
   liveness: 'status',
   fields: { status, setting, saving },
   groups: 'shard',

@@ -161,6 +161,7 @@ export const redis: System = {
     write: 'own',
     addressOf: (probed, { group }) => (group == null ? probed : null),
   },
+  isProbedAtClientPort: true,
   liveness: 'info',
   fields: { info, sentinel: appointment, setting, saving },
   termKind: 'epoch',

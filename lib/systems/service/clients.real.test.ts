@@ -82,6 +82,19 @@ test('a proxy that doesn’t pass the default read is no failure of the cluster'
     assert.equal((await checkOnce({ system, port: portOf(toHostPort(proxy.address), 0) })).outcome, 'denied');
 });
 
+test('a write names the fault that the server states, and nothing else of its response', async (t) => {
+  const body = 'raft apply failed: write /srv/raft.db: no space left on device';
+  const paths: unknown[] = [];
+  const server = await serve((request, response) => {
+    paths.push(`${request.method} ${request.url}`);
+    response.writeHead(500).end(body);
+  });
+  t.after(() => server.stop());
+  for (const system of ['consul', 'nomad'])
+    assert.equal(await write(system, [server.address]), `failed ${server.address}: no space left on device`);
+  assert.deepEqual(paths, ['PUT /v1/kv/quorate/write-check', 'PUT /v1/var/quorate/write-check']);
+});
+
 test('etcd’s write leaves no revision, and needs what a put needs', { skip: noEtcd ?? false }, async (t) => {
   const etcd = await startEtcd({ names: ['n1'] });
   t.after(() => etcd.stop());

@@ -9,10 +9,11 @@ export interface SystemClient {
 
 /** By system. Each is loaded on first use. */
 const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
-  consul: async () => (await import('../hashicorp/network/consul-client.ts')).client,
+  consul: async () => (await import('../hashicorp/network/clients.ts')).consulClient,
   etcd: async () => (await import('../etcd/network/client.ts')).client,
   kafka: async () => (await import('../kafka/network/client.ts')).client,
   mongodb: async () => (await import('../mongodb/network/client.ts')).client,
+  nomad: async () => (await import('../hashicorp/network/clients.ts')).nomadClient,
   patroni: async () => (await import('../patroni/network/client.ts')).client,
   paxos: async () => (await import('../generic/network/client.ts')).client,
   raft: async () => (await import('../generic/network/client.ts')).client,

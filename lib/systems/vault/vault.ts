@@ -95,6 +95,7 @@ export const vault: System = {
       okStatus: [200],
     },
   },
+  isProbedAtClientPort: true,
   liveness: 'health',
   fields: { leader, health, seal, configuration },
   termKind: 'term',

@@ -8,6 +8,17 @@ import { membersIn } from '../nodes.ts';
 
 /** Causes that the failure detector finds. */
 export const ABSENCES = {
+  'turned-away': cause({
+    meaning: 'A member that its peers hear responds to Quorate with an error.',
+    effect: 'weakens',
+    find: reported(({ nodes, liveness }) =>
+      about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).failure?.kind === 'answer')),
+    ),
+    why: failingReason('unreadable'),
+    canBePlanned: true,
+    alerts: [MEMBER_UNREADABLE],
+    next: ({ nodes }) => message('next.unread', { nodes }),
+  }),
   withheld: cause({
     meaning: 'Quorate can’t reach a member that other members or observers still hear.',
     effect: 'weakens',

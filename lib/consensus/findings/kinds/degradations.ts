@@ -25,11 +25,15 @@ export const DEGRADATIONS = {
     meaning:
       'Three write checks in a row were slow. Without that check: members report slow disks or requests.',
     effect: 'slows',
-    find: reported(({ clients, view, liveness }) => {
+    find: reported(({ clients, view, liveness, before }) => {
       const written = clients?.write?.recent.filter(({ outcome }) => outcome === 'ok').slice(-SLOW_IN_A_ROW);
       const slowMs = clients?.write?.limits.slowMs ?? Infinity;
-      if (written?.length === SLOW_IN_A_ROW)
-        return written.every(({ durationMs = 0 }) => durationMs > slowMs);
+      if (written?.length === SLOW_IN_A_ROW) {
+        const slow = written.filter(({ durationMs = 0 }) => durationMs > slowMs).length;
+        // A write may get through between two stalls.
+        const wasSlow = before?.findings?.some(({ kind }) => kind === 'writes-slow') === true;
+        return slow >= (wasSlow ? 1 : SLOW_IN_A_ROW);
+      }
       const { disks, requests } = view.slow;
       const isFast = (node: string): boolean => !disks.includes(node) && liveness(node).state !== 'down';
       return requests.length > 0 || (disks.length > 0 && view.outlook.marginWith(isFast) < 0);

@@ -1,9 +1,11 @@
 import { message } from '#lib/messages/message.ts';
+import { sameTerm } from '#lib/model/clusters/term.ts';
 import { listed } from '#lib/model/strings/listed.ts';
+import type { Ms } from '#lib/model/time.ts';
 
-import { MEMBER_NOT_SERVING, CLUSTER_DEGRADED } from '../alerts.ts';
+import { CLUSTER_DEGRADED, MEMBER_NOT_SERVING, NO_LEADER } from '../alerts.ts';
 import type { FindingAlert } from '../alerts.ts';
-import { reported } from '../facts.ts';
+import { lastedMs, reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';
 import { about, cause } from '../kind.ts';
 import { idleMembers, membersWith } from '../nodes.ts';
@@ -11,6 +13,8 @@ import { ruleOf } from '../votes.ts';
 
 const MAX_DIRECTORIES = 5;
 const MAX_LINKS = 4;
+/** A split vote or two are normal. */
+const ELECTING_MS: Ms = 3000;
 
 const MEMBER_DIVERGED: FindingAlert = {
   name: 'MemberDiverged',
@@ -68,6 +72,7 @@ export const MEMBER_FAULTS = {
     effect: 'weakens',
     find: (facts) => about(membersWith(facts, 'diverged')),
     why: (_facts, { nodes }) => message('why.diverged', { nodes }),
+    outlastsRestart: true,
     alerts: [MEMBER_DIVERGED],
     next: ({ nodes }) => message('next.diverged', { nodes }),
   }),
@@ -87,6 +92,23 @@ export const MEMBER_FAULTS = {
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
     next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+  'elections-fail': cause({
+    meaning: 'Enough voters are up and begin new terms, but there has been no leader for some seconds.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const { view, cluster, before } = facts;
+      if (!view.leaderless || !ruleOf(facts).needsMajority || lastedMs(facts, 'no-leader') < ELECTING_MS)
+        return false;
+      const isNewTerm = cluster.members.some(({ node, term }) => {
+        const known = before?.members.find((each) => each.node === node)?.term ?? null;
+        return term !== null && known !== null && !sameTerm(term, known);
+      });
+      return isNewTerm || before?.findings?.some(({ kind }) => kind === 'elections-fail') === true;
+    }),
+    why: () => message('why.elections-fail'),
+    alerts: [NO_LEADER],
+    next: () => message('next.elections-fail'),
   }),
   disagrees: cause({
     meaning: 'A member doesn’t follow the leader, or isn’t in the primary component.',

@@ -6,7 +6,8 @@ import { GROUPS_WITHOUT_LEADER, WRITES_FAILING } from '../alerts.ts';
 import { requestsShow, writesShow } from '../clients.ts';
 import { reported } from '../facts.ts';
 import { leaderlessGroups } from '../groups.ts';
-import { impact } from '../kind.ts';
+import { about, impact } from '../kind.ts';
+import { expiredWriters, naming } from '../stated.ts';
 import { AT_ONCE } from './outages.ts';
 import { refusing } from './refusals.ts';
 
@@ -34,6 +35,16 @@ export const PARTIAL_OUTAGES = {
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
     next: () => message('next.writes'),
+  }),
+  'clients-reject-certificate': impact({
+    meaning: 'The certificate of a member that clients write to has expired.',
+    effect: 'stops-some-writes',
+    find: (facts) => about(expiredWriters(facts)),
+    say: (_facts, { name, nodes }) =>
+      worded(message('verdict.clients-reject', { name, nodes }), 'headline.partly', 'why.clients-reject'),
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: (subjects) => message('next.renew', naming(subjects)),
   }),
   'some-requests-fail': impact({
     meaning: 'The requests of a new client fail at some members, and clients need each of them.',

@@ -40,6 +40,7 @@ export const REPLICATION_FAULTS = {
     effect: 'weakens',
     find: reported(({ view }) => view.hasQuorum && view.stalled),
     why: () => message('why.stalled'),
+    isSymptom: true,
     alerts: [CLUSTER_DEGRADED],
     next: () => message('next.writes'),
   }),
@@ -115,7 +116,7 @@ export const REPLICATION_FAULTS = {
     isSymptom: true,
     canBePlanned: true,
     alerts: [MEMBER_UNREADABLE],
-    next: ({ nodes }) => message('next.address', { nodes }),
+    next: ({ nodes }) => message('next.unread', { nodes }),
   }),
   contested: cause({
     meaning: 'Several members claim to lead, and none has a majority.',

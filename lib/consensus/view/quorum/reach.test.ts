@@ -42,17 +42,24 @@ test('finds the voters that are cut off, and whether the others reach the leader
   assert.deepEqual(judged('d', [], ['a', 'b']).cutOff, []);
 });
 
+test('of two equal sides without the leader, neither is blamed', () => {
+  const tied = judged('e', ['ac', 'ad', 'bc', 'bd'], ['e']);
+  assert.deepEqual([tied.alive, tied.cutOff, tied.isTied], [2, [], true]);
+  assert.deepEqual(judged('c', ['ac', 'ad', 'bc', 'bd'], ['e']).cutOff, ['a', 'b']);
+  assert.deepEqual(judged('e', ['ab', 'ac', 'ad'], ['e']).cutOff, ['a']);
+});
+
 test('a sentence that was stored without saying so counts those that are up', () => {
   const params = { name: 'kv', lack: 'majority', alive: 1, voters: 3, quorumSize: 2 };
   assert.match(renderText({ code: 'verdict.quorum-lost', params }, 'en'), /1 of 3 voters is up,/);
 });
 
-test('the quorum counts exactly the voters that are neither down nor cut off', () => {
+test('the quorum counts exactly the voters that are neither down nor cut off, unless two sides are tied', () => {
   const pairs = NODES.flatMap((a) => NODES.flatMap((b) => (a === b ? [] : a + b)));
   fc.assert(
     fc.property(fc.constantFrom(...NODES), fc.subarray(pairs), fc.subarray(NODES), (leader, cuts, down) => {
-      const { alive, cutOff } = judged(leader, cuts, down);
-      assert.equal(NODES.length - down.length - cutOff.length, alive);
+      const { alive, cutOff, isTied } = judged(leader, cuts, down);
+      assert.equal(cutOff.length, isTied ? 0 : NODES.length - down.length - alive);
     }),
     { seed: 1, numRuns: 300 },
   );

@@ -1,20 +1,22 @@
+import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { accessFor, isAsked, unasked } from '#lib/model/targets/withheld-credentials.ts';
 import { hasAsked, noteAsked } from '#lib/probes/asked-probe.ts';
 import { LoginRefused, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+import type { Attempt } from '#lib/probes/client-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { consul } from '../consul.ts';
 
-/** Errors don't quote bodies, except for Consul's own short reasons. */
+/** Errors don't quote bodies, except for the short reasons of Consul and Nomad. */
 const REASON =
-  /No cluster leader|leadership lost[a-z ]{0,40}|timed out enqueuing operation|no space left on device|Permission denied|ACL not found/;
+  /No cluster leader|leadership lost[a-z ]{0,40}|timed out enqueuing operation|Permission denied|ACL not found/;
 
 const errorOf = (create: typeof readError, status: number, text: string): Error => {
-  const reason = REASON.exec(text)?.[0];
+  const reason = faultWordsIn(text) ?? REASON.exec(text)?.[0];
   return reason === 'ACL not found' ? new LoginRefused(reason) : create(status, reason);
 };
 
-/** A password is for a proxy, and is sent only once that has asked for it. */
+/** Both expect a token. A password is for a proxy, and is sent only once that has asked for it. */
 const call: typeof requestHttp = async (attempt, request) => {
   const { host, port } = attempt.target;
   const access = accessFor(consul.expects, attempt.target.access);
@@ -27,7 +29,10 @@ const call: typeof requestHttp = async (attempt, request) => {
   return requestHttp(attempt, request);
 };
 
-export const client: SystemClient = {
+const keyOf = ({ target }: Attempt): string =>
+  (target.write?.name ?? 'quorate/write-check').replace(/^\/+/, '');
+
+export const consulClient: SystemClient = {
   // The leader asks a majority before it answers.
   read: async (attempt) => {
     const { status, text, durationMs } = await call(attempt, {
@@ -39,9 +44,18 @@ export const client: SystemClient = {
     throw errorOf(readError, status, text);
   },
   write: async (attempt) => {
-    const path = `/v1/kv/${(attempt.target.write?.name ?? 'quorate/write-check').replace(/^\/+/, '')}`;
+    const path = `/v1/kv/${keyOf(attempt)}`;
     const { status, text, durationMs } = await call(attempt, { method: 'PUT', path, body: '1' });
     if (status === 200 && text.trim() === 'true') return { durationMs };
+    throw errorOf(statusError, status, text);
+  },
+};
+
+export const nomadClient: SystemClient = {
+  write: async (attempt) => {
+    const request = { method: 'PUT', path: `/v1/var/${keyOf(attempt)}`, body: '{"Items":{"value":"1"}}' };
+    const { status, text, durationMs } = await call(attempt, request);
+    if (status === 200) return { durationMs };
     throw errorOf(statusError, status, text);
   },
 };

@@ -1,0 +1,93 @@
+import { message } from '#lib/messages/message.ts';
+
+import { MEMBER_NOT_SERVING } from '../alerts.ts';
+import { reported } from '../facts.ts';
+import { about, directCause } from '../kind.ts';
+import { areAll, membersIn } from '../nodes.ts';
+import { naming, states } from '../stated.ts';
+import { ruleOf } from '../votes.ts';
+
+/** A member that names its fault also fails some check, and that raises one of these. */
+const OF_ITS_FAILURE = ['NodeDown', 'WritesFailing', 'MemberNotServing', 'MemberUnreadable'];
+
+/** Causes that a member, or a connection to it, states or shows. They outrank whatever is inferred from the symptoms. */
+export const STATED_FAULTS = {
+  'disk-full': directCause({
+    meaning: 'An error of a member or of the write check says that no space is left.',
+    find: states('disk-full'),
+    tell: (subjects) => message('why.disk-full', naming(subjects)),
+    outlastsRestart: true,
+    canBePlanned: true,
+    alerts: OF_ITS_FAILURE,
+    next: (subjects) => message('next.free-disk', naming(subjects)),
+  }),
+  'disk-failed': directCause({
+    meaning: 'An error says that a disk has failed, or that its file system is read-only.',
+    find: states('disk-failed'),
+    tell: (subjects) => message('why.disk-failed', naming(subjects)),
+    outlastsRestart: true,
+    canBePlanned: true,
+    alerts: OF_ITS_FAILURE,
+    next: (subjects) => message('next.repair-disk', naming(subjects)),
+  }),
+  sealed: directCause({
+    meaning: 'A Vault server says that it is sealed.',
+    find: states('sealed'),
+    tell: (subjects) => message('why.sealed', naming(subjects)),
+    canBePlanned: true,
+    alerts: ['NodeDown', 'VaultSealed'],
+    next: ({ nodes }) => message('next.unseal', { nodes }),
+  }),
+  'certificate-expired': directCause({
+    meaning: 'The TLS certificate of a member has expired.',
+    find: states('certificate-expired'),
+    tell: (subjects) => message('why.certificate-expired', naming(subjects)),
+    outlastsRestart: true,
+    canBePlanned: true,
+    alerts: OF_ITS_FAILURE,
+    next: (subjects) => message('next.renew', naming(subjects)),
+  }),
+  'connection-limit': directCause({
+    meaning: 'A member says that it has too many connections or open files.',
+    find: states('connection-limit'),
+    tell: (subjects) => message('why.connection-limit', naming(subjects)),
+    canBePlanned: true,
+    alerts: OF_ITS_FAILURE,
+    next: (subjects) => message('next.connection-limit', naming(subjects)),
+  }),
+  hangs: directCause({
+    meaning: 'A member takes connections and its peers hear it, but it doesn’t respond to requests.',
+    find: reported(({ nodes, liveness }) =>
+      about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).accepts === true)),
+    ),
+    tell: ({ nodes, count }) => message('why.hangs', { nodes, count }),
+    canBePlanned: true,
+    alerts: [MEMBER_NOT_SERVING],
+    next: ({ nodes, system }) => message('next.hangs', { nodes, system: system.replace('-cluster', '') }),
+  }),
+  'restart-loses-data': directCause({
+    meaning: 'A master without a log on disk is down, and no replica has taken over yet.',
+    find: reported((facts) => {
+      const { view, known } = facts;
+      const isReplaced = (node: string): boolean =>
+        view.hasQuorum
+          ? view.leader.state === 'one' && view.leader.node !== node
+          : view.writes.refusal === null;
+      return about(
+        membersIn(facts, 'down').filter((node) => known?.(node).isVolatile === true && !isReplaced(node)),
+      );
+    }),
+    tell: ({ nodes, count }) => message('why.volatile', { nodes, count }),
+    canBePlanned: true,
+    alerts: ['NodeDown'],
+    next: ({ nodes, system }) =>
+      message('next.fail-over', { nodes, by: system === 'redis' ? 'sentinel' : 'cluster' }),
+  }),
+  'needs-bootstrap': directCause({
+    meaning: 'All members of a Galera cluster or a MySQL group are down, so none has a group to join.',
+    find: reported((facts) => ruleOf(facts).isByView && areAll(facts, 'down') && about(facts.nodes)),
+    tell: () => message('why.no-group'),
+    alerts: ['NodeDown'],
+    next: ({ system }) => message('next.bootstrap', { system }),
+  }),
+};

@@ -73,7 +73,7 @@ export const IncidentHistory = ({
       <SectionHead title={t('incidents.what')} />
       <ol data-testid="history">
         {turningPoints(incident).map((point) => (
-          <Row key={point.event?.id ?? point.text.code} point={point} />
+          <Row key={point.event?.id ?? `${point.at} ${JSON.stringify(point.text)}`} point={point} />
         ))}
       </ol>
       <div className="mt-3 flex flex-wrap gap-2">

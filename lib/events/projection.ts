@@ -295,6 +295,12 @@ export const IncidentStatusSchema = z.object({
       }),
     )
     .optional(),
+  /** The findings that harmed the data of its clusters. */
+  losses: z.array(z.object({ cluster: z.string(), kind: z.string() })).optional(),
+  /** The clusters of which it was unknown for a while whether they work. */
+  unseen: z.array(z.string()).optional(),
+  /** The places that failed, and the faults that members named, oldest first. */
+  causes: z.array(z.object({ key: z.string(), since: z.number(), text: StoredTextSchema })).optional(),
 });
 
 export interface IncidentStatus extends Frozen<z.infer<typeof IncidentStatusSchema>> {

@@ -443,7 +443,7 @@ test('a zone is one incident that names it, and an unrelated fault stays apart',
   assert.deepEqual(summaries(projection), [
     [
       'Zone b is down.',
-      '5 clusters are at risk: p, q, r, +2. 1 node in web is down. All of them still work.',
+      '5 clusters are at risk: p, q, r, +2. 1 node in web is down. All of them are working.',
       'Zone b: all 6 nodes have refused connections since T.',
       'Next: check the power and network of b. Stop nothing else meanwhile.',
     ],
@@ -486,4 +486,141 @@ test('an open incident describes the present, and an ended one its whole', () =>
     'kv-2, kv-3 went down at T.',
     '',
   ]);
+});
+
+const wholeOf = (projection: LiveProjection, id = '1') =>
+  lines(
+    pastSummary(
+      projection.incidents.get(id) ?? assert.fail(),
+      (cluster) => projection.clusters.get(cluster),
+      () => undefined,
+    ),
+  );
+const amend = ({ clusters }: LiveProjection, id: string, more: Partial<ClusterStatus>) =>
+  clusters.set(id, { ...(clusters.get(id) ?? assert.fail()), ...more });
+const found = (kind: string, effect: string) => ({
+  findings: [{ kind, effect, subjects: [], since: START }],
+});
+
+test('lost data stays in the title, whatever comes after it', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
+  setLevel('kv', 'at-risk');
+  amend(projection, 'kv', {
+    ...found('data-lost', 'harms-data'),
+    sentence: message('verdict.data-lost', { name: 'kv' }),
+    why: message('why.data-lost', { nodes: 'kv-1' }),
+  });
+  pass(1);
+  assert.deepEqual(
+    [summaries(projection)[0]?.[0], projection.incidents.get('1')?.severity],
+    ['kv has lost data.', 'critical'],
+  );
+  setNode('kv-2', 'down');
+  setLevel('kv', 'lost');
+  pass(20);
+  assert.match(summaries(projection)[0]?.[1] ?? '', /kv lost data\./);
+  setLevel('kv', 'at-risk');
+  pass(1);
+  assert.equal(summaries(projection)[0]?.[0], 'kv lost data.');
+  setNode('kv-2', 'up');
+  setLevel('kv', 'healthy');
+  pass(1);
+  assert.deepEqual(wholeOf(projection).slice(0, 3), [
+    'kv lost data.',
+    'kv couldn’t accept writes for 20 s.',
+    'The master kv-1 restarted with less data than it had, and replicas copy their master.',
+  ]);
+});
+
+test('failed writes stay in the title of a place, while they fail and afterwards', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({
+    db: inZones('db'),
+    store: inZones('store'),
+  });
+  const titles: unknown[] = [];
+  for (const name of ['db', 'store']) setNode(`${name}-b`, 'down');
+  setLevel('store', 'at-risk');
+  for (const level of ['lost', 'at-risk'] as const) {
+    setLevel('db', level);
+    pass(18);
+    titles.push(summaries(projection)[0]?.[0]);
+    if (level === 'lost') assert.doesNotMatch(summaries(projection).join(), /All of them/);
+  }
+  for (const name of ['db', 'store']) {
+    setNode(`${name}-b`, 'up');
+    setLevel(name, 'healthy');
+  }
+  pass(1);
+  assert.deepEqual(
+    [...titles, wholeOf(projection)[0]],
+    [
+      'Zone b is down, and writes to db fail.',
+      'Zone b is down, and writes to db failed for 18 s.',
+      'Zone b was down, and writes to db failed for 18 s.',
+    ],
+  );
+});
+
+test('an incident doesn’t deny an outage while the write check couldn’t connect', () => {
+  const { projection, setLevel, pass } = createProjection({ kv: KV });
+  setLevel('kv', 'unknown');
+  amend(projection, 'kv', found('write-unreachable', 'hides'));
+  pass(18);
+  setLevel('kv', 'healthy');
+  pass(1);
+  assert.equal(wholeOf(projection)[1], 'For part of that time, it was unknown whether kv worked.');
+});
+
+test('each cause has its own impact, and is kept with its beginning', () => {
+  const names = ['p', 'q', 'r', 's'];
+  const onHost = (name: string) => ({
+    mustAgree: true,
+    nodes: { ...inZones(name).nodes, [`${name}-c`]: { zone: 'c', host: name < 'r' ? 'h1' : name } },
+  });
+  const { projection, setNode, setLevel, pass, now } = createProjection(
+    Object.fromEntries(names.map((name) => [name, onHost(name)])),
+  );
+  for (const name of names) {
+    const node = projection.nodes.get(`${name}-b`) ?? assert.fail();
+    const conditions = [{ kind: 'restarts', count: 3, windowMs: 600_000 }] as const;
+    projection.nodes.set(node.id, { ...node, flags: ['unstable'], conditions });
+    setLevel(name, 'degraded');
+  }
+  pass(30);
+  const failedAt = now();
+  for (const name of ['p', 'q']) {
+    setNode(`${name}-c`, 'down');
+    setLevel(name, 'at-risk');
+  }
+  pass(1);
+  assert.deepEqual(summaries(projection)[0]?.slice(0, 3), [
+    'Host h1: all services are down.',
+    '2 clusters are at risk: p, q. Zone b leaves 2 clusters degraded: r, s. All of them are working.',
+    'Host h1: both nodes have refused connections since T. Zone b: all 4 nodes are unstable.',
+  ]);
+  assert.deepEqual(
+    projection.incidents.get('1')?.causes?.map(({ since, text }) => [text.params.place, since]),
+    [
+      ['zone b', START],
+      ['host h1', failedAt],
+    ],
+  );
+});
+
+test('merging keeps the outage and the severity of the younger incident', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({ p: inZones('p'), q: inZones('q') });
+  setNode('p-a', 'down');
+  setLevel('p', 'at-risk');
+  pass(1);
+  setNode('q-c', 'down');
+  setLevel('q', 'lost');
+  pass(9);
+  setLevel('q', 'at-risk');
+  pass(1);
+  assert.equal(projection.incidents.size, 2);
+  setNode('q-a', 'down');
+  pass(1);
+  const [only, other] = projection.incidents.values();
+  assert.deepEqual([only?.severity, other], ['critical', undefined]);
+  assert.match(summaries(projection)[0]?.[0] ?? '', /writes to q failed for 9 s/);
 });

@@ -1,17 +1,19 @@
 import { IncidentStatusSchema } from '#lib/events/projection.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
-import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
+import type { ClusterStatus, IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
+import { effectOf, harmsClients } from '#lib/model/clusters/finding.ts';
 import type { ServiceFailure } from '#lib/model/service.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { clusterSummary } from '../summary/cluster-summary.ts';
 import { momentOf } from '../summary/incident-summary.ts';
+import { withPastHarm } from '../summary/past-harm.ts';
 import { assign } from './assign.ts';
 import { continuedOutages } from './outages.ts';
 import { failedDomains } from './places.ts';
 import type { FailedDomains } from './places.ts';
+import { joinedRecords, recordOf } from './record.ts';
 import { continuedService, serviceAlerts } from './services.ts';
 import { allTroubles, isBad, isOnlyExposed } from './troubles.ts';
 import type { Trouble } from './troubles.ts';
@@ -49,6 +51,9 @@ const isUnmonitored = (incident: Status, { clusters, nodes }: Projection): boole
   (incident.clusters.every((id) => clusters.get(id)?.quorum === null) &&
     incident.nodes.some((id) => !nodes.has(id)));
 
+const statusesOf = (ids: readonly string[], { clusters }: Projection): ClusterStatus[] =>
+  ids.flatMap((id) => clusters.get(id) ?? []);
+
 /** Updates an incident with the current problems. It describes the present, and its worst moment once it has ended. */
 const continued = (
   incident: Status,
@@ -68,48 +73,65 @@ const continued = (
           isUnmonitored: isUnmonitored(incident, projection) || undefined,
         }
       : incident;
-  const { summary, ...moment } = momentOf(troubles, projection, failed);
+  const { summary, place, causes, ...told } = momentOf(troubles, projection, failed);
+  const moment = { ...told, place: place?.place };
   const { worst } = incident;
-  const isGrave = troubles.some(({ cluster }) => cluster === null || stopsWrites(effectOf(cluster)));
-  return {
+  const isGrave = troubles.some(({ cluster }) => cluster === null || harmsClients(effectOf(cluster)));
+  const clusters = union(
+    incident.clusters,
+    troubles.flatMap(({ cluster }) => cluster?.id ?? []),
+  );
+  const present = recordOf(statusesOf(clusters, projection), at);
+  const updated: Status = {
     ...incident,
+    ...joinedRecords(incident, { ...present, causes: [...(causes ?? []), ...(present.causes ?? [])] }),
     severity: isGrave ? 'critical' : incident.severity,
     since: Math.min(incident.since, ...troubles.map(({ since }) => since)),
     endedAt: null,
     isUnmonitored: undefined,
-    clusters: union(
-      incident.clusters,
-      troubles.flatMap(({ cluster }) => cluster?.id ?? []),
-    ),
+    clusters,
     nodes: union(
       incident.nodes,
       troubles.flatMap(({ nodes }) => nodes.map(({ id }) => id)),
     ),
     news: moment.news,
     next: summary.next,
-    summary,
     worst:
       moment.weight < (worst?.weight ?? 0)
         ? worst
         : { ...moment, since: moment.weight === worst?.weight ? worst.since : at },
     outages,
   };
+  return { ...updated, summary: withPastHarm(summary, updated, (id) => projection.clusters.get(id), place) };
 };
 
 /** Such an incident says what its first unwell cluster says, since its last summary may no longer be true. */
-const inDoubt = (incident: Status, { clusters, nodes, monitor }: Projection): Status => {
-  const cluster = incident.clusters
-    .map((id) => clusters.get(id))
-    .find((each) => each !== undefined && each.level !== 'healthy');
+const inDoubt = (incident: Status, projection: Projection, at: Ms): Status => {
+  const { clusters, nodes, monitor } = projection;
+  const statuses = statusesOf(incident.clusters, projection);
+  const cluster = statuses.find(({ level }) => level !== 'healthy');
   if (cluster === undefined || incident.endedAt !== null || monitor.isolatedSince !== null) return incident;
   const summary = clusterSummary(cluster, (id) => nodes.get(id));
   return {
     ...incident,
-    summary,
+    ...joinedRecords(incident, recordOf(statuses, at)),
+    summary: withPastHarm(summary, incident, (id) => clusters.get(id)),
     news: summary.cause.length > 0 ? summary.cause : [cluster.sentence],
     next: summary.next,
   };
 };
+
+/** An incident with all that another one has kept, which is merged into it. */
+const merged = (sum: Status, other: Status): Status => ({
+  ...sum,
+  ...joinedRecords(sum, other),
+  severity: other.severity === 'critical' ? other.severity : sum.severity,
+  since: Math.min(sum.since, other.since),
+  clusters: union(sum.clusters, other.clusters),
+  nodes: union(sum.nodes, other.nodes),
+  worst: (other.worst?.weight ?? 0) > (sum.worst?.weight ?? 0) ? other.worst : sum.worst,
+  outages: [...(sum.outages ?? []), ...(other.outages ?? [])],
+});
 
 const json = (status: Status): JsonObject => JSON.parse(JSON.stringify(status)) as JsonObject; // JSON values only
 
@@ -166,24 +188,13 @@ export const incidentChanges = (
     service === undefined
       ? continued(status, parts.get(status.id) ?? [], projection, failed, at)
       : continuedService({ ...status, service }, failing.get(service), services?.get(service), at);
-  /** An incident with the clusters and nodes of those merged into it. */
   const whole = (status: Status): Status =>
-    [...before.values()]
-      .filter(({ id }) => joined.get(id) === status.id)
-      .reduce(
-        (sum, { clusters, nodes, outages = [] }) => ({
-          ...sum,
-          clusters: union(sum.clusters, clusters),
-          nodes: union(sum.nodes, nodes),
-          outages: [...(sum.outages ?? []), ...outages],
-        }),
-        status,
-      );
+    [...before.values()].filter(({ id }) => joined.get(id) === status.id).reduce(merged, status);
   const known = [...before].flatMap(([id, status]): EventDraft[] => {
     const into = joined.get(id);
     if (into !== undefined) return [draftOf('closed', status, { into })];
     const isDoubted = !parts.has(id) && isInDoubt(status, projection);
-    const now = isDoubted ? inDoubt(status, projection) : updated(whole(status));
+    const now = isDoubted ? inDoubt(status, projection, at) : updated(whole(status));
     if (!isDoubted && now.endedAt !== null && (id === closing || at - now.endedAt >= QUIET_MS))
       return [draftOf('closed', now, detailOf(projection.incidents.get(id)))];
     return isSame(status, now) ? [] : [draftOf('changed', now)];

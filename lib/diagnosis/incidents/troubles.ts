@@ -1,6 +1,6 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
-import { effectOf, hasUnplannedFault, stopsWrites } from '#lib/model/clusters/finding.ts';
+import { effectOf, harmsClients, hasUnplannedFault, stopsWrites } from '#lib/model/clusters/finding.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -37,7 +37,7 @@ export const isOnlyExposed = (cluster: ClusterStatus): boolean =>
 const isToldByNodes = (cluster: ClusterStatus, bad: readonly NodeStatus[]): boolean =>
   cluster.quorum === null &&
   !hasFinding(cluster, 'dependency-lost') &&
-  (stopsWrites(effectOf(cluster))
+  (harmsClients(effectOf(cluster))
     ? bad.length > 0 && hasFinding(cluster, 'all-down')
     : bad.length > 0 ||
       cluster.system === 'heartbeats' ||
@@ -45,7 +45,9 @@ const isToldByNodes = (cluster: ClusterStatus, bad: readonly NodeStatus[]): bool
 
 /** One problem for each failed node of a group without a quorum, or one for the whole cluster. */
 const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Trouble[] => {
-  if (!hasUnplannedFault(cluster) || isOnlyExposed(cluster)) return [];
+  // Writes may be failing, so this is more than a cluster that can't be read.
+  const mayHaveStopped = hasFinding(cluster, 'write-unreachable');
+  if (!(hasUnplannedFault(cluster) || mayHaveStopped) || isOnlyExposed(cluster)) return [];
   const bad = membersOf(projection, cluster).filter(isBad);
   if (isToldByNodes(cluster, bad))
     return bad
@@ -55,10 +57,16 @@ const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Tro
       )
       .map((node) => ({ cluster, nodes: [node], since: badSince(node) }));
   const isEvident =
-    stopsWrites(effectOf(cluster)) ||
+    mayHaveStopped ||
+    harmsClients(effectOf(cluster)) ||
     hasFinding(cluster, 'dependency-lost') ||
     bad.some(({ state }) => state === 'down');
-  if (!isEvident && at - cluster.since < LASTING_MS) return [];
+  // A cluster that only changes its level stays in its incident.
+  const isKnown = (): boolean =>
+    projection.incidents
+      .values()
+      .some(({ endedAt, clusters }) => endedAt === null && clusters.includes(cluster.id));
+  if (!isEvident && at - cluster.since < LASTING_MS && !isKnown()) return [];
   const since = [cluster.since, cluster.diagnosis?.since ?? at, ...bad.map(badSince)];
   return [{ cluster, nodes: bad, since: Math.min(...since) }];
 };

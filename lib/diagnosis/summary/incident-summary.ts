@@ -1,8 +1,9 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { causesIn, isDirect } from '#lib/consensus/findings/stored.ts';
 import { headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { effectOf, refusalIn, stopsWrites } from '#lib/model/clusters/finding.ts';
+import { effectOf, harmsClients, refusalIn, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
@@ -10,14 +11,16 @@ import type { Text } from '#lib/model/text.ts';
 
 import { domainName } from '../incidents/places.ts';
 import type { FailedDomain, FailedDomains } from '../incidents/places.ts';
+import type { RecordedCause } from '../incidents/record.ts';
 import type { Trouble } from '../incidents/troubles.ts';
-import { clusterCause, clusterImpact, placeCauseOf } from './cluster-summary.ts';
+import { clusterCause, clusterImpact, impactSentence, placeCauseOf } from './cluster-summary.ts';
 import { jobSummary, nodesText } from './job-summary.ts';
 import type { Cause } from './node-cause.ts';
+import { failedAt, placeCause, placeState, placesWhere } from './place-sentences.ts';
 import { concise, distinct, isSilent, subjectsOf } from './sentences.ts';
 
 /** How a cluster is affected, the worst first. */
-const HARMS = ['lost', 'partly', 'risk', 'degraded'] as const;
+const HARMS = ['lost', 'partly', 'data', 'risk', 'degraded'] as const;
 
 /** The share of one cluster in an incident. */
 interface Part extends Cause {
@@ -30,6 +33,7 @@ interface Part extends Cause {
 const HARM_OF_EFFECT: Readonly<Partial<Record<Effect, Part['harm']>>> = {
   'stops-writes': 'lost',
   'stops-some-writes': 'partly',
+  'harms-data': 'data',
   endangers: 'risk',
 };
 
@@ -37,7 +41,7 @@ const HARM_OF_EFFECT: Readonly<Partial<Record<Effect, Part['harm']>>> = {
 const isOfNodes = (cluster: ClusterStatus, nodes: readonly NodeStatus[]): boolean =>
   cluster.quorum === null &&
   (hasFinding(cluster, 'all-down', 'dependency-lost') ||
-    (nodes.length > 0 && !stopsWrites(effectOf(cluster))));
+    (nodes.length > 0 && !harmsClients(effectOf(cluster))));
 
 const isDependent = ({ cluster }: Part): boolean => hasFinding(cluster, 'dependency-lost');
 
@@ -62,45 +66,6 @@ const partsOf = (troubles: readonly Trouble[], projection: Projection): Part[] =
         compareNaturally(a.cluster.name, b.cluster.name),
     );
 
-/** The places in which every node is silent and that lie in no larger such place, the largest first. */
-const silentPlaces = (nodes: readonly NodeStatus[], failed: FailedDomains): FailedDomain[] => {
-  const silent = new Set(
-    [...new Set(nodes.flatMap(failed))].filter((domain) => domain.nodes.every(isSilent)),
-  );
-  const bySize = (a: FailedDomain, b: FailedDomain): number => b.nodes.length - a.nodes.length;
-  // Of a host and a zone with the same nodes, only the host is known to be down.
-  const largest = nodes.flatMap((node) =>
-    failed(node)
-      .filter((domain) => silent.has(domain))
-      .sort(bySize)
-      .slice(0, 1),
-  );
-  return [...new Set(largest)].sort(bySize);
-};
-
-const isRefusing = ({ state, certainty, failure }: NodeStatus): boolean =>
-  state === 'down' && certainty.kind === 'certain' && failure === undefined;
-
-const placeCause = (domain: FailedDomain): Text => {
-  const { nodes } = domain;
-  const since = nodes.reduce((last, node) => Math.max(last, node.lastHeardAt ?? node.since), 0);
-  const symptom = nodes.every(isRefusing) ? 'refused' : 'failed';
-  return message('summary.place-cause', {
-    place: domainName(domain),
-    count: nodes.length,
-    symptom,
-    sinceAt: new Date(since).toISOString(),
-  });
-};
-
-const placeTitle = (domain: FailedDomain): Text => {
-  const { kind, nodes } = domain;
-  // A host that refuses or accepts connections is running.
-  const isRunning = kind === 'host' && nodes.every((node) => isRefusing(node) || node.accepts === true);
-  const state = nodes.every((node) => node.state === 'suspect') ? 'suspect' : isRunning ? 'running' : 'down';
-  return message('summary.place', { place: domainName(domain), state });
-};
-
 /** The title of a job may be about the place, which the summary names already. */
 const consequenceFor = ({ title, cluster, nodes }: Part): Text =>
   placeCauseOf(cluster) !== null && nodes.length > 0
@@ -111,23 +76,96 @@ const consequenceFor = ({ title, cluster, nodes }: Part): Text =>
 const impactOn = (parts: readonly Part[]): Text[] =>
   [...Map.groupBy(parts, ({ harm }) => harm)].flatMap(([harm, own], i) => {
     const count = own.length;
-    if (count === 1 || (harm === 'lost' && count === 2)) return own.map(consequenceFor);
+    if (count === 1 || harm === 'data' || (harm === 'lost' && count === 2)) return own.map(consequenceFor);
     const names = listed(own.map(({ cluster }) => cluster.name));
     return i === 0
       ? message('summary.clusters', { harm, count, names })
       : message('summary.other-clusters', { harm, count });
   });
 
+const hasStopped = ({ harm }: Part): boolean => harm === 'lost' || harm === 'partly';
+
+/** The harm that another cause does. @param place null: the cause is no place */
+const impactApart = (parts: readonly Part[], place: FailedDomain | null): Text[] =>
+  [...Map.groupBy(parts, ({ harm }) => harm)].flatMap(([harm, own]) => {
+    if (harm === 'data') return own.map(consequenceFor);
+    const params = { harm, count: own.length, names: listed(own.map(({ cluster }) => cluster.name)) };
+    return place === null
+      ? message('summary.harm-apart', params)
+      : message('summary.harm-of', { ...params, place: domainName(place) });
+  });
+
+/** Whether a cluster is known to take writes. */
+const isWorking = (part: Part): boolean =>
+  !hasStopped(part) && effectOf(part.cluster) !== 'hides' && (part.cluster.leader?.state ?? 'one') === 'one';
+
 /** An incident at one moment. */
 export interface Moment {
   readonly summary: Summary;
   /** The cause in sentences that need no title. */
   readonly news: readonly Text[];
-  /** Outages count most, then the number of failed nodes, then whether the cause is known. */
+  /** Lost data counts most, then outages, then the number of failed nodes, then whether the cause is known. */
   readonly weight: number;
   /** The host, rack or zone that explains it. */
-  readonly place?: string;
+  readonly place?: ReturnType<typeof placeState>;
+  /** All places that have failed. */
+  readonly causes?: readonly RecordedCause[];
 }
+
+/** For an incident in which whole places have failed. Each cluster counts for the first place that it has a node in. */
+const placeMoment = (
+  parts: readonly Part[],
+  [place, ...otherPlaces]: readonly [FailedDomain, ...FailedDomain[]],
+  unwell: readonly FailedDomain[],
+  told: Pick<Summary, 'title' | 'subjects'>,
+): Omit<Moment, 'weight'> => {
+  const silent = [place, ...otherPlaces];
+  const places = [...silent, ...unwell];
+  const placeOfNode = new Map(
+    places.toReversed().flatMap((each) => each.nodes.map((node) => [node, each] as const)),
+  );
+  // A cluster without a failed node is here for its dependency.
+  const byPlace = Map.groupBy(parts, ({ nodes }) =>
+    nodes.length === 0
+      ? place
+      : (places.find((each) => nodes.some((node) => placeOfNode.get(node) === each)) ?? null),
+  );
+  const own = byPlace.get(place) ?? [];
+  const elsewhere = [...new Set(parts.flatMap(({ nodes }) => nodes))].filter(
+    (node) => !placeOfNode.has(node) && isSilent(node),
+  );
+  const cause = [
+    ...silent.map(placeCause),
+    ...(elsewhere.length === 0 ? [] : [nodesText(elsewhere)]),
+    ...unwell.map(placeCause),
+  ];
+  const next = message('next.place', {
+    kind: place.kind,
+    names: listed(silent.map(({ name }) => name)),
+    risk: parts.some(({ harm }) => harm === 'risk') ? 'yes' : 'no',
+  });
+  const isTitle =
+    otherPlaces.length === 0 &&
+    parts.every((part) => own.includes(part) || !harmsClients(effectOf(part.cluster))) &&
+    parts.every(({ harm }) => harm !== 'data');
+  const impact = [
+    ...(isTitle ? impactOn(own) : impactApart(own, place)),
+    ...[...places.slice(1), null].flatMap((each) => impactApart(byPlace.get(each) ?? [], each)),
+    ...(parts.every(isWorking) ? [message('summary.all-work')] : []),
+  ];
+  const causes = places.map((each) => ({ key: each.key, since: failedAt(each), text: placeCause(each) }));
+  if (!isTitle) return { summary: concise({ ...told, impact, cause, next }), news: cause, causes };
+  const state = placeState(place);
+  const stopped = own.filter((part) => hasStopped(part) && part.cluster.system !== 'heartbeats');
+  const title =
+    stopped.length === 0
+      ? message('summary.place', state)
+      : message('summary.place-stops', {
+          ...state,
+          names: listed(stopped.map(({ cluster }) => cluster.name)),
+        });
+  return { summary: concise({ ...told, title, impact, cause, next }), news: cause, place: state, causes };
+};
 
 /** Describes the present problems of one incident by the largest thing that explains them. */
 export const momentOf = (
@@ -153,7 +191,7 @@ export const momentOf = (
   }
   const nodes = [...new Set(parts.flatMap((part) => part.nodes))];
   // The diagnosis and the verdict of a single cluster know its places.
-  const places = others.length === 0 ? [] : silentPlaces(nodes, failed);
+  const places = others.length === 0 ? [] : placesWhere(nodes, failed, isSilent);
   const subjects = [
     ...places.map(({ kind, name }) => ({ kind, id: name, name })),
     ...subjectsOf(
@@ -162,10 +200,12 @@ export const momentOf = (
     ),
     ...subjectsOf('node', nodes),
   ];
-  const [place, otherPlace] = places;
-  const stopped = parts.filter(({ harm }) => harm === 'lost' || harm === 'partly');
-  const isKnown = place !== undefined || worst.cluster.diagnosis !== undefined;
-  const weight = 1e6 * stopped.length + 2 * nodes.length + Number(isKnown);
+  const [place, ...otherPlaces] = places;
+  const isKnown =
+    place !== undefined || worst.cluster.diagnosis !== undefined || causesIn(worst.cluster).some(isDirect);
+  const damaged = parts.filter(({ harm }) => harm === 'data');
+  const weight =
+    1e9 * damaged.length + 1e6 * parts.filter(hasStopped).length + 2 * nodes.length + Number(isKnown);
   const ownImpact = clusterImpact(worst.cluster, (id) => projection.nodes.get(id));
   const told = { title: worst.title, impact: [...ownImpact, ...impactOn(others)], subjects };
 
@@ -179,7 +219,7 @@ export const momentOf = (
     const news = distinct(
       parts.flatMap((part) =>
         roots.includes(part)
-          ? [...(needsSentence(part) ? [part.cluster.sentence] : []), ...part.cause]
+          ? [...(needsSentence(part) ? [impactSentence(part.cluster)] : []), ...part.cause]
           : part.cluster.sentence,
       ),
     );
@@ -197,24 +237,8 @@ export const momentOf = (
     };
   }
 
-  const placed = new Set(places.flatMap((each) => each.nodes));
-  const elsewhere = nodes.filter((node) => !placed.has(node) && isSilent(node));
-  const cause = [...places.map(placeCause), ...(elsewhere.length === 0 ? [] : [nodesText(elsewhere)])];
-  const risk = parts.some(({ harm }) => harm === 'risk') ? 'yes' : 'no';
-  const next = message('next.place', {
-    kind: place.kind,
-    names: listed(places.map(({ name }) => name)),
-    risk,
-  });
-  if (otherPlace !== undefined) return { summary: concise({ ...told, cause, next }), news: cause, weight };
-  const areWorking =
-    stopped.length === 0 &&
-    parts.every(({ cluster: { leader } }) => leader === null || leader.state === 'one');
-  const impact = [...impactOn(parts), ...(areWorking ? [message('summary.all-work')] : [])];
-  return {
-    summary: concise({ title: placeTitle(place), impact, cause, next, subjects }),
-    news: cause,
-    weight,
-    place: domainName(place),
-  };
+  const silent = new Set(places.flatMap((each) => each.nodes));
+  const rest = nodes.filter((node) => !silent.has(node));
+  const unwell = placesWhere(rest, failed, (node) => !silent.has(node) && node.conditions !== undefined);
+  return { ...placeMoment(parts, [place, ...otherPlaces], unwell, told), weight };
 };

@@ -1,12 +1,14 @@
-import type { ClusterStatus, IncidentStatus, Summary } from '#lib/events/projection.ts';
+import type { IncidentStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
-import { listed, MAX_LISTED } from '#lib/model/strings/listed.ts';
+import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { NodeLookup } from './cluster-summary.ts';
+import { failedWrites, lossTexts, outageTexts } from './past-harm.ts';
+import type { ClusterLookup } from './past-harm.ts';
 import { concise, subjectsOf } from './sentences.ts';
 import { pastServiceSummary } from './service-summary.ts';
 
@@ -22,18 +24,21 @@ const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
     'cause.cut-off',
     'cause.partition.unheard',
   ],
-  'past.silent': ['cause.silent', 'incident.nodes.silent', 'why.suspect', 'why.holder-silent'],
+  'past.silent': ['cause.silent', 'incident.nodes.silent', 'why.suspect', 'why.holder-silent', 'why.hangs'],
   'past.frozen': ['cause.frozen'],
   'past.unstable': ['cause.crash-loop', 'cause.unstable'],
   'past.slow': ['cause.slow', 'cause.overload'],
-  'past.failing': [
-    'cause.errors',
-    'cause.failing',
-    'cause.rejected',
-    'why.not-serving',
-    'why.no-connections',
-  ],
+  'past.failing': ['cause.errors', 'cause.failing', 'cause.rejected', 'why.not-serving'],
   'past.full': ['cause.disk-full'],
+  'past.disk-full': ['why.disk-full'],
+  'past.disk-failed': ['why.disk-failed'],
+  'past.sealed': ['why.sealed'],
+  'past.certificate-expired': ['why.certificate-expired'],
+  'past.connection-limit': ['why.connection-limit'],
+  'past.no-connections': ['why.no-connections'],
+  'past.diverged': ['why.diverged'],
+  'why.data-lost': ['why.data-lost'],
+  'why.records-lost': ['why.records-lost'],
   'past.stuck': ['why.stuck'],
   'past.clock': ['cause.clock-skew'],
   'past.tls': ['cause.certificate', 'cause.certificate.expired'],
@@ -77,38 +82,30 @@ export const plainTitle = (names: readonly string[], severity: IncidentStatus['s
 /** The whole of an incident that has ended. */
 export const pastSummary = (
   incident: IncidentStatus,
-  clusterOf: (id: string) => ClusterStatus | undefined,
+  clusterOf: ClusterLookup,
   nodeOf: NodeLookup,
 ): Summary => {
   if (incident.service !== undefined) return pastServiceSummary(incident.service, incident);
-  const { clusters, nodes, since, endedAt, worst, outages, correction, news, severity } = incident;
+  const {
+    clusters,
+    nodes,
+    since,
+    endedAt,
+    worst,
+    outages,
+    losses,
+    unseen = [],
+    correction,
+    news,
+    severity,
+  } = incident;
   const nameOf = (id: string): string => clusterOf(id)?.name ?? id;
   const ms = (endedAt ?? since) - since;
-  const longest = (outages ?? []).toSorted(
-    (a, b) => Number(a.isPartial ?? false) - Number(b.isPartial ?? false) || b.ms - a.ms,
-  );
-  const stopped = [...new Set(longest.map(({ cluster }) => nameOf(cluster)))];
-  const stops = longest.map((each) =>
-    message('past.outage', {
-      name: nameOf(each.cluster),
-      ms: each.ms,
-      lost: each.isPartial === true ? 'some' : clusterOf(each.cluster)?.quorum == null ? 'all' : 'writes',
-    }),
-  );
-  const spared =
-    outages === undefined
-      ? []
-      : clusters.filter((id) => outages.every(({ cluster }) => cluster !== id)).map(nameOf);
+  const stops = [...lossTexts(losses, clusterOf), ...outageTexts(outages ?? [], clusterOf)];
+  const harmed = new Set([...(outages ?? []), ...(losses ?? [])].map(({ cluster }) => cluster));
+  const spared = outages === undefined ? [] : clusters.filter((id) => !harmed.has(id)).map(nameOf);
   const impact = [
-    ...(stopped.length > MAX_LISTED
-      ? [
-          message('past.outages', {
-            count: stopped.length,
-            ms: Math.max(...longest.map((each) => each.ms)),
-            names: listed(stopped),
-          }),
-        ]
-      : stops),
+    ...stops,
     ...(spared.length === 0
       ? []
       : [message('past.degraded', { names: listed(spared), count: spared.length, ms })]),
@@ -118,12 +115,21 @@ export const pastSummary = (
   const places = PLACE_LABELS.flatMap((each) =>
     each === kind ? { kind: each, id: words.join(' '), name: words.join(' ') } : [],
   );
+  const failed = failedWrites(outages ?? [], clusterOf);
+  const place = losses === undefined ? worst?.place : undefined;
+  const isSpared = outages?.length === 0 && clusters.length > 0 && stops.length + unseen.length === 0;
   return concise({
     title:
-      worst?.place === undefined
+      place === undefined
         ? (impact[0] ?? plainTitle(clusters.map(nameOf), severity))
-        : message('past.place', { place: worst.place }),
-    impact: outages?.length === 0 && clusters.length > 0 ? [...impact, message('past.no-outage')] : impact,
+        : failed === null
+          ? message('past.place', { place })
+          : message('past.place-outage', { place, ...failed }),
+    impact: [
+      ...impact,
+      ...(unseen.length === 0 ? [] : [message('past.unseen', { names: listed(unseen.map(nameOf)) })]),
+      ...(isSpared ? [message('past.no-outage')] : []),
+    ],
     cause: correction === null ? cause : [...cause.slice(0, 2), correction],
     next: null,
     subjects: [

@@ -89,7 +89,7 @@ const incidentDto = (incident: Shown, known: State, lang: Lang): IncidentDto => 
     nodes: [...incident.nodes],
     service: incident.service,
     title:
-      state === 'open' || incident.service !== undefined
+      state === 'open' || incident.service !== undefined || incident.losses !== undefined
         ? summary.title
         : textDto(
             plainTitle(
@@ -293,6 +293,7 @@ export const readIncident = async (
     worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? state.at)) / 2),
     at: iso(state.at),
     explanation: explanationOf(incident, events, await urlsOf(engine), lang),
+    causes: (incident.causes ?? []).map(({ since, text }) => ({ at: iso(since), text: textDto(text, lang) })),
     history: events.map((event) => ({
       ...eventDto(event, lang),
       isMinor: isMinor(event),

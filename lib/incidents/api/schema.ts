@@ -109,6 +109,8 @@ export const IncidentPageSchema = IncidentSchema.extend({
   acknowledgedAt: instant.nullable(),
   /** Null: no diagnosis was made, as for large groups. */
   explanation: ExplanationSchema.nullable(),
+  /** The places that failed and the faults that members named, each with its beginning. Oldest first. */
+  causes: z.array(z.object({ at: instant, text: TextSchema })),
   /** Oldest first. `isMinor`: a detail that a short history can omit. */
   history: z.array(EventSchema.extend({ isMinor: z.boolean() })),
   /** Whether the history was truncated. */

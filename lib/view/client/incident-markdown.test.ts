@@ -51,6 +51,7 @@ const INCIDENT: IncidentPageDto = {
   partOf: null,
   at: at(59),
   explanation: null,
+  causes: [],
   history: [
     event(1, 'node.down', text('incident.nodes', { nodes: 'kv-1', count: 1, sinceAt: at(0) })),
     event(2, 'role.changed', text('incident.changed', { id: '7' })),

@@ -12,13 +12,17 @@ export interface TurningPoint {
   readonly text: Text;
   /** How many similar events it stands for besides its own. */
   readonly more: number;
-  /** Absent for the response of people, and for the end. */
+  /** Absent for a cause, for the response of people, and for the end. */
   readonly event?: Entry;
 }
 
 const KINDS = ['fault.injected', 'deploy', 'node.down', 'link.cut', 'leader.elected', 'monitor.isolated'];
 /** Up to this many events of a kind are told one by one. */
 const FEW = 2;
+/** Events that are further apart have different causes. */
+const TOGETHER_MS = 10_000;
+/** A member that keeps failing would otherwise fill the list. */
+const MAX_BURSTS = 5;
 
 /** Events with the same key tell the same story; null: it is no turning point. */
 const keyOf = (event: Entry): string | null => {
@@ -31,9 +35,37 @@ const keyOf = (event: Entry): string | null => {
   return stopsWrites(after) ? after : stopsWrites(before) ? 'resumed' : null;
 };
 
+/** Splits events of one kind, oldest first, wherever there was a pause. */
+const burstsOf = (alike: readonly Entry[]): Entry[][] => {
+  const bursts: Entry[][] = [];
+  for (const event of alike) {
+    const burst = bursts.at(-1) ?? [];
+    if (Date.parse(event.at) - Date.parse(burst.at(-1)?.at ?? '') <= TOGETHER_MS) burst.push(event);
+    else bursts.push([event]);
+  }
+  return bursts;
+};
+
+/** One point for each large burst. Of many bursts, the first, the last and the largest are kept. */
+const pointsOf = (alike: readonly Entry[]): TurningPoint[] => {
+  const bursts = burstsOf(alike);
+  const rankOf = (burst: Entry[]): number =>
+    burst === bursts[0] || burst === bursts.at(-1) ? Infinity : burst.length;
+  const kept = bursts.toSorted((a, b) => Math.sign(rankOf(b) - rankOf(a)) || 0).slice(0, MAX_BURSTS);
+  return kept.flatMap((burst) =>
+    burst.slice(0, burst.length > FEW ? 1 : FEW).map((event) => ({
+      at: event.at,
+      text: event.title,
+      more: burst.length > FEW ? burst.length - 1 : 0,
+      event,
+    })),
+  );
+};
+
 /** The few events that tell an incident, with people's notes, oldest first. */
 export const turningPoints = ({
   history,
+  causes,
   notifiedAt,
   acknowledgedAt,
   endedAt,
@@ -43,18 +75,13 @@ export const turningPoints = ({
   const first = chosen.some(({ kind }) => kind !== 'annotation')
     ? []
     : history.filter(({ isMinor, kind }) => !isMinor && kind !== 'annotation').slice(0, 1);
-  const events = [...Map.groupBy([...first, ...chosen], keyOf).values()].flatMap((alike) =>
-    alike.slice(0, alike.length > FEW ? 1 : FEW).map((event) => ({
-      at: event.at,
-      text: event.title,
-      more: alike.length > FEW ? alike.length - 1 : 0,
-      event,
-    })),
-  );
+  const events = [...Map.groupBy([...first, ...chosen], keyOf).values()].flatMap(pointsOf);
   const milestones = [
     { at: notifiedAt, text: message('incidents.notified') },
     { at: acknowledgedAt, text: message('incidents.acknowledged') },
     { at: isUnmonitored === true ? null : endedAt, text: message('incidents.recovered-at') },
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, more: 0 }));
-  return [...events, ...milestones].sort((a, b) => a.at.localeCompare(b.at));
+  return [...causes.map((cause) => ({ ...cause, more: 0 })), ...events, ...milestones].sort((a, b) =>
+    a.at.localeCompare(b.at),
+  );
 };

@@ -91,8 +91,6 @@ const SEVERAL = new Set([
   'alerts.more',
   'cause.zone-outage',
   'embed.contested',
-  'impact.elected.between',
-  'impact.works.between',
   'incidents.cut',
   'incidents.events-cut',
   'incident.place',

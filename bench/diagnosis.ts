@@ -54,13 +54,24 @@ console.log(
     outcomes.length,
   )}; Brier score of the stated confidence ${brier.toFixed(3)}`,
 );
+for (const [name, group] of Map.groupBy(outcomes, ({ hasExporter }) => (hasExporter ? 'with' : 'without'))) {
+  const [exactly, byClass] = (['isExact', 'isRightClass'] as const).map((key) =>
+    percent(
+      countOf(group, (outcome) => outcome[key]),
+      group.length,
+    ),
+  );
+  console.log(`${name} exporters, ${group.length} cases: exact ${exactly}, right class first ${byClass}`);
+}
 console.log(
   'class: nodes that no monitor reaches look the same whether they are gone or cut off; so do frozen ones where nothing shows if their host answers',
 );
 const wrong = outcomes.filter(({ isRightClass }) => !isRightClass);
-for (const { fault, seed, truth, said } of wrong.slice(0, 15))
+for (const { fault, seed, truth, said } of [...Map.groupBy(wrong, (one) => one.fault).values()].flatMap(
+  (group) => group.slice(0, 2),
+))
   console.log(
-    `  ${fault}, seed ${seed}: ${truth.map(keyOf).join(' + ') || 'nothing'}; said: ${said.map(keyOf).join(' + ') || 'nothing'}`,
+    `  ${fault}, seed ${seed}: ${truth === null ? 'no name' : truth.map(keyOf).join(' + ') || 'nothing'}; said: ${said.map(keyOf).join(' + ') || 'nothing'}`,
   );
 
 let incidents = 0;
@@ -82,7 +93,7 @@ const nodes = Array.from({ length: NODES }, (_, i) => ({
 const scope = {
   cluster: 'C',
   nodes,
-  monitors: [{ id: 'M', host: null, rack: null, zone: null }],
+  monitors: [{ id: 'M' }],
   settled: [],
 };
 const ids = nodes.map(({ id }) => id);

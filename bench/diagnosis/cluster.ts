@@ -8,6 +8,10 @@ export interface Machine {
   readonly zone: string;
   isUp: boolean;
   bootedAt: number;
+  cpuShare: number;
+  isDiskFull: boolean;
+  clockOffsetMs: number;
+  hasKilledForMemory: boolean;
 }
 export interface Process {
   readonly id: string;
@@ -22,14 +26,9 @@ export interface Process {
   /** End of the current pause, for example for garbage collection. */
   pausedUntil: number;
   errorShare: number;
-  cpuShare: number;
-  gcShare: number;
-  isDiskFull: boolean;
-  clockOffsetMs: number;
   certificate: 'good' | 'expired' | 'untrusted';
   isRenamed: boolean;
   isMoved: boolean;
-  wasKilledForMemory: boolean;
   /** The cluster that the process believes it is in. There are two after a bad bootstrap. */
   group: number;
   /** When it last received a message from each peer. */
@@ -62,7 +61,6 @@ export interface Cluster {
   /** Heartbeats are too infrequent for the election timeout. */
   isImpatient: boolean;
   load: number;
-  isDeploying: boolean;
 }
 
 const ELECTION_SECONDS = 2;
@@ -76,7 +74,16 @@ export const createCluster = (random: Random): Cluster => {
     const zone = `z${i % zones}`;
     const host = shares ? `h${Math.floor(i / zones / 2)}-${zone}` : `h${i}`;
     const usualSlowness = 1 + random.next() * 2;
-    const machine = machines.get(host) ?? { host, zone, isUp: true, bootedAt: -1e6 };
+    const machine = machines.get(host) ?? {
+      host,
+      zone,
+      isUp: true,
+      bootedAt: -1e6,
+      cpuShare: random.chance(0.03) ? 0.97 : 0.1 + random.next() * 0.7,
+      isDiskFull: false,
+      clockOffsetMs: (random.next() - 0.5) * 300,
+      hasKilledForMemory: false,
+    };
     machines.set(host, machine);
     return {
       id: `n${i + 1}`,
@@ -88,14 +95,9 @@ export const createCluster = (random: Random): Cluster => {
       usualSlowness,
       pausedUntil: 0,
       errorShare: 0.002,
-      cpuShare: random.chance(0.03) ? 0.97 : 0.1 + random.next() * 0.7,
-      gcShare: 0.01,
-      isDiskFull: false,
-      clockOffsetMs: (random.next() - 0.5) * 300,
       certificate: 'good',
       isRenamed: false,
       isMoved: false,
-      wasKilledForMemory: false,
       group: 0,
       heard: new Map(),
       term: 1,
@@ -118,7 +120,6 @@ export const createCluster = (random: Random): Cluster => {
     newTerms: [],
     isImpatient: false,
     load: 1,
-    isDeploying: false,
   };
 };
 
@@ -182,11 +183,11 @@ const lead = (cluster: Cluster, process: Process): void => {
     return;
   }
   process.leaderAt = cluster.now;
-  if (process.isDiskFull) return;
+  if (process.machine.isDiskFull) return;
   cluster.committed += Math.round(300 * cluster.load);
   cluster.committedAt = cluster.now;
   for (const peer of [process, ...answering])
-    if (!peer.isDiskFull && peer.slowness < 20) peer.applied = cluster.committed;
+    if (!peer.machine.isDiskFull && peer.slowness < 20) peer.applied = cluster.committed;
 };
 
 /** Advances the simulation by one second. */

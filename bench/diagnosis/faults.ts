@@ -1,14 +1,16 @@
 import type { Random } from '#bench/random.ts';
 import { causeOf, partitionOf } from '#lib/diagnosis/cause.ts';
-import type { Cause } from '#lib/diagnosis/cause.ts';
+import type { Cause, CauseKind } from '#lib/diagnosis/cause.ts';
 
 import { restart } from './cluster.ts';
 import type { Cluster, Process } from './cluster.ts';
+import { CPU_SECONDS } from './monitor.ts';
 import type { Monitor, Offer } from './monitor.ts';
 
 /** An injected fault: its true causes and how it develops. */
 export interface Fault {
-  readonly truth: readonly Cause[];
+  /** Null: the diagnosis has no name for it, so whatever it says counts as wrong. */
+  readonly truth: readonly Cause[] | null;
   /** Called every second with the seconds since the injection. */
   readonly act?: (seconds: number) => void;
   /** Ends the fault, for causes that only the recovery reveals. */
@@ -36,6 +38,14 @@ const inOne =
   (change: (process: Process, cluster: Cluster, random: Random) => Fault): Inject =>
   (cluster, _monitors, random) =>
     change(random.pick(cluster.processes), cluster, random);
+
+/** A fault of a machine, which all processes on it suffer from. */
+const inMachine = (kind: CauseKind, change: (process: Process, random: Random) => void): Inject =>
+  inOne((chosen, cluster, random) => {
+    const all = onHost(cluster, chosen);
+    for (const process of all) change(process, random);
+    return { truth: all.map(({ id }) => causeOf(kind, [id])) };
+  });
 
 const kill: Inject = inOne((process) => {
   process.state = 'dead';
@@ -93,7 +103,7 @@ const crashLoop: Inject = inOne((process, cluster, random) => {
       if (phase === rests) restart(cluster, process);
       if (phase !== 0) return;
       process.state = 'dead';
-      process.wasKilledForMemory = isMemory;
+      process.machine.hasKilledForMemory = isMemory;
     },
   };
 });
@@ -101,26 +111,23 @@ const crashLoop: Inject = inOne((process, cluster, random) => {
 const slow: Inject = inOne((process, _cluster, random) => {
   process.slowness = 40 + random.next() * 200;
   // If its CPU was already saturated, that is the reason why it is slow.
-  return { truth: [causeOf(process.cpuShare > 0.95 ? 'overload' : 'slow', [process.id])] };
+  return { truth: [causeOf(process.machine.cpuShare > 0.95 ? 'overload' : 'slow', [process.id])] };
 });
 const fail: Inject = inOne((process, _cluster, random) => {
   process.errorShare = 0.4 + random.next() * 0.5;
   return { truth: [causeOf('errors', [process.id])] };
 });
-const overload: Inject = inOne((process, _cluster, random) => {
-  process.cpuShare = 0.99;
+const overload = inMachine('overload', (process, random) => {
+  process.machine.cpuShare = 0.99;
   process.slowness = 40 + random.next() * 200;
   process.errorShare = random.next() * 0.15;
-  return { truth: [causeOf('overload', [process.id])] };
 });
-const fillDisk: Inject = inOne((process, _cluster, random) => {
-  process.isDiskFull = true;
+const fillDisk = inMachine('disk-full', (process, random) => {
+  process.machine.isDiskFull = true;
   process.errorShare = random.next() * 0.5;
-  return { truth: [causeOf('disk-full', [process.id])] };
 });
-const skew: Inject = inOne((process, _cluster, random) => {
-  process.clockOffsetMs = (random.chance(0.5) ? 1 : -1) * (1500 + random.next() * 60_000);
-  return { truth: [causeOf('clock-skew', [process.id])] };
+const skew = inMachine('clock-skew', ({ machine }, random) => {
+  machine.clockOffsetMs = (random.chance(0.5) ? 1 : -1) * (1500 + random.next() * 60_000);
 });
 const breakCertificate: Inject = inOne((process, _cluster, random) => {
   process.certificate = random.chance(0.7) ? 'expired' : 'untrusted';
@@ -196,7 +203,8 @@ const mute: Inject = (cluster, _monitors, random) => {
 const blind: Inject = (_cluster, monitors, random) => {
   const monitor = random.pick(monitors);
   monitor.isBlind = true;
-  return { truth: [causeOf('monitor-network', [monitor.id])] };
+  // Nothing arrives from an observer without a network, so the diagnosis must only blame no member.
+  return { truth: monitor === monitors[0] ? [causeOf('monitor-network', [monitor.id])] : [] };
 };
 const stall: Inject = (_cluster, monitors, random) => {
   const monitor = random.pick(monitors);
@@ -222,10 +230,10 @@ const split: Inject = (cluster, _monitors, random) => {
 const flood: Inject = (cluster, _monitors, random) => {
   cluster.load = 2 + random.next() * 4;
   for (const process of cluster.processes) {
-    process.cpuShare = random.chance(0.85) ? 0.98 : 0.8;
+    process.machine.cpuShare = random.chance(0.85) ? 0.98 : 0.8;
     process.slowness = 20 + random.next() * 150;
   }
-  return { truth: [causeOf('cluster-overload', ['C'])] };
+  return { truth: null };
 };
 
 const killMost: Inject = (cluster) => {
@@ -237,14 +245,14 @@ const killMost: Inject = (cluster) => {
 const both: Inject = (cluster, monitors, random) => {
   const inject = [kill, goHost, freeze, slow, overload, fail, fillDisk, skew, breakCertificate, rename];
   const first = random.pick(inject)(cluster, monitors, random);
-  const used = new Set(first.truth.flatMap(({ subjects }) => subjects));
+  const used = new Set(first.truth?.flatMap(({ subjects }) => subjects));
   const machines = cluster.processes.filter(({ id }) => used.has(id)).map(({ machine }) => machine);
   const rest = {
     ...cluster,
     processes: cluster.processes.filter(({ machine }) => !machines.includes(machine)),
   };
   const second = random.pick(inject)(rest, monitors, random);
-  return { truth: [...first.truth, ...second.truth] };
+  return { truth: first.truth && second.truth && [...first.truth, ...second.truth] };
 };
 
 interface FaultKind {
@@ -269,7 +277,7 @@ export const FAULTS: Readonly<Record<string, FaultKind>> = {
   'crash loop': { inject: crashLoop, takesSeconds: 50, needs: ['starts'] },
   slow: { inject: slow },
   errors: { inject: fail, takesSeconds: 30 },
-  overload: { inject: overload },
+  overload: { inject: overload, takesSeconds: CPU_SECONDS },
   'disk full': { inject: fillDisk },
   'clock skew': { inject: skew },
   certificate: { inject: breakCertificate },
@@ -285,8 +293,8 @@ export const FAULTS: Readonly<Record<string, FaultKind>> = {
   'monitor stalls': { inject: stall },
   'leader churn': { inject: churn, takesSeconds: 40 },
   'split brain': { inject: split },
-  'cluster overload': { inject: flood },
+  'cluster overload': { inject: flood, takesSeconds: CPU_SECONDS },
   'majority gone': { inject: killMost },
-  'two faults': { inject: both, takesSeconds: 30 },
+  'two faults': { inject: both, takesSeconds: CPU_SECONDS },
   nothing: { inject: () => ({ truth: [] }) },
 };

@@ -1,6 +1,7 @@
 import type { Random } from '#bench/random.ts';
 import { LAG_LIMIT } from '#lib/consensus/view/log/member-numbers.ts';
-import type { NodeSnapshot, ProbeSeen, Snapshot } from '#lib/diagnosis/snapshot.ts';
+import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
+import type { Measures, NodeSnapshot, ProbeSeen, Snapshot } from '#lib/diagnosis/snapshot.ts';
 
 import { isPaused, works } from './cluster.ts';
 import type { Cluster, Process } from './cluster.ts';
@@ -11,6 +12,10 @@ const DOWN_LIMIT = 6.4;
 const MEMORY_SECONDS = 600;
 const PEER_SECONDS = 3;
 const FRESH_SECONDS = 3;
+/** The use of a machine's CPU is averaged over this time. */
+export const CPU_SECONDS = 120;
+/** Without a canary, a monitor suspects its own network only if it loses at least this many hosts. */
+const ISOLATED_HOSTS = 3;
 
 /** What a monitor remembers about a node from its own probes. */
 interface Memory {
@@ -25,12 +30,14 @@ interface Memory {
   workedWhileSilent: { readonly at: number; readonly did: boolean } | null;
   accepts: boolean | null;
   hostAnswers: boolean | null;
-  report: Pick<NodeSnapshot, 'measures' | 'peers'> | null;
+  report: (Pick<Measures, 'isLagging' | 'clockOffset'> & Pick<NodeSnapshot, 'peers'>) | null;
+  /** The use of its machine's CPU in each of the last seconds. */
+  readonly cpuShares: number[];
   /** Peers that the node hadn't heard from in its previous report. */
   missed: ReadonlySet<string>;
 }
 
-export type Offer = 'exporter' | 'work' | 'canary' | 'starts' | 'peers' | 'connects' | 'errors' | 'memory';
+export type Offer = 'exporter' | 'work' | 'canary' | 'starts' | 'peers' | 'connects';
 
 export interface Monitor {
   readonly id: string;
@@ -46,7 +53,7 @@ export interface Monitor {
   readonly memory: Map<string, Memory>;
 }
 
-const createMonitor = (id: string, cluster: Cluster, needs: readonly Offer[]): Monitor => {
+const createMonitor = (id: string, cluster: Cluster, offers: Monitor['offers']): Monitor => {
   const { random } = cluster;
   const isApart = random.chance(0.5);
   return {
@@ -57,16 +64,7 @@ const createMonitor = (id: string, cluster: Cluster, needs: readonly Offer[]): M
     isStalling: false,
     rivalSeconds: 0,
     leaderlessSeconds: 0,
-    offers: {
-      exporter: random.chance(0.7),
-      work: random.chance(0.7),
-      canary: needs.includes('canary') || random.chance(0.7),
-      starts: needs.includes('starts') || random.chance(0.85),
-      peers: needs.includes('peers') || random.chance(0.9),
-      connects: random.chance(0.85),
-      errors: random.chance(0.6),
-      memory: random.chance(0.4),
-    },
+    offers,
     memory: new Map(
       cluster.processes.map((process) => [
         process.id,
@@ -82,6 +80,7 @@ const createMonitor = (id: string, cluster: Cluster, needs: readonly Offer[]): M
           accepts: null,
           hostAnswers: null,
           report: null,
+          cpuShares: Array.from({ length: CPU_SECONDS }, () => process.machine.cpuShare),
           missed: new Set(),
         },
       ]),
@@ -130,18 +129,8 @@ const probe = (cluster: Cluster, monitor: Monitor, process: Process): ProbeSeen 
   return { outcome: 'ok', error: null, rttMs };
 };
 
-const measuresOf = ({ random, committed, load }: Cluster, process: Process): NodeSnapshot['measures'] => ({
-  isLagging: committed - process.applied - (random.chance(0.002) ? -2000 : 0) > LAG_LIMIT,
-  clockOffset: { ms: process.clockOffsetMs + (random.next() - 0.5) * 20, errorMs: 10 },
-  diskFreeShare: process.isDiskFull ? 0.001 : 0.4,
-  cpuShare: Math.min(1, process.cpuShare + (random.chance(0.01) ? 0.5 : random.next() * 0.03)),
-  gcShare: process.gcShare + (random.chance(0.005) ? 0.2 : 0),
-  errorShare: process.errorShare * (0.8 + random.next() * 0.4) * Math.min(1.2, load),
-  wasKilledForMemory: process.wasKilledForMemory,
-});
-
 const read = (cluster: Cluster, memory: Memory, process: Process): void => {
-  const { now } = cluster;
+  const { now, random, committed } = cluster;
   const isOther = memory.startedAt !== null && memory.startedAt !== process.startedAt;
   if (isOther) memory.restarts.push(now);
   const silent = now - memory.readAt;
@@ -151,7 +140,9 @@ const read = (cluster: Cluster, memory: Memory, process: Process): void => {
     now - (process.heard.get(peer.id) ?? process.startedAt) <= PEER_SECONDS;
   const peers = cluster.processes.filter((peer) => peer !== process);
   memory.report = {
-    measures: measuresOf(cluster, process),
+    isLagging: committed - process.applied + (random.chance(0.002) ? 2000 : 0) > LAG_LIMIT,
+    // The dates of responses have whole seconds.
+    clockOffset: { ms: process.machine.clockOffsetMs + (random.next() - 0.5) * 1000, errorMs: 500 },
     peers: peers.map((peer) => ({
       id: peer.id,
       up: hears(peer),
@@ -170,6 +161,10 @@ const reporting = ({ processes, now }: Cluster, { memory }: Monitor): Process[] 
   );
 const isLeading = (process: Process): boolean => process.leader === process.id;
 
+/** Members that lead different clusters, or the same term. A deposed leader that hasn't noticed yet is no rival. */
+const areRivals = (leaders: readonly Process[]): boolean =>
+  leaders.some((a) => leaders.some((b) => a !== b && (a.group !== b.group || a.term === b.term)));
+
 /** One second of monitoring: probes each node and checks whether its port and host still respond. */
 export const watch = (cluster: Cluster, monitor: Monitor): void => {
   for (const process of cluster.processes) {
@@ -182,18 +177,46 @@ export const watch = (cluster: Cluster, monitor: Monitor): void => {
     memory.accepts = seen.outcome === 'timeout' ? isThere && process.state !== 'dead' : null;
     memory.hostAnswers = monitor.offers.exporter ? isThere && !cluster.random.chance(cluster.loss) : null;
     if (monitor.offers.exporter && isThere) memory.bootedAt = process.machine.bootedAt;
+    memory.cpuShares.push(process.machine.cpuShare);
+    memory.cpuShares.shift();
     if (seen.outcome !== 'ok') continue;
     memory.heardAt = cluster.now;
     read(cluster, memory, process);
   }
-  const leaders = reporting(cluster, monitor).filter(isLeading).length;
-  monitor.rivalSeconds = leaders > 1 ? monitor.rivalSeconds + 1 : 0;
-  monitor.leaderlessSeconds = leaders === 0 ? monitor.leaderlessSeconds + 1 : 0;
+  const leaders = reporting(cluster, monitor).filter(isLeading);
+  monitor.rivalSeconds = areRivals(leaders) ? monitor.rivalSeconds + 1 : 0;
+  monitor.leaderlessSeconds = leaders.length === 0 ? monitor.leaderlessSeconds + 1 : 0;
 };
 
 /** Suspicion (φ) from silence alone. It rises steeply, as for a node with regular heartbeats. */
 const phiOf = (silentSeconds: number, noise: number): number =>
   silentSeconds < 1 ? noise * 0.5 : Math.min(99, noise * 0.8 + silentSeconds * 1.7);
+
+/** What the exporter on a machine says, if there is one and it can be read. */
+const exportedBy = (
+  { machine }: Process,
+  { hostAnswers, cpuShares }: Memory,
+  isSilent: boolean,
+): Omit<Measures, 'isLagging' | 'clockOffset'> =>
+  hostAnswers === true
+    ? {
+        diskFreeShare: machine.isDiskFull ? 0.001 : 0.4,
+        cpuShare: cpuShares.reduce((sum, share) => sum + share, 0) / cpuShares.length,
+        wasKilledForMemory: isSilent ? machine.hasKilledForMemory : null,
+      }
+    : { diskFreeShare: null, cpuShare: null, wasKilledForMemory: null };
+
+/** What a monitor knows of a node from its own probes. A wrong answer is no silence. */
+const probedIn = ({ now, random }: Cluster, { offers }: Monitor, memory: Memory) => {
+  const silent = now - memory.heardAt;
+  return {
+    probes: [...memory.probes],
+    phi: isWrongAnswer(memory.probes.at(-1)?.outcome) ? 0 : phiOf(silent, random.next()),
+    silentMs: silent * 1000,
+    accepts: offers.connects ? memory.accepts : null,
+    isReporting: now - memory.readAt <= FRESH_SECONDS,
+  };
+};
 
 const nodeOf = (
   cluster: Cluster,
@@ -202,23 +225,21 @@ const nodeOf = (
   memory: Memory,
   telemetry: Telemetry,
 ): NodeSnapshot => {
-  const { now, random } = cluster;
-  const silent = now - memory.heardAt;
-  const isReporting = now - memory.readAt <= FRESH_SECONDS;
+  const { now } = cluster;
+  const probed = probedIn(cluster, monitor, memory);
+  const answers = isWrongAnswer(memory.probes.at(-1)?.outcome);
+  const report = probed.isReporting ? memory.report : null;
   const isRecent = (at: number): boolean => now - at < MEMORY_SECONDS;
   return {
+    ...probed,
     id: process.id,
     host: process.machine.host,
     rack: null,
     zone: process.machine.zone,
-    probes: [...memory.probes],
-    phi: phiOf(silent, random.next()),
     downLimit: DOWN_LIMIT,
-    silentMs: silent * 1000,
     usualRttMs: process.usualSlowness * 1.5,
-    accepts: monitor.offers.connects ? memory.accepts : null,
-    hostAnswers: memory.hostAnswers,
-    isReporting,
+    hostAnswers: answers || memory.hostAnswers,
+    isReporting: probed.isReporting || answers,
     restartsAgoMs: monitor.offers.starts
       ? memory.restarts.filter(isRecent).map((at) => (now - at) * 1000)
       : null,
@@ -227,29 +248,19 @@ const nodeOf = (
       monitor.offers.work && memory.workedWhileSilent !== null && isRecent(memory.workedWhileSilent.at)
         ? memory.workedWhileSilent.did
         : null,
-    symptoms: telemetry(process, silent, (sender) => isOpen(cluster, monitor, sender)),
-    peers: isReporting && monitor.offers.peers ? (memory.report?.peers ?? []) : [],
-    measures:
-      isReporting && memory.report !== null
-        ? {
-            ...memory.report.measures,
-            errorShare: monitor.offers.errors ? memory.report.measures.errorShare : null,
-            wasKilledForMemory: monitor.offers.memory ? memory.report.measures.wasKilledForMemory : null,
-          }
-        : {
-            isLagging: null,
-            clockOffset: null,
-            diskFreeShare: null,
-            cpuShare: null,
-            gcShare: null,
-            errorShare: null,
-            wasKilledForMemory: null,
-          },
+    symptoms: telemetry(process, now - memory.heardAt, (sender) => isOpen(cluster, monitor, sender)),
+    // The parts of a split cluster reject each other, so what they say of their peers is left out.
+    peers: monitor.offers.peers && monitor.rivalSeconds === 0 ? (report?.peers ?? []) : [],
+    measures: {
+      isLagging: report?.isLagging ?? null,
+      clockOffset: report?.clockOffset ?? null,
+      ...exportedBy(process, memory, !answers && !probed.isReporting),
+    },
   };
 };
 
 const clusterOf = (cluster: Cluster, monitor: Monitor): Snapshot['cluster'] => {
-  const { now, processes, newTerms, random, load } = cluster;
+  const { now, processes, newTerms } = cluster;
   const heard = reporting(cluster, monitor);
   const needs = Math.floor(processes.length / 2) + 1;
   const leaders = heard.filter(isLeading);
@@ -276,33 +287,65 @@ const clusterOf = (cluster: Cluster, monitor: Monitor): Snapshot['cluster'] => {
     peerSilenceMs: 4000,
     newTerms: isKnown ? newTerms.filter((at) => now - at < 60).length : null,
     isCommitStalled: isKnown ? now - cluster.committedAt > 5 : null,
-    isDiverging: isKnown && new Set(heard.map(({ group }) => group)).size > 1 ? random.chance(0.5) : null,
-    latencyRatio:
-      processes.filter(({ slowness }) => slowness > 10).length > processes.length / 2
-        ? 5
-        : 0.8 + random.next() * 0.5,
-    rateRatio: load * (0.9 + random.next() * 0.3),
-    isDeploying: cluster.isDeploying,
     alarms: [],
   };
 };
 
-/** What the monitor currently knows. */
-export const snapshotOf = (cluster: Cluster, monitor: Monitor, telemetry: Telemetry): Snapshot => ({
-  monitor: {
-    id: monitor.id,
-    host: null,
-    rack: null,
-    zone: monitor.zone,
-    canaryAnswers: monitor.offers.canary ? !monitor.isBlind : null,
-    isDelayed: monitor.isStalling,
-  },
-  cluster: clusterOf(cluster, monitor),
-  nodes: cluster.processes.flatMap((process) => {
-    const memory = monitor.memory.get(process.id);
-    return memory === undefined ? [] : [nodeOf(cluster, monitor, process, memory, telemetry)];
-  }),
-});
+/** Whether a monitor takes its own network for broken. */
+const isIsolated = ({ processes, now }: Cluster, { offers, isBlind, memory }: Monitor): boolean =>
+  offers.canary
+    ? isBlind
+    : new Set(processes.map(({ machine }) => machine)).size >= ISOLATED_HOSTS &&
+      memory
+        .values()
+        .every(({ heardAt, hostAnswers }) => now - heardAt > FRESH_SECONDS && hostAnswers !== true);
 
-export const monitorsOf = (cluster: Cluster, random: Random, needs: readonly Offer[]): Monitor[] =>
-  (random.chance(0.7) ? ['M'] : ['M', 'M2']).map((id) => createMonitor(id, cluster, needs));
+/**
+ * What the diagnosis is given, as `monitored.ts` and `witnessed.ts` build it. Only the first monitor reads the members'
+ * reports. The others are observers: they add their probes, as long as their reports arrive.
+ */
+export const snapshotsOf = (
+  cluster: Cluster,
+  [main, ...observers]: readonly Monitor[],
+  telemetry: Telemetry,
+): Snapshot[] => {
+  if (main === undefined) return [];
+  const seen = cluster.processes.flatMap((process) => {
+    const memory = main.memory.get(process.id);
+    return memory === undefined ? [] : nodeOf(cluster, main, process, memory, telemetry);
+  });
+  const heard = new Set(seen.flatMap(({ peers }) => peers.flatMap(({ id, up }) => (up === true ? id : []))));
+  const isOffline = isIsolated(cluster, main);
+  const own: Snapshot = {
+    monitor: { id: main.id, canaryAnswers: !isOffline, isDelayed: main.isStalling },
+    cluster: clusterOf(cluster, main),
+    nodes: seen.map((node) => ({
+      ...node,
+      ...(heard.has(node.id) && { accepts: null }),
+      ...(isOffline && { phi: null, hostAnswers: null }),
+    })),
+  };
+  const witnessed = (observer: Monitor): Snapshot => ({
+    monitor: { id: observer.id, canaryAnswers: true, isDelayed: observer.isStalling },
+    cluster: own.cluster,
+    nodes: own.nodes.flatMap((node) => {
+      const memory = observer.memory.get(node.id);
+      return memory === undefined
+        ? []
+        : { ...node, ...probedIn(cluster, observer, memory), usualRttMs: null, hostAnswers: null };
+    }),
+  });
+  return [own, ...observers.filter(({ isBlind }) => !isBlind && !main.isBlind).map(witnessed)];
+};
+
+export const monitorsOf = (cluster: Cluster, random: Random, needs: readonly Offer[]): Monitor[] => {
+  const offers = {
+    exporter: random.chance(0.7),
+    work: random.chance(0.7),
+    canary: needs.includes('canary') || random.chance(0.7),
+    starts: needs.includes('starts') || random.chance(0.85),
+    peers: needs.includes('peers') || random.chance(0.9),
+    connects: random.chance(0.85),
+  };
+  return (random.chance(0.7) ? ['M'] : ['M', 'M2']).map((id) => createMonitor(id, cluster, offers));
+};

@@ -6,7 +6,7 @@ import type { Diagnosis, Ended } from '#lib/diagnosis/diagnose.ts';
 import { classOf, exactly } from './classes.ts';
 import { createCluster, step } from './cluster.ts';
 import { FAULTS } from './faults.ts';
-import { monitorsOf, snapshotOf, watch } from './monitor.ts';
+import { monitorsOf, snapshotsOf, watch } from './monitor.ts';
 import type { Offer } from './monitor.ts';
 import { telemetryOf } from './telemetry.ts';
 
@@ -39,8 +39,7 @@ const createRun = (seed: number, needs: readonly Offer[]) => {
         step(cluster);
         for (const monitor of monitors) watch(cluster, monitor);
         if (cluster.now < WARM_UP_SECONDS || cluster.now % EVALUATE_EVERY_SECONDS !== 0) continue;
-        const snapshots = monitors.map((monitor) => snapshotOf(cluster, monitor, telemetry));
-        const next = diagnose(diagnosis, snapshots, cluster.now * 1000);
+        const next = diagnose(diagnosis, snapshotsOf(cluster, monitors, telemetry), cluster.now * 1000);
         diagnosis = next.diagnosis;
         ended.push(...next.ended);
       }
@@ -51,7 +50,10 @@ const createRun = (seed: number, needs: readonly Offer[]) => {
 export interface Outcome {
   readonly fault: string;
   readonly seed: number;
-  readonly truth: readonly Cause[];
+  /** Null: the diagnosis has no name for it. */
+  readonly truth: readonly Cause[] | null;
+  /** Whether the machines have exporters. */
+  readonly hasExporter: boolean;
   /** The causes reported at the end, most significant first. */
   readonly said: readonly Cause[];
   readonly isExact: boolean;
@@ -72,12 +74,12 @@ export const runCase = (fault: string, seed: number): Outcome => {
   const { random, cluster, monitors, ended, said, confidence, pass } = createRun(seed, kind.needs ?? []);
   pass(WARM_UP_SECONDS);
   const { truth, act, heal } = kind.inject(cluster, monitors, random);
-  const count = Math.max(1, truth.length);
+  const count = Math.max(1, truth?.length ?? 0);
   const isRight = (causes: readonly Cause[]): boolean =>
-    classOf(causes.slice(0, count), monitors) === classOf(truth, monitors);
+    truth !== null && classOf(causes.slice(0, count), monitors) === classOf(truth, monitors);
   let secondsToRight: number | null = null;
   pass((kind.takesSeconds ?? MIN_SECONDS) + random.below(UP_TO_SECONDS), (second) => {
-    if (truth.length > 0 && secondsToRight === null && isRight(said())) secondsToRight = second - 1;
+    if (truth?.length !== 0 && secondsToRight === null && isRight(said())) secondsToRight = second - 1;
     act?.(second);
   });
   const sure = confidence();
@@ -92,9 +94,10 @@ export const runCase = (fault: string, seed: number): Outcome => {
     seed,
     truth,
     said: last,
-    isExact: exactly(last.slice(0, count)) === exactly(truth),
+    hasExporter: monitors.some(({ offers }) => offers.exporter),
+    isExact: truth !== null && exactly(last.slice(0, count)) === exactly(truth),
     isRightClass: isRight(last),
-    extra: Math.max(0, last.length - truth.length),
+    extra: Math.max(0, last.length - (truth?.length ?? 1)),
     secondsToRight,
     confidence: sure,
   };

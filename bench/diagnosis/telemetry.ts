@@ -24,8 +24,8 @@ const outcomeFor = (cluster: Cluster, caller: Process, process: Process): Reques
 };
 
 const loggedBy = (process: Process): LogSymptom | null => {
-  if (process.isDiskFull) return 'no-space';
-  if (process.wasKilledForMemory) return 'out-of-memory';
+  if (process.machine.isDiskFull) return 'no-space';
+  if (process.machine.hasKilledForMemory && process.state === 'dead') return 'out-of-memory';
   return process.group === 0 && works(process) && process.leader === null ? 'election' : null;
 };
 

@@ -22,9 +22,13 @@ export const CAUSE_KINDS = [
   'monitor-stall',
   'leader-churn',
   'split-brain',
-  'cluster-overload',
 ] as const;
 export type CauseKind = (typeof CAUSE_KINDS)[number];
+
+/** Faults of a monitor. They explain why it hears nobody, but its self-monitoring reports them, and only once. */
+export type OwnKind = 'monitor-network' | 'monitor-stall';
+export const isOwn = (kind: CauseKind): kind is OwnKind =>
+  kind === 'monitor-network' || kind === 'monitor-stall';
 
 /** A possible fault and its location. */
 export interface Cause {
@@ -67,7 +71,7 @@ export interface ScopeNode {
 export interface Scope {
   readonly cluster: string;
   readonly nodes: readonly ScopeNode[];
-  readonly monitors: readonly ScopeNode[];
+  readonly monitors: readonly { readonly id: string }[];
   /** Nodes without a recent restart that would explain why a peer can't hear them. */
   readonly settled: readonly NodeId[];
 }

@@ -52,7 +52,6 @@ const SHOWN: Readonly<Partial<Record<CauseKind, Proof>>> = {
   rejected: [['http', '4xx']],
   'monitor-stall': [['delay', 'high']],
   'leader-churn': [['elections', 'high']],
-  'cluster-overload': [['cluster-latency', 'high']],
   'split-brain': [
     ['leaders', 'same-term'],
     ['leaders', 'two-terms'],

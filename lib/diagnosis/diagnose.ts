@@ -72,7 +72,7 @@ const restartedAt = ({ kind, subjects }: Cause, snapshots: readonly Snapshot[], 
 /** Causes with similar symptoms, so that one may first be taken for another. */
 const ALIKE: readonly (readonly CauseKind[])[] = [
   [...SILENT_KINDS, 'crash-loop', 'zone-outage', 'partition', 'one-way', 'rejected'],
-  ['slow', 'overload', 'cluster-overload', 'errors'],
+  ['slow', 'overload', 'errors'],
   ['leader-churn', 'split-brain', 'partition', 'one-way'],
 ];
 

@@ -7,6 +7,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
+import { isOwn } from './cause.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { clocksOf } from './clocks.ts';
 import type { Atom } from './evidence.ts';
@@ -37,9 +38,6 @@ export const MAX_MEMBERS = 60;
 
 /** Observing a thousand clusters at once would delay heartbeats. */
 const CLUSTERS_PER_CALL = 40;
-
-/** Faults of the monitor itself. They are reported once, not for every cluster. */
-const OWN: readonly CauseKind[] = ['monitor-network', 'monitor-stall'];
 
 /** State kept between evaluations of a cluster. */
 interface Patient {
@@ -81,7 +79,7 @@ const reportable = (
       !isMissing &&
       !isGuess(cause, statuses) &&
       !isPlanned(cause, statuses) &&
-      !OWN.includes(cause.kind) &&
+      !isOwn(cause.kind) &&
       !(
         SILENCING.includes(cause.kind) &&
         cause.subjects.some((node) => heard.has(node) || statuses.get(node)?.flags.includes('withheld'))
@@ -103,9 +101,7 @@ const statusOf = (
     diagnosis,
     scope: scopeOf(snapshots),
     cluster: cluster.name,
-    impacts: [],
     nameOf: (node) => statuses.get(node)?.name ?? node,
-    wasHealthy: true,
     isSplit: cluster.splitLeaders !== undefined,
     isObserved: nodes.length > 0 && nodes.every((node) => statuses.get(node)?.failure?.kind === 'answer'),
   });
@@ -213,7 +209,7 @@ export const createDiagnoser = (state: MonitorState) => {
     const snapshots = [snapshot, ...witnessedSnapshots(state, snapshot, at.mono)];
     const { diagnosis, ended } = diagnose(patient.diagnosis, snapshots, at.wall);
     patient.diagnosis = diagnosis;
-    if (snapshot.monitor.canaryAnswers === false) return []; // an offline monitor learns nothing new
+    if (!snapshot.monitor.canaryAnswers) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
     const { nodes } = state.projection();
     const findings = reportable(patient, snapshot, nodes).filter(

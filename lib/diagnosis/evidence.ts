@@ -6,7 +6,7 @@ export const VALUES = {
   tcp: ['ok', 'timeout', 'refused', 'reset', 'unreachable'],
   tls: ['ok', 'failed', 'expired'],
   dns: ['ok', 'failed'],
-  http: ['ok', 'slow', 'timeout', '5xx', '4xx', 'reset'],
+  http: ['ok', 'slow', 'timeout', '5xx', '4xx'],
   /** Suspicion (φ): below 1, below 3, below the limit for DOWN, or above it. */
   phi: ['low', 'mid', 'high', 'extreme'],
   /** Whether anything else on the node's host responds. */
@@ -28,21 +28,13 @@ export const VALUES = {
   leaders: ['one', 'none', 'two-terms', 'same-term'],
   elections: ['normal', 'high'],
   commit: ['advancing', 'stalled'],
-  /** Whether members applied different entries at the same index. */
-  divergence: ['no', 'yes'],
   lag: ['ok', 'high'],
   clock: ['ok', 'skewed'],
   disk: ['ok', 'low', 'full'],
   cpu: ['ok', 'saturated'],
-  gc: ['ok', 'high'],
   oom: ['no', 'yes'],
   /** Compared with the other nodes of the cluster, or with the node's own past. */
   latency: ['ok', 'outlier'],
-  errors: ['ok', 'outlier'],
-  /** Compared with the cluster's own past. */
-  'cluster-latency': ['ok', 'high'],
-  'cluster-rate': ['normal', 'high'],
-  deploy: ['no', 'yes'],
   /** How a node responds to the requests of others, as traces show it. */
   requests: ['answered', 'failed', 'timeout', 'refused'],
   /** What a node wrote to its log. */

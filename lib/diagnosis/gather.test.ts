@@ -16,8 +16,8 @@ const abnormal = (...snapshots: readonly Snapshot[]): string[] =>
     .sort();
 const measured = (measures: Partial<Measures>): Partial<NodeSnapshot> => ({
   measures: {
-    ...{ isLagging: false, clockOffset: null, diskFreeShare: null, cpuShare: null, gcShare: null },
-    ...{ errorShare: null, wasKilledForMemory: null },
+    ...{ isLagging: false, clockOffset: null, diskFreeShare: null, cpuShare: null },
+    wasKilledForMemory: null,
     ...measures,
   },
 });

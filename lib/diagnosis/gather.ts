@@ -22,14 +22,10 @@ export const SKEW_MS = 500;
 export const DISK_FULL_SHARE = 0.005;
 const DISK_LOW_SHARE = 0.1;
 const CPU_SATURATED_SHARE = 0.95;
-const GC_SHARE = 0.1;
-const HIGH_RATIO = 2;
-const HIGH_RATE_RATIO = 1.5;
 /** A shorter round trip isn't slow, however fast the others are. */
 const SLOW_MS = 20;
 const SLOW_TIMES = 10;
 export const OUTLIER_MS = 20;
-const OUTLIER_ERROR_SHARE = 0.05;
 const ONCE = 0.5;
 
 /** A full disk, in the alarms of systems and the errors of Linux. etcd's `NOSPACE` is about its quota. */
@@ -86,7 +82,7 @@ const suspicionOf = ({ id, phi, downLimit }: NodeSnapshot, monitor: string): Ato
 const known = <T>(value: T | null, make: (value: T) => Atom): Atom[] => (value === null ? [] : [make(value)]);
 
 const measuresOf = ({ id, measures, probes }: NodeSnapshot): Atom[] => {
-  const { isLagging, clockOffset, diskFreeShare, cpuShare, gcShare, wasKilledForMemory } = measures;
+  const { isLagging, clockOffset, diskFreeShare, cpuShare, wasKilledForMemory } = measures;
   const isFull = NO_SPACE.test(probes.at(-1)?.error ?? '');
   return [
     ...known(isLagging, () => atom('lag', isLagging === true ? 'high' : 'ok', id, id)),
@@ -95,7 +91,6 @@ const measuresOf = ({ id, measures, probes }: NodeSnapshot): Atom[] => {
       atom('disk', share < DISK_FULL_SHARE ? 'full' : share < DISK_LOW_SHARE ? 'low' : 'ok', id, id),
     ),
     ...known(cpuShare, (share) => atom('cpu', share > CPU_SATURATED_SHARE ? 'saturated' : 'ok', id, id)),
-    ...known(gcShare, (share) => atom('gc', share > GC_SHARE ? 'high' : 'ok', id, id)),
     ...known(wasKilledForMemory, (was) => atom('oom', was ? 'yes' : 'no', id, id)),
   ];
 };
@@ -151,8 +146,7 @@ const symptomsOf = ({ id, symptoms }: NodeSnapshot, { id: cluster }: ClusterSnap
 };
 
 const clusterAtoms = (cluster: ClusterSnapshot): Atom[] => {
-  const { id, leader, leaderlessMs, rivalMs, electionTimeoutMs, newTerms, isCommitStalled, isDiverging } =
-    cluster;
+  const { id, leader, leaderlessMs, rivalMs, electionTimeoutMs, newTerms, isCommitStalled } = cluster;
   const isLasting = (forMs: number): boolean => forMs >= 2 * electionTimeoutMs;
   const terms = leader?.claims.map(({ term }) => term?.text ?? null) ?? [];
   const leadership = (): Atom[] => {
@@ -166,15 +160,7 @@ const clusterAtoms = (cluster: ClusterSnapshot): Atom[] => {
     ...leadership(),
     ...known(newTerms, (count) => atom('elections', count >= MANY_TERMS ? 'high' : 'normal', id, id)),
     ...known(isCommitStalled, (is) => atom('commit', is ? 'stalled' : 'advancing', id, id)),
-    ...known(isDiverging, (is) => atom('divergence', is ? 'yes' : 'no', id, id)),
-    ...known(cluster.latencyRatio, (ratio) =>
-      atom('cluster-latency', ratio >= HIGH_RATIO ? 'high' : 'ok', id, id),
-    ),
-    ...known(cluster.rateRatio, (ratio) =>
-      atom('cluster-rate', ratio >= HIGH_RATE_RATIO ? 'high' : 'normal', id, id),
-    ),
     ...(cluster.alarms.some((alarm) => NO_SPACE.test(alarm)) ? [atom('disk', 'full', id, id)] : []),
-    ...(cluster.isDeploying ? [atom('deploy', 'yes', id, id)] : []),
   ];
 };
 
@@ -193,7 +179,7 @@ const valuesOf = (
 export const scopeOf = (snapshots: readonly Snapshot[]): Scope => ({
   cluster: snapshots[0]?.cluster.id ?? '',
   nodes: snapshots[0]?.nodes.map(({ id, host, rack, zone }) => ({ id, host, rack, zone })) ?? [],
-  monitors: snapshots.map(({ monitor: { id, host, rack, zone } }) => ({ id, host, rack, zone })),
+  monitors: snapshots.map(({ monitor: { id } }) => ({ id })),
   settled: snapshots
     .slice(0, 1)
     .flatMap(({ nodes, cluster: { peerSilenceMs } }) =>
@@ -215,10 +201,6 @@ const gatherOne = ({ monitor, cluster, nodes }: Snapshot): Atom[] => {
   // A delayed monitor measures its own delay.
   const rtts = monitor.isDelayed ? new Map<string, number>() : valuesOf(nodes, rttOf);
   const slow = outliersOf(rtts, OUTLIER_MS);
-  const failing = outliersOf(
-    valuesOf(nodes, ({ measures }) => measures.errorShare),
-    OUTLIER_ERROR_SHARE,
-  );
   const usualMs = slow.size > 0 ? medianOf([...rtts.values()]) : null;
   /** Compared with the node's own past, else with the other nodes; null if there is nothing to compare with. */
   const isSlow = ({ id, usualRttMs }: NodeSnapshot): boolean | null => {
@@ -228,7 +210,7 @@ const gatherOne = ({ monitor, cluster, nodes }: Snapshot): Atom[] => {
       : rttMs > Math.max(SLOW_MS, SLOW_TIMES * reference);
   };
   return [
-    ...known(monitor.canaryAnswers, (does) => atom('canary', does ? 'ok' : 'failed', monitor.id, monitor.id)),
+    atom('canary', monitor.canaryAnswers ? 'ok' : 'failed', monitor.id, monitor.id),
     atom('delay', monitor.isDelayed ? 'high' : 'ok', monitor.id, monitor.id),
     ...nodes.flatMap((node) => {
       const { id, probes, accepts, hostAnswers, isReporting } = node;
@@ -253,7 +235,6 @@ const gatherOne = ({ monitor, cluster, nodes }: Snapshot): Atom[] => {
         ...known(slow.get(id) === true || isSlow(node), (is) =>
           atom('latency', is ? 'outlier' : 'ok', id, monitor.id),
         ),
-        ...known(failing.get(id) ?? null, (is) => atom('errors', is ? 'outlier' : 'ok', id, id)),
       ];
     }),
     ...statementsOf(nodes, cluster),

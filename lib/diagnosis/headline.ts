@@ -1,35 +1,29 @@
 import { message } from '#lib/messages/message.ts';
 import type { Text, TextParam } from '#lib/model/text.ts';
 
-import { unheardIn } from './cause.ts';
-import type { Cause, CauseKind, Scope } from './cause.ts';
+import { isOwn, unheardIn } from './cause.ts';
+import type { Cause, CauseKind, OwnKind, Scope } from './cause.ts';
 import type { Diagnosis, Ended, Followed } from './diagnose.ts';
 import type { EvidenceKind } from './evidence.ts';
 import type { ChosenCause } from './explain.ts';
-import type { Impact } from './impacts.ts';
 
 export interface HeadlineInput {
+  /** Confirmed causes, without those in a monitor. */
   readonly diagnosis: Diagnosis;
   readonly scope: Scope;
   /** The cluster's display name. */
   readonly cluster: string;
-  readonly impacts: readonly Impact[];
   /** Returns a node's display name. */
   readonly nameOf: (node: string) => string;
-  /** Whether the cluster was healthy when the monitor last had contact. */
-  readonly wasHealthy: boolean;
   /** Whether several parts are known to accept writes. Only that justifies the advice to stop them. Absent: false. */
   readonly isSplit?: boolean;
   /** Whether the answers of its nodes show the fault, so that there is no doubt to state. Absent: false. */
   readonly isObserved?: boolean;
 }
 
-/**
- * `news`: what broke, since when and why; `impact`: what it means; `next`: what to do. All sentences stand alone.
- */
+/** `news`: what broke, since when and why; `next`: what to do. All sentences stand alone. */
 export interface Headline {
   readonly news: readonly Text[];
-  readonly impact: readonly Text[];
   readonly next: Text | null;
   /** The nodes that `next` advises to restart. */
   readonly restarts?: readonly string[];
@@ -97,7 +91,7 @@ const statementOf = (finding: ChosenCause, scope: Scope): Statement => {
   return { code: `cause.${kind}`, isPlain: true };
 };
 
-const NEXT: Readonly<Record<CauseKind, string>> = {
+const NEXT: Readonly<Record<Exclude<CauseKind, OwnKind>, string>> = {
   'process-gone': 'restart',
   frozen: 'restart',
   'host-gone': 'host',
@@ -115,11 +109,8 @@ const NEXT: Readonly<Record<CauseKind, string>> = {
   'zone-outage': 'zone',
   partition: 'network',
   'one-way': 'network',
-  'monitor-network': 'monitor-network',
-  'monitor-stall': 'monitor-load',
   'leader-churn': 'elections',
   'split-brain': 'rivals',
-  'cluster-overload': 'capacity',
 };
 const WITH_HOST = ['restart', 'host'];
 
@@ -129,38 +120,6 @@ const sidesOf = (cause: Cause, scope: Scope): readonly (readonly string[])[] => 
   return (unheardIn(cause, scope) === others ? [others, subjects] : [subjects, others]).map((side) =>
     side.filter((party) => scope.monitors.every(({ id }) => id !== party)),
   );
-};
-
-const impactText = (impact: Impact, cluster: string, nameOf: HeadlineInput['nameOf']): Text => {
-  const names = (nodes: readonly string[]): string => nodes.map(nameOf).join(', ');
-  switch (impact.kind) {
-    case 'quorum-lost':
-      return message('impact.quorum-lost', { rule: impact.rule, cluster, missing: impact.missing });
-    case 'unknown':
-      return message('impact.unknown', { cluster, count: impact.unreachable, voters: impact.voters });
-    case 'leaderless':
-      return message(impact.isLasting ? 'impact.no-leader' : 'impact.electing', {
-        rule: impact.rule,
-        cluster,
-      });
-    case 'commit-stalled':
-      return message('impact.commit-stalled', { cluster });
-    case 'zones-needed':
-      return message('impact.zones-needed', { rule: impact.rule, cluster, zones: impact.zones.join(' / ') });
-    case 'leader-unreachable':
-      return message('impact.leader-unreachable', { leader: nameOf(impact.leader) });
-    case 'lagging':
-      return message('impact.lagging', { nodes: names(impact.nodes), count: impact.nodes.length });
-    case 'works': {
-      const code = impact.elected === null ? 'impact.works' : 'impact.elected';
-      const leader = impact.elected === null ? null : nameOf(impact.elected);
-      const [low, high] = [Math.max(0, impact.margin.pessimistic), impact.margin.optimistic];
-      if (high > low) return message(`${code}.between`, { cluster, leader, low, high });
-      return low === 0
-        ? message(`${code}.at-risk`, { cluster, leader })
-        : message(code, { cluster, leader, margin: low });
-    }
-  }
 };
 
 /** Nodes that failed within this time of each other are reported with a common start time. */
@@ -188,14 +147,10 @@ const grouped = (findings: readonly Followed[], scope: Scope): (readonly Followe
     }).values(),
   ].flatMap(byInstant);
 
-/** The headline of a cluster, from its confirmed findings. Without news, nothing is known to be wrong. */
+/** The headline of a cluster. Without news, nothing is known to be wrong. */
 export const headlineOf = (input: HeadlineInput): Headline => {
-  const { diagnosis, scope, cluster, impacts, nameOf, wasHealthy } = input;
-  const confirmed = diagnosis.filter(({ isConfirmed }) => isConfirmed);
-  const blind = confirmed.filter(({ cause }) => cause.kind === 'monitor-network');
-  // If all monitors are offline, nothing is known about the nodes.
-  const isBlind = blind.length > 0 && blind.length === scope.monitors.length;
-  const groups = grouped(isBlind ? blind : confirmed, scope);
+  const { diagnosis, scope, cluster, nameOf } = input;
+  const groups = grouped(diagnosis, scope);
   const paramsOf = (group: readonly Followed[]): Readonly<Record<string, TextParam>> => {
     const sides = group.map(({ cause }) => sidesOf(cause, scope));
     const nodes = [...new Set(sides.flatMap(([first = []]) => first))];
@@ -223,7 +178,7 @@ export const headlineOf = (input: HeadlineInput): Headline => {
   });
   const nextOf = (group: readonly Followed[] | undefined): Pick<Headline, 'next' | 'restarts'> => {
     const [first] = group ?? [];
-    if (group === undefined || first === undefined) return { next: null };
+    if (group === undefined || first === undefined || isOwn(first.cause.kind)) return { next: null };
     const usual = statementOf(first, scope).next ?? NEXT[first.cause.kind];
     const what = usual === 'network' && !showsNetwork(first) ? 'peers' : usual;
     const params = paramsOf(group);
@@ -232,13 +187,7 @@ export const headlineOf = (input: HeadlineInput): Headline => {
     const next = { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };
     return what === 'restart' ? { next, restarts: group.flatMap(({ cause }) => cause.subjects) } : { next };
   };
-  return {
-    news,
-    impact: isBlind
-      ? [message(wasHealthy ? 'impact.last-healthy' : 'impact.last-unhealthy', { cluster })]
-      : impacts.map((impact) => impactText(impact, cluster, nameOf)),
-    ...nextOf(groups[0]),
-  };
+  return { news, ...nextOf(groups[0]) };
 };
 
 /** The correction to report if the recovery revealed another cause; otherwise null. */

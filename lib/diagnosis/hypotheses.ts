@@ -8,7 +8,6 @@ import {
   CLUSTER_EFFECTS,
   CUT_EFFECTS,
   CUT_OFF_PEERS,
-  DEPLOY_DB,
   MONITOR_EFFECTS,
   NETWORK_CONSEQUENCES,
   NODE_CONSEQUENCES,
@@ -16,7 +15,6 @@ import {
   ONE_WAY_EFFECTS,
   ONE_WAY_MANY_DB,
   ONE_WAY_RECEIVER,
-  OVERLOADED_NODE,
   PEERS_OF,
   PRIOR_DB,
   UNHEARD_SIDE_DB,
@@ -46,7 +44,6 @@ const inNodes = (
   nodes: readonly string[],
   scope: Scope,
   place: string | null,
-  isDeploying: boolean,
 ): Hypothesis => {
   const effects: Effects = NODE_EFFECTS[kind];
   const consequences = WITHOUT_CONSEQUENCES.includes(kind) ? {} : NODE_CONSEQUENCES;
@@ -54,7 +51,7 @@ const inNodes = (
   const hasPassed = (node: string): boolean => kind === 'restart' && scope.settled.includes(node);
   return {
     cause: causeOf(kind, nodes, [], place),
-    priorDb: PRIOR_DB[kind] + (kind === 'restart' && isDeploying ? DEPLOY_DB : 0),
+    priorDb: PRIOR_DB[kind],
     touches: [...nodes, scope.cluster],
     expects: ({ kind: atomKind, subject, observer }) => {
       if (subject === scope.cluster) return consequences[atomKind] ?? null;
@@ -67,9 +64,7 @@ const inNodes = (
   };
 };
 
-/**
- * An outage of a rack or zone without a monitor in it. From outside, a dead zone and an isolated one look the same.
- */
+/** An outage of a rack or zone. From outside, a dead zone and an isolated one look the same. */
 const inPlace = (place: string, nodes: readonly string[], scope: Scope): Hypothesis => {
   const inside = new Set(nodes);
   return {
@@ -133,14 +128,12 @@ const inMonitor = (kind: keyof typeof MONITOR_EFFECTS, monitor: string): Hypothe
 
 const inCluster = (kind: keyof typeof CLUSTER_EFFECTS, scope: Scope): Hypothesis => {
   const effects: Effects = CLUSTER_EFFECTS[kind];
-  const isOverload = kind === 'cluster-overload';
-  const nodes = new Set(isOverload ? scope.nodes.map(({ id }) => id) : []);
   return {
     cause: causeOf(kind, [scope.cluster]),
     priorDb: PRIOR_DB[kind],
-    touches: [scope.cluster, ...nodes],
+    touches: [scope.cluster],
     expects: ({ kind: atomKind, subject }) =>
-      (subject === scope.cluster ? effects : nodes.has(subject) ? OVERLOADED_NODE : {})[atomKind] ?? null,
+      subject === scope.cluster ? (effects[atomKind] ?? null) : null,
   };
 };
 
@@ -167,28 +160,26 @@ export const hypothesesOf = (scope: Scope, atoms: readonly Atom[]): Hypothesis[]
   const heard = new Set(
     atoms.flatMap(({ kind, value, subject }) => (kind === 'peer' && value === 'up' ? [subject] : [])),
   );
-  const isDeploying = atoms.some(({ kind, value }) => kind === 'deploy' && value === 'yes');
   const hosts = named(scope.nodes, ({ host }) => host);
   const hostOf = (node: ScopeNode): string[] => (node.host === null ? [] : (hosts.get(node.host) ?? []));
   const nodeCauses = scope.nodes
     .filter(({ id }) => abnormal.has(id))
     .flatMap((node) =>
       NODE_KINDS.filter((kind) => kind !== 'host-gone' || hostOf(node).length <= 1).map((kind) =>
-        inNodes(kind, [node.id], scope, node.host, isDeploying),
+        inNodes(kind, [node.id], scope, node.host),
       ),
     );
   const hostCauses = [...hosts]
     .filter(([, nodes]) => nodes.length > 1 && nodes.some((node) => abnormal.has(node)))
     .flatMap(([host, nodes]) =>
-      (['host-gone', 'cut-off'] as const).map((kind) => inNodes(kind, nodes, scope, host, isDeploying)),
+      (['host-gone', 'cut-off'] as const).map((kind) => inNodes(kind, nodes, scope, host)),
     );
-  const outages = (['rack', 'zone'] as const).flatMap((kind) => {
-    const isOutside = (place: string): boolean => scope.monitors.every((monitor) => monitor[kind] !== place);
-    return [...named(scope.nodes, (node) => node[kind])]
-      .filter(([place, nodes]) => nodes.length > 1 && nodes.length < scope.nodes.length && isOutside(place))
+  const outages = (['rack', 'zone'] as const).flatMap((kind) =>
+    [...named(scope.nodes, (node) => node[kind])]
+      .filter(([, nodes]) => nodes.length > 1 && nodes.length < scope.nodes.length)
       .filter(([, nodes]) => nodes.some((node) => abnormal.has(node)))
-      .map(([place, nodes]) => inPlace(`${kind} ${place}`, nodes, scope));
-  });
+      .map(([place, nodes]) => inPlace(`${kind} ${place}`, nodes, scope)),
+  );
   return [
     ...nodeCauses,
     ...hostCauses,
@@ -199,7 +190,6 @@ export const hypothesesOf = (scope: Scope, atoms: readonly Atom[]): Hypothesis[]
     ...scope.monitors.flatMap(({ id }) => [inMonitor('monitor-network', id), inMonitor('monitor-stall', id)]),
     inCluster('leader-churn', scope),
     inCluster('split-brain', scope),
-    inCluster('cluster-overload', scope),
     inCluster('disk-full', scope),
   ].filter(({ cause }) => isShown(cause));
 };

@@ -15,15 +15,6 @@ import type { Observation, ObservedNode } from './observe.ts';
 /** A host counts as up if another process on it was heard from within this time. */
 const HOST_ANSWERS_MS = 3000;
 
-const NO_MEASURES: ObservedNode['measures'] = {
-  clockOffset: null,
-  diskFreeShare: null,
-  cpuShare: null,
-  gcShare: null,
-  errorShare: null,
-  wasKilledForMemory: null,
-};
-
 /** Whether another process on the host was heard from; null if there is none that would prove it. */
 const hostAnswers = (node: NodePlan, neighbours: readonly MonitoredNode[], at: Ms): boolean | null => {
   let isKnown = false;
@@ -66,7 +57,6 @@ const observedNode = (
     incarnation: runtime.incarnation().id,
     symptoms: symptoms(id, runtime.silenceMs(at) ?? 0, at),
     measures: {
-      ...NO_MEASURES,
       clockOffset,
       diskFreeShare:
         !isSilent && NO_SPACE.test(vitals.storageError() ?? '') ? 0 : (machine?.diskFreeShare ?? null),
@@ -111,9 +101,6 @@ export const observationsOf = (
     return {
       monitor: {
         id: name,
-        host: null,
-        rack: null,
-        zone: null,
         canaryAnswers:
           via === undefined ? isolatedSince === null : state.witnesses.linkOf(via, at) === 'current',
         isDelayed,
@@ -134,7 +121,6 @@ export const observationsOf = (
       electionTimeoutMs,
       peerSilenceMs: adapter?.peerSilenceMs ?? 0,
       alarms: group.alarms(),
-      isDeploying: false,
     };
   });
 };

@@ -47,13 +47,10 @@ export const createProbeFinder = (
       ].filter(unknown),
     ]),
   );
-  const canaries = monitors
-    .map(({ id }): Question => ({ kind: 'canary', subject: id, observer: id }))
-    .filter(unknown);
   return (first, second) => {
     const concerned = new Set([...first.touches, ...second.touches]);
     let best: Probe | null = null;
-    for (const question of [...canaries, ...[...concerned].flatMap((subject) => about.get(subject) ?? [])]) {
+    for (const question of [...concerned].flatMap((subject) => about.get(subject) ?? [])) {
       const db = separationDb(question.kind, first.expects(question), second.expects(question));
       if (db > (best?.separationDb ?? MIN_SEPARATION_DB)) best = { ...question, separationDb: db };
     }

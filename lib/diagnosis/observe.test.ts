@@ -10,7 +10,6 @@ import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './diagnose.ts';
 import { scopeOf } from './gather.ts';
 import { headlineOf } from './headline.ts';
-import { impactsOf, unreachableOf } from './impacts.ts';
 import { NO_MEMORY, observe } from './observe.ts';
 import type { ObservedNode } from './observe.ts';
 import type { ProbeSeen } from './snapshot.ts';
@@ -31,8 +30,6 @@ const measures = {
   clockOffset: null,
   diskFreeShare: null,
   cpuShare: null,
-  gcShare: null,
-  errorShare: null,
   wasKilledForMemory: null,
 };
 const ok: ProbeSeen = { outcome: 'ok', error: null, rttMs: 2 };
@@ -114,37 +111,26 @@ const play = (
     const observed = observe(
       memory,
       {
-        monitor: { id: 'M', host: null, rack: null, zone: null, canaryAnswers: null, isDelayed: false },
+        monitor: { id: 'M', canaryAnswers: true, isDelayed: false },
         id: 'kv',
         nodes: IDS.map((id) => observedNode(id, second, scenario)),
         snapshot,
         electionTimeoutMs: 1000,
         peerSilenceMs: 0,
         alarms: [],
-        isDeploying: false,
       },
       at,
     );
     memory = observed.memory;
     ({ diagnosis } = diagnose(diagnosis, [observed.snapshot], at));
     const scope = scopeOf([observed.snapshot]);
-    const { news, impact, next } = headlineOf({
+    const { news, next } = headlineOf({
       diagnosis,
       scope,
       cluster: 'kv',
-      impacts: impactsOf({
-        cluster: snapshot.status,
-        since: Math.min(...diagnosis.map(({ since }) => since)),
-        isCommitStalled: snapshot.stalled,
-        lagging: [],
-        unreachable: unreachableOf(diagnosis, scope),
-      }),
       nameOf: (node) => node,
-      wasHealthy: true,
     });
-    headline = [...news, ...impact, ...(next === null ? [] : [next])]
-      .map((text) => renderText(text, 'en'))
-      .join(' ');
+    headline = [...news, ...(next === null ? [] : [next])].map((text) => renderText(text, 'en')).join(' ');
   }
   return {
     causes: diagnosis.filter(({ isConfirmed }) => isConfirmed).map(({ cause }) => keyOf(cause)),
@@ -152,7 +138,7 @@ const play = (
   };
 };
 
-test('diagnoses a killed leader from member reports, and reports the new leader', () => {
+test('diagnoses a killed leader from member reports', () => {
   const isDead = (node: string, second: number): boolean => node === 'kv-1' && second >= BROKEN_AT;
   const killed: Scenario = {
     leader: (second) => (second < BROKEN_AT ? 'kv-1' : second < BROKEN_AT + 2 ? null : 'kv-5'),
@@ -163,7 +149,7 @@ test('diagnoses a killed leader from member reports, and reports the new leader'
   assert.deepEqual(causes, ['process-gone kv-1']);
   assert.equal(
     headline,
-    'kv-1 has been down since 06:06:10 (connection refused). kv elected kv-5 and still works; it can tolerate 1 more failure. Next: restart kv-1 on host-1.',
+    'kv-1 has been down since 06:06:10 (connection refused). Next: restart kv-1 on host-1.',
   );
 });
 

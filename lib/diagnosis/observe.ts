@@ -34,7 +34,6 @@ export interface Observation {
   readonly peerSilenceMs: Ms;
   /** Alarms raised by the monitored system itself. */
   readonly alarms: readonly string[];
-  readonly isDeploying: boolean;
 }
 
 interface NodeMemory {
@@ -128,7 +127,7 @@ export const observe = (
   observation: Observation,
   at: Ms,
 ): { readonly memory: Memory; readonly snapshot: Snapshot } => {
-  const { monitor, id, nodes, snapshot, electionTimeoutMs, peerSilenceMs, alarms, isDeploying } = observation;
+  const { monitor, id, nodes, snapshot, electionTimeoutMs, peerSilenceMs, alarms } = observation;
   const memory = remember(before, observation, at);
   const joining = new Set(
     snapshot?.status.members.flatMap(({ node, nativeRole }) => (nativeRole === JOINING ? node : [])),
@@ -169,10 +168,6 @@ export const observe = (
         peerSilenceMs,
         newTerms: snapshot === null ? null : memory.newTerms.length,
         isCommitStalled: snapshot?.stalled ?? null,
-        isDiverging: null,
-        latencyRatio: null,
-        rateRatio: null,
-        isDeploying,
         alarms,
       },
       // They refuse connections as if they were down.

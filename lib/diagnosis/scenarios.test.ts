@@ -16,7 +16,7 @@ const explains = (name: string, evidence: Evidence, expected: readonly string[],
     );
   });
 };
-const two = scopeWith({ id: 'M', zone: 'a' }, { id: 'M2', zone: 'c' });
+const two = scopeWith('M', 'M2');
 
 explains('1 nothing is wrong', new Evidence(), []);
 explains('2 a process refuses connections while its host answers', crashed(new Evidence(), 'n3'), [
@@ -38,8 +38,8 @@ explains('5 a process restarted', new Evidence().say('start', 'once', ['n3']).sa
   'restart n3',
 ]);
 explains(
-  '6 a process restarted during a deploy',
-  new Evidence().say('start', 'once', ['n3']).say('http', '5xx', ['n3']).say('deploy', 'yes', ['C']),
+  '6 a process restarted and isn’t ready yet',
+  new Evidence().say('start', 'once', ['n3']).say('http', '5xx', ['n3']),
   ['restart n3'],
 );
 explains(
@@ -96,13 +96,6 @@ explains(
   new Evidence().mute('n3', 'n4').silence(['n3', 'n4']).say('peer', 'down', ['n3', 'n4']),
   ['zone-outage n3,n4'],
 );
-const outside = scopeWith({ id: 'M', zone: 'x' });
-explains(
-  '15 the zone without the monitor is silent',
-  new Evidence(outside).mute('n1', 'n2').silence(['n1', 'n2']).say('peer', 'down', ['n1', 'n2']),
-  ['zone-outage n1,n2'],
-  outside,
-);
 explains(
   '16 everything is silent, and so is the canary',
   new Evidence()
@@ -131,11 +124,7 @@ explains(
   new Evidence().say('http', 'slow', ['n4']).say('latency', 'outlier', ['n4']).say('lag', 'high', ['n4']),
   ['slow n4'],
 );
-explains(
-  '20 a node answers with errors',
-  new Evidence().say('http', '5xx', ['n4']).say('errors', 'outlier', ['n4']),
-  ['errors n4'],
-);
+explains('20 a node answers with errors', new Evidence().say('http', '5xx', ['n4']), ['errors n4']);
 explains(
   '21 a node is slow and its processor is busy',
   new Evidence()
@@ -145,27 +134,14 @@ explains(
   ['overload n4'],
 );
 explains(
-  '22 every node is busy and the load is high',
-  new Evidence()
-    .say('cpu', 'saturated', NODES)
-    .say('http', 'slow', others('n5'))
-    .say('cluster-latency', 'high', ['C'])
-    .say('cluster-rate', 'high', ['C']),
-  ['cluster-overload C'],
-);
-explains(
   '23 terms rise and nobody leads',
   new Evidence().say('elections', 'high', ['C']).say('leaders', 'none', ['C']),
   ['leader-churn C'],
 );
-explains(
-  '24 two nodes lead in one term',
-  new Evidence().say('leaders', 'same-term', ['C']).say('divergence', 'yes', ['C']),
-  ['split-brain C'],
-);
-explains('25 a disk is full', new Evidence().say('disk', 'full', ['n2']).say('errors', 'outlier', ['n2']), [
-  'disk-full n2',
+explains('24 two nodes lead in one term', new Evidence().say('leaders', 'same-term', ['C']), [
+  'split-brain C',
 ]);
+explains('25 a disk is full', new Evidence().say('disk', 'full', ['n2']), ['disk-full n2']);
 explains('26 a clock is wrong', new Evidence().say('clock', 'skewed', ['n2']), ['clock-skew n2']);
 explains(
   '27 a certificate has expired',
@@ -199,9 +175,8 @@ explains(
     .cut(['n1', 'n2'], ['n3', 'n4', 'n5'])
     .silence(['n3', 'n4', 'n5'], ['M'])
     .silence(['n1', 'n2'], ['M2'])
-    .say('leaders', 'two-terms', ['C'])
-    .say('divergence', 'yes', ['C']),
-  ['partition M,n1,n2 M2,n3,n4,n5', 'split-brain C'],
+    .say('leaders', 'two-terms', ['C']),
+  ['partition M,n1,n2 M2,n3,n4,n5'],
   two,
 );
 explains(
@@ -210,8 +185,8 @@ explains(
   ['dns n2'],
 );
 explains(
-  '34 the leader is slow and collects garbage',
-  new Evidence().say('http', 'slow', ['n1']).say('latency', 'outlier', ['n1']).say('gc', 'high', ['n1']),
+  '34 the leader is slow',
+  new Evidence().say('http', 'slow', ['n1']).say('latency', 'outlier', ['n1']),
   ['slow n1'],
 );
 explains('35 one heartbeat was late', new Evidence().say('phi', 'high', ['n3'], null, 0.5), []);

@@ -21,10 +21,6 @@ export interface Measures {
   readonly clockOffset: { readonly ms: Ms; readonly errorMs: Ms } | null;
   readonly diskFreeShare: number | null;
   readonly cpuShare: number | null;
-  /** Share of its time spent on garbage collection. */
-  readonly gcShare: number | null;
-  /** Share of its requests that failed. */
-  readonly errorShare: number | null;
   readonly wasKilledForMemory: boolean | null;
 }
 
@@ -78,20 +74,16 @@ export interface ClusterSnapshot {
   /** Terms that started in the last minute. */
   readonly newTerms: number | null;
   readonly isCommitStalled: boolean | null;
-  readonly isDiverging: boolean | null;
-  /** Relative to the usual value at this time; 1 is normal. */
-  readonly latencyRatio: number | null;
-  readonly rateRatio: number | null;
-  readonly isDeploying: boolean;
   /** Alarms raised by the monitored system itself, on any member. */
   readonly alarms: readonly string[];
 }
 
 /** Everything that one monitor knows about one cluster at one point in time: the input of a diagnosis. */
 export interface Snapshot {
-  readonly monitor: ScopeNode & {
-    /** Whether it reaches anything besides the monitored nodes; null if nothing is configured for this test. */
-    readonly canaryAnswers: boolean | null;
+  readonly monitor: {
+    readonly id: string;
+    /** False while it takes its own network for broken. */
+    readonly canaryAnswers: boolean;
     /** Whether its own timers are late. */
     readonly isDelayed: boolean;
   };

@@ -11,7 +11,7 @@ const HEALTHY: Readonly<Record<EvidenceKind, Distribution>> = {
   tcp: { ok: 0.995, timeout: 0.003, refused: 0.0006, reset: 0.0008, unreachable: 0.0006 },
   tls: { ok: 0.9994, failed: 0.0005, expired: 0.0001 },
   dns: { ok: 0.9995, failed: 0.0005 },
-  http: { ok: 0.986, slow: 0.009, timeout: 0.003, '5xx': 0.001, '4xx': 0.0005, reset: 0.0005 },
+  http: { ok: 0.9865, slow: 0.009, timeout: 0.003, '5xx': 0.001, '4xx': 0.0005 },
   phi: { low: 0.96, mid: 0.035, high: 0.0048, extreme: 0.0002 },
   host: { up: 0.998, down: 0.002 },
   peer: { up: 0.998, down: 0.002 },
@@ -24,18 +24,12 @@ const HEALTHY: Readonly<Record<EvidenceKind, Distribution>> = {
   leaders: { one: 0.99589, none: 0.004, 'two-terms': 1e-4, 'same-term': 1e-5 },
   elections: { normal: 0.997, high: 0.003 },
   commit: { advancing: 0.997, stalled: 0.003 },
-  divergence: { no: 0.9999, yes: 1e-4 },
   lag: { ok: 0.985, high: 0.015 },
   clock: { ok: 0.9998, skewed: 0.0002 },
   disk: { ok: 0.9858, low: 0.014, full: 0.0002 },
   cpu: { ok: 0.95, saturated: 0.05 },
-  gc: { ok: 0.97, high: 0.03 },
   oom: { no: 0.999, yes: 0.001 },
   latency: { ok: 0.997, outlier: 0.003 },
-  errors: { ok: 0.997, outlier: 0.003 },
-  'cluster-latency': { ok: 0.985, high: 0.015 },
-  'cluster-rate': { normal: 0.97, high: 0.03 },
-  deploy: { no: 0.97, yes: 0.03 },
   // Applications and their logs may be wrong, or about something else. So what they say supports or contradicts a cause
   // that probes show, but never makes one: at most 6 dB each.
   requests: { answered: 0.7, failed: 0.1, timeout: 0.1, refused: 0.1 },
@@ -66,7 +60,8 @@ export const NETWORK_CONSEQUENCES: Effects = {
 export const NODE_EFFECTS = {
   'process-gone': {
     tcp: { ok: 0.02, timeout: 0.06, refused: 0.85, reset: 0.05, unreachable: 0.02 },
-    http: { ok: 0.02, reset: 0.5, '5xx': 0.3, '4xx': 0.0005, timeout: 0.08 },
+    // Half of the time, there is no response to observe.
+    http: { ok: 0.02, slow: 0.1, '5xx': 0.3, '4xx': 0.0005, timeout: 0.08 },
     phi: SILENT,
     peer: { down: 0.94 },
     self: { down: 0.99 },
@@ -134,7 +129,6 @@ export const NODE_EFFECTS = {
     start: { same: 0.99, once: 0.01, many: 0.00001 },
     work: { frozen: 0.97 },
     lag: { high: 0.8 },
-    gc: { high: 0.4 },
     requests: UNANSWERED,
   },
   slow: {
@@ -143,14 +137,11 @@ export const NODE_EFFECTS = {
     peer: { down: 0.04 },
     latency: { outlier: 0.92 },
     lag: { high: 0.28 },
-    gc: { high: 0.15 },
     cpu: { saturated: 0.12 },
-    errors: { outlier: 0.2 },
     requests: { timeout: 0.2 },
   },
   errors: {
     http: { '5xx': 0.55 },
-    errors: { outlier: 0.82 },
     latency: { outlier: 0.15 },
     requests: { failed: 0.35 },
   },
@@ -160,7 +151,6 @@ export const NODE_EFFECTS = {
     phi: { mid: 0.28, high: 0.14 },
     cpu: { saturated: 0.95 },
     latency: { outlier: 0.85 },
-    errors: { outlier: 0.3 },
     lag: { high: 0.35 },
     requests: { timeout: 0.2 },
   },
@@ -169,13 +159,12 @@ export const NODE_EFFECTS = {
     // A member that can't write its log doesn't send anything to the others.
     peer: { down: 0.6 },
     http: { '5xx': 0.28 },
-    errors: { outlier: 0.6 },
     lag: { high: 0.75 },
     latency: { outlier: 0.3 },
     requests: { failed: 0.35 },
     log: { 'no-space': 0.35 },
   },
-  'clock-skew': { clock: { skewed: 0.98 }, errors: { outlier: 0.2 } },
+  'clock-skew': { clock: { skewed: 0.98 } },
   certificate: {
     tls: { ok: 0.02, expired: 0.5, failed: 0.48 },
     phi: SILENT,
@@ -255,19 +244,10 @@ export const CLUSTER_EFFECTS = {
     commit: { stalled: 0.3 },
     log: { election: 0.3 },
   },
-  'split-brain': { leaders: { 'same-term': 0.5, 'two-terms': 0.46 }, divergence: { yes: 0.4 } },
+  'split-brain': { leaders: { 'same-term': 0.5, 'two-terms': 0.46 } },
   // The system's alarm doesn't name the node whose disk is full.
   'disk-full': { disk: { full: 0.9 }, commit: { stalled: 0.5 } },
-  'cluster-overload': { 'cluster-latency': { high: 0.92 }, 'cluster-rate': { high: 0.8 } },
 } satisfies Readonly<Record<string, Effects>>;
-/** Effects of an overloaded cluster on each of its nodes. */
-export const OVERLOADED_NODE: Effects = {
-  http: { slow: 0.35, timeout: 0.1, '5xx': 0.1 },
-  latency: { outlier: 0.6 },
-  cpu: { saturated: 0.8 },
-  phi: { mid: 0.2, high: 0.1 },
-  requests: { timeout: 0.2 },
-};
 
 /** Causes with intermittent symptoms: a missing symptom doesn't count against them. */
 export const SPORADIC: readonly CauseKind[] = [
@@ -302,10 +282,7 @@ export const PRIOR_DB: Readonly<Record<CauseKind, number>> = {
   'monitor-stall': -20,
   'leader-churn': -16,
   'split-brain': -28,
-  'cluster-overload': -24,
 };
-/** Added to the prior of a restart during a deploy, when restarts are expected. */
-export const DEPLOY_DB = 8;
 /** Added to the prior of a partition if one side can't be heard: an outage of that side is more common. */
 export const UNHEARD_SIDE_DB = -11;
 /** Added to the prior of a one-way fault on several links: a single link fails more often. */

@@ -3,14 +3,13 @@ import type { Atom, EvidenceKind } from '../evidence.ts';
 import type { Scope } from '../cause.ts';
 
 export const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
-export const scopeWith = (...monitors: { id: string; zone: string | null }[]): Scope => ({
+export const scopeWith = (...monitors: string[]): Scope => ({
   cluster: 'C',
   nodes: NODES.map((id, i) => ({ id, host: null, rack: null, zone: 'aabbc'[i] ?? null })),
-  monitors: monitors.map(({ id, zone }) => ({ id, host: null, rack: null, zone })),
+  monitors: monitors.map((id) => ({ id })),
   settled: [],
 });
-/** One monitor, in zone a. */
-export const ONE = scopeWith({ id: 'M', zone: 'a' });
+export const ONE = scopeWith('M');
 
 /** The evidence of a healthy cluster, which scenarios modify. */
 export class Evidence {
@@ -35,16 +34,12 @@ export class Evidence {
         atom('clock', 'ok', node, node),
         atom('disk', 'ok', node, node),
         atom('cpu', 'ok', node, node),
-        atom('gc', 'ok', node, node),
         atom('latency', 'ok', node, node),
-        atom('errors', 'ok', node, node),
         ...ids.filter((peer) => peer !== node).map((peer) => atom('peer', 'up', peer, node)),
       ]),
       atom('leaders', 'one', 'C', 'C'),
       atom('elections', 'normal', 'C', 'C'),
       atom('commit', 'advancing', 'C', 'C'),
-      atom('cluster-latency', 'ok', 'C', 'C'),
-      atom('cluster-rate', 'normal', 'C', 'C'),
     ];
   }
   /** Replaces this kind of evidence about the subjects, or adds it if there is none. Null means all observers. */

@@ -8,7 +8,7 @@ const isHeard = ({ isReporting, probes }: Partial<NodeSnapshot> = {}): boolean =
 
 /** A monitor's snapshot of five healthy nodes, with changes by node. */
 export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> = {}): Snapshot => ({
-  monitor: { id: 'M', host: null, rack: null, zone: null, canaryAnswers: true, isDelayed: false },
+  monitor: { id: 'M', canaryAnswers: true, isDelayed: false },
   cluster: {
     id: 'C',
     leader: { state: 'one', claims: [] },
@@ -18,10 +18,6 @@ export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> 
     peerSilenceMs: 0,
     newTerms: 0,
     isCommitStalled: false,
-    isDiverging: null,
-    latencyRatio: null,
-    rateRatio: null,
-    isDeploying: false,
     alarms: [],
   },
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id, _i, ids) => ({
@@ -48,8 +44,6 @@ export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> 
       clockOffset: null,
       diskFreeShare: null,
       cpuShare: null,
-      gcShare: null,
-      errorShare: null,
       wasKilledForMemory: null,
     },
     symptoms: [],

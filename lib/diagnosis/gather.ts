@@ -53,6 +53,8 @@ const connectionOf = (
     case '5xx':
     case '4xx':
       return [tcp('ok'), http(result)];
+    case 'wrong':
+      return [tcp('ok')];
     case 'timeout':
       // A request timeout doesn't show whether the connection was accepted.
       return [http('timeout'), ...(accepts === null ? [] : [tcp(accepts ? 'ok' : 'timeout')])];
@@ -192,7 +194,7 @@ export const scopeOf = (snapshots: readonly Snapshot[]): Scope => ({
 /** A node's round trip; null if it no longer responds, since earlier values say nothing about its current state. */
 const rttOf = ({ probes }: NodeSnapshot): number | null => {
   const { result = 'ok', reliability = 0 } = summaryOf(probes) ?? {};
-  const isAnswering = result === 'ok' || result === '5xx' || result === '4xx';
+  const isAnswering = ['ok', '5xx', '4xx', 'wrong'].includes(result);
   return isAnswering || reliability < 1 ? medianRttOf(probes) : null;
 };
 

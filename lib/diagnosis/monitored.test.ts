@@ -77,6 +77,18 @@ isFound(
   { answers: (node) => (node === 'kv-3' ? 'refused' : 'ok'), hears: but('kv-3') },
   ['process-gone kv-3'],
 );
+for (const [answer, want] of [
+  ['expired', ['certificate kv-3']],
+  ['untrusted', ['certificate kv-3']],
+  ['not-found', ['rejected kv-3']],
+  ['not-ready', ['errors kv-3']],
+  ['other-body', []],
+] as const)
+  isFound(
+    `a member answers wrongly: ${answer}`,
+    { answers: (node) => (node === 'kv-3' ? answer : 'ok') },
+    want,
+  );
 isFound(
   'a member is frozen',
   { answers: (node) => (node === 'kv-3' ? 'timeout' : 'ok'), hears: but('kv-3') },

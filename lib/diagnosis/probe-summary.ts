@@ -11,7 +11,9 @@ export type ProbeResult =
   | 'tls'
   | 'expired'
   | '5xx'
-  | '4xx';
+  | '4xx'
+  /** Any other answer that the check doesn't accept. */
+  | 'wrong';
 
 const resultOf = ({ outcome, error }: ProbeSeen): ProbeResult => {
   switch (outcome) {
@@ -23,7 +25,8 @@ const resultOf = ({ outcome, error }: ProbeSeen): ProbeResult => {
     case 'unreachable':
       return /ENOTFOUND|EAI_AGAIN/.test(error ?? '') ? 'dns' : 'unreachable';
     case 'http-status':
-      return /answered 5\d\d/.test(error ?? '') ? '5xx' : '4xx';
+      if (/answered 5\d\d/.test(error ?? '')) return '5xx';
+      return /answered 4\d\d/.test(error ?? '') ? '4xx' : 'wrong';
     default:
       return outcome;
   }

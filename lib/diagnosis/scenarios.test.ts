@@ -143,14 +143,10 @@ explains('24 two nodes lead in one term', new Evidence().say('leaders', 'same-te
 ]);
 explains('25 a disk is full', new Evidence().say('disk', 'full', ['n2']), ['disk-full n2']);
 explains('26 a clock is wrong', new Evidence().say('clock', 'skewed', ['n2']), ['clock-skew n2']);
-explains(
-  '27 a certificate has expired',
-  new Evidence().say('tls', 'expired', ['n2'], ['M']).say('phi', 'extreme', ['n2']),
-  ['certificate n2'],
-);
-explains('28 a node answers 404', new Evidence().say('http', '4xx', ['n2']).say('phi', 'extreme', ['n2']), [
-  'rejected n2',
+explains('27 a certificate has expired', new Evidence().say('tls', 'expired', ['n2'], ['M']), [
+  'certificate n2',
 ]);
+explains('28 a node answers 404', new Evidence().say('http', '4xx', ['n2']), ['rejected n2']);
 explains(
   '29 three processes of five are gone',
   ['n1', 'n2', 'n3']

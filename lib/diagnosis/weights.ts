@@ -165,14 +165,10 @@ export const NODE_EFFECTS = {
     log: { 'no-space': 0.35 },
   },
   'clock-skew': { clock: { skewed: 0.98 } },
-  certificate: {
-    tls: { ok: 0.02, expired: 0.5, failed: 0.48 },
-    phi: SILENT,
-    self: { down: 0.9 },
-    peer: { down: 0.3 },
-  },
+  // A wrong answer is no silence, so these two causes and `errors` leave the suspicion low.
+  certificate: { tls: { ok: 0.02, expired: 0.5, failed: 0.48 }, peer: { down: 0.3 } },
+  rejected: { http: { '4xx': 0.9 } },
   dns: { dns: { failed: 0.98 }, phi: SILENT, self: { down: 0.9 }, host: { down: 0.5 } },
-  rejected: { http: { '4xx': 0.9 }, phi: SILENT, self: { down: 0.9 } },
 } satisfies Readonly<Partial<Record<CauseKind, Effects>>>;
 export type NodeCauseKind = keyof typeof NODE_EFFECTS;
 
@@ -255,6 +251,8 @@ export const SPORADIC: readonly CauseKind[] = [
   'crash-loop',
   'errors',
   'disk-full',
+  // Peers often use another certificate, or connections that are already open.
+  'certificate',
   'monitor-stall',
   'leader-churn',
 ];

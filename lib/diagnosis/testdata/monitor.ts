@@ -30,7 +30,16 @@ ${IDS.map((_id, i) => `      - { targets: ["10.0.0.${i}:2"], labels: { host: h${
 export const EPOCH = Date.UTC(2026, 0, 1);
 const STEP_MS = 50;
 
-export type Outcome = 'ok' | 'refused' | 'timeout';
+/** Failed probes of a node that is there. */
+const WRONG_ANSWERS = {
+  expired: { outcome: 'tls', error: 'certificate has expired' },
+  untrusted: { outcome: 'tls', error: 'self-signed certificate' },
+  'not-found': { outcome: 'http-status', error: 'it answered 404', status: 404 },
+  'not-ready': { outcome: 'http-status', error: 'it answered 503', status: 503 },
+  'other-body': { outcome: 'http-status', error: 'the body doesn’t match', status: 200 },
+} as const;
+
+export type Outcome = 'ok' | 'refused' | 'timeout' | keyof typeof WRONG_ANSWERS;
 
 /** How each node responds to the monitor, and whether a member receives from a peer, over time. */
 export interface Scenario {
@@ -112,12 +121,12 @@ export const playMonitor = ({
       sentAt: wallOf('m', now),
       at: wallOf('m', at),
       monoAt: at,
-      outcome,
       rttMs: isOk ? rttMs(node, now) : null,
       error: isOk ? null : outcome,
       body: isOk ? Buffer.from(JSON.stringify(status)) : null,
       status: isOk ? 200 : null,
       date: isOk ? Math.floor(wallOf(node, at) / 1000) * 1000 : undefined,
+      ...(isOk || outcome === 'refused' || outcome === 'timeout' ? { outcome } : WRONG_ANSWERS[outcome]),
     };
     landing.push({ at, key, answer });
   };

@@ -1,3 +1,4 @@
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
@@ -102,7 +103,7 @@ const statusOf = (
     scope: scopeOf(snapshots),
     cluster: cluster.name,
     nameOf: (node) => statuses.get(node)?.name ?? node,
-    isSplit: cluster.splitLeaders !== undefined,
+    isSplit: hasFinding(cluster, 'split'),
     isObserved: nodes.length > 0 && nodes.every((node) => statuses.get(node)?.failure?.kind === 'answer'),
   });
   const withPlace = failed

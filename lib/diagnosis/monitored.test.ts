@@ -124,6 +124,23 @@ isFound(
   [],
 );
 isFound(
+  'a replaced leader claims the term of its successor for a while, as after a failover by sentinels',
+  { adds: (node) => (node === 'kv-3' ? { state: 'leader', leader: node } : {}) },
+  [],
+);
+isFound(
+  'two members claim to lead, and neither has a majority',
+  {
+    adds: (node) =>
+      node === 'kv-5'
+        ? { term: 4, leader: null }
+        : ['kv-3', 'kv-4'].includes(node)
+          ? { term: 4, leader: 'kv-3', state: node === 'kv-3' ? 'leader' : 'follower' }
+          : { term: 4 },
+  },
+  ['split-brain kv'],
+);
+isFound(
   'a member cannot write its log, and is silent to the others',
   {
     hears: (node, peer) => node !== 'kv-3' && peer !== 'kv-3',

@@ -1,10 +1,11 @@
+import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import type { FindingKind } from '#lib/consensus/findings/registry.ts';
 import { JOINING } from '#lib/consensus/view/view.ts';
 import type { ClusterSnapshot } from '#lib/consensus/view/view.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { medianRttOf } from './outliers.ts';
@@ -88,21 +89,9 @@ const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms
 const missedIn = (snapshot: Observation['snapshot']): Set<string> =>
   new Set(snapshot?.peers.flatMap(({ from, to, up }) => (up === false ? [`${from} ${to}`] : [])));
 
-/** Where writes need a majority, a former leader that is stuck in its old term can accept none. */
-const hasRivals = (snapshot: Observation['snapshot']): boolean => {
-  const { leader, quorum, brokenLinks = [] } = snapshot?.status ?? {};
-  if (leader == null || leader.claims.length < 2) return false;
-  const areTermsApart = new Set(leader.claims.map(({ term }) => term?.text)).size === leader.claims.length;
-  return !(
-    quorum != null &&
-    QUORUM[quorum.rule].isPlainMajority &&
-    leader.state === 'one' &&
-    areTermsApart &&
-    brokenLinks.length === 0
-  );
-};
-
-const isSplit = (snapshot: Observation['snapshot']): boolean => snapshot?.status.splitLeaders !== undefined;
+/** Whether the cluster's verdict has a finding of any of these kinds. */
+const shows = (snapshot: Observation['snapshot'], ...kinds: readonly FindingKind[]): boolean =>
+  snapshot !== null && hasFinding(snapshot.status, ...kinds);
 
 const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Memory => {
   const leader = snapshot?.status.leader ?? null;
@@ -113,7 +102,7 @@ const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Mem
     newestTerm: term,
     newTerms: [...before.newTerms, ...(isNew ? [at] : [])].filter((each) => at - each < TERMS_MS),
     leaderlessSince: leader?.state === 'none' ? (before.leaderlessSince ?? at) : null,
-    rivalsSince: isSplit(snapshot) || hasRivals(snapshot) ? (before.rivalsSince ?? at) : null,
+    rivalsSince: shows(snapshot, 'split', 'contested') ? (before.rivalsSince ?? at) : null,
     missed: missedIn(snapshot),
   };
 };
@@ -134,7 +123,7 @@ export const observe = (
   );
   const members = new Map(snapshot?.members.map((member) => [member.node, member]));
   // The parts of a split cluster reject each other, however well the network works.
-  const statements = Map.groupBy(isSplit(snapshot) ? [] : (snapshot?.peers ?? []), ({ from }) => from);
+  const statements = Map.groupBy(shows(snapshot, 'split') ? [] : (snapshot?.peers ?? []), ({ from }) => from);
   const sinceMs = (since: Ms | null): Ms => (since === null ? 0 : at - since);
   const snapshotOf = ({ incarnation, measures, ...node }: ObservedNode): NodeSnapshot => {
     const known = memory.nodes.get(node.id);

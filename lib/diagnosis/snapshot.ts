@@ -66,7 +66,7 @@ export interface ClusterSnapshot {
   readonly leader: Pick<NonNullable<ClusterStatus['leader']>, 'state' | 'claims'> | null;
   /** How long there has been no leader; 0 if there is one. */
   readonly leaderlessMs: Ms;
-  /** How long several members have claimed leadership at once; 0 if they don't. */
+  /** How long the verdict has found the cluster split or its leadership contested; 0 if it doesn't. */
   readonly rivalMs: Ms;
   readonly electionTimeoutMs: Ms;
   /** How long a member may keep reporting that it hears a dead peer. */

@@ -14,7 +14,7 @@ const MANY_RESTARTS = 3;
 /** How long a single restart counts as evidence. */
 const RESTARTED_MS = 60_000;
 /** Peers report a restarted node as up this long after they can hear it again. */
-const NOTICED_AGAIN_MS = 10_000;
+export const NOTICED_AGAIN_MS = 10_000;
 /** Losing one leader may take several elections. */
 const MANY_TERMS = 4;
 /** Clocks that differ by less than this are in sync. */

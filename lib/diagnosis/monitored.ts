@@ -6,6 +6,7 @@ import { heardBeforeSilence, elapsedSilenceMs } from '#lib/detection/nodes/monit
 import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import { provesHostOf } from '#lib/detection/plan.ts';
 import type { NodePlan } from '#lib/detection/plan.ts';
+import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { clocksOf } from './clocks.ts';
@@ -55,6 +56,7 @@ const observedNode = (
     isRebooted: vitals.isRebooted(at),
     workedWhileSilent: vitals.workedWhileSilent(at),
     incarnation: runtime.incarnation().id,
+    isMaintained: isMaintained(decision),
     symptoms: symptoms(id, runtime.silenceMs(at) ?? 0, at),
     measures: {
       clockOffset,

@@ -42,7 +42,11 @@ const observedNode = (id: string, second: number, { isDead, incarnation }: Scena
     host: `host-${id.at(-1)}`,
     rack: null,
     zone: null,
-    probes: Array.from({ length: 20 }, (_, i) => (isDead(id, second - 19 + i) ? refused : ok)),
+    probes: Array.from({ length: 20 }, (_, i) => second - 19 + i).map((then) => ({
+      ...(isDead(id, then) ? refused : ok),
+      at: START + then * 1000,
+    })),
+    isMaintained: false,
     phi: silentSeconds * 2,
     downLimit: 6,
     silentMs: silentSeconds * 1000,

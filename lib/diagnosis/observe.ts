@@ -8,14 +8,17 @@ import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { NOTICED_AGAIN_MS } from './gather.ts';
 import { medianRttOf } from './outliers.ts';
-import type { Measures, NodeSnapshot, Snapshot } from './snapshot.ts';
+import type { Measures, NodeSnapshot, ProbeSeen, Snapshot } from './snapshot.ts';
 
 /** A node as failure detection sees it. */
 export interface ObservedNode extends Omit<
   NodeSnapshot,
-  'usualRttMs' | 'isReporting' | 'restartsAgoMs' | 'peers' | 'measures'
+  'probes' | 'usualRttMs' | 'isReporting' | 'restartsAgoMs' | 'peers' | 'measures'
 > {
+  readonly probes: readonly (ProbeSeen & { readonly at: Ms })[];
+  readonly isMaintained: boolean;
   /** Identifies the process; null if the node doesn't report it. */
   readonly incarnation: string | null;
   /** Measurements from metrics. Replication lag comes from the cluster view instead. */
@@ -39,7 +42,11 @@ export interface Observation {
 
 interface NodeMemory {
   readonly incarnation: string | null;
+  /** Without those during a maintenance. */
   readonly restarts: readonly Ms[];
+  readonly isMaintained: boolean;
+  /** When it may last have been in maintenance, which ends between two observations. */
+  readonly maintainedAt: Ms;
   readonly usualRttMs: Ms | null;
   readonly observations: number;
 }
@@ -47,6 +54,8 @@ interface NodeMemory {
 export interface Memory {
   readonly nodes: ReadonlyMap<NodeId, NodeMemory>;
   readonly newestTerm: Term | null;
+  readonly lastLeader: NodeId | null;
+  /** Without those in which a node in maintenance lost or took the lead. */
   readonly newTerms: readonly Ms[];
   readonly leaderlessSince: Ms | null;
   readonly rivalsSince: Ms | null;
@@ -56,6 +65,7 @@ export interface Memory {
 export const NO_MEMORY: Memory = {
   nodes: new Map(),
   newestTerm: null,
+  lastLeader: null,
   newTerms: [],
   leaderlessSince: null,
   rivalsSince: null,
@@ -76,11 +86,16 @@ const MIN_RTT_OBSERVATIONS = 30;
 const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms): NodeMemory => {
   const { incarnation = null, restarts = [], usualRttMs = null, observations = 0 } = before ?? {};
   const isOther = incarnation !== null && node.incarnation !== null && node.incarnation !== incarnation;
+  const isPlanned = node.isMaintained || before?.isMaintained === true;
   const rttMs = medianRttOf(node.probes);
   const usual = usualRttMs ?? rttMs;
   return {
     incarnation: node.incarnation ?? incarnation,
-    restarts: [...restarts, ...(isOther ? [at] : [])].filter((restart) => at - restart < RESTARTS_MS),
+    restarts: [...restarts, ...(isOther && !isPlanned ? [at] : [])].filter(
+      (restart) => at - restart < RESTARTS_MS,
+    ),
+    isMaintained: node.isMaintained,
+    maintainedAt: isPlanned ? at : (before?.maintainedAt ?? -Infinity),
     usualRttMs: usual === null || rttMs === null ? usual : usual * (1 + RTT_STEP * Math.sign(rttMs - usual)),
     observations: observations + 1,
   };
@@ -97,10 +112,18 @@ const remember = (before: Memory, { nodes, snapshot }: Observation, at: Ms): Mem
   const leader = snapshot?.status.leader ?? null;
   const term = leader?.term ?? before.newestTerm;
   const isNew = before.newestTerm !== null && !sameTerm(term, before.newestTerm);
+  const known = new Map(nodes.map((node) => [node.id, rememberNode(before.nodes.get(node.id), node, at)]));
+  const lastLeader = leader?.node ?? before.lastLeader;
+  const isPlanned = [before.lastLeader, lastLeader].some(
+    (node) => known.get(node ?? '')?.maintainedAt === at,
+  );
   return {
-    nodes: new Map(nodes.map((node) => [node.id, rememberNode(before.nodes.get(node.id), node, at)])),
+    nodes: known,
+    lastLeader,
     newestTerm: term,
-    newTerms: [...before.newTerms, ...(isNew ? [at] : [])].filter((each) => at - each < TERMS_MS),
+    newTerms: [...before.newTerms, ...(isNew && !isPlanned ? [at] : [])].filter(
+      (each) => at - each < TERMS_MS,
+    ),
     leaderlessSince: leader?.state === 'none' ? (before.leaderlessSince ?? at) : null,
     rivalsSince: shows(snapshot, 'split', 'contested') ? (before.rivalsSince ?? at) : null,
     missed: missedIn(snapshot),
@@ -125,11 +148,19 @@ export const observe = (
   // The parts of a split cluster reject each other, however well the network works.
   const statements = Map.groupBy(shows(snapshot, 'split') ? [] : (snapshot?.peers ?? []), ({ from }) => from);
   const sinceMs = (since: Ms | null): Ms => (since === null ? 0 : at - since);
-  const snapshotOf = ({ incarnation, measures, ...node }: ObservedNode): NodeSnapshot => {
+  const sinceMaintenance = (node: NodeId): Ms => at - (memory.nodes.get(node)?.maintainedAt ?? -Infinity);
+  /** A maintenance explains a broken link until both ends can have noticed that it is over. */
+  const isSettling = (node: NodeId): boolean => sinceMaintenance(node) <= NOTICED_AGAIN_MS + peerSilenceMs;
+  const snapshotOf = ({ incarnation, isMaintained, measures, ...node }: ObservedNode): NodeSnapshot => {
     const known = memory.nodes.get(node.id);
     const isSpeaking = statements.has(node.id) || (node.phi ?? SILENT_PHI) < SILENT_PHI;
     return {
       ...node,
+      // What a node went through in its maintenance is no evidence afterwards.
+      probes: node.probes.filter(
+        (probe) => isMaintained || probe.outcome === 'ok' || at - probe.at <= sinceMaintenance(node.id),
+      ),
+      isRebooted: sinceMaintenance(node.id) < RESTARTS_MS ? null : node.isRebooted,
       usualRttMs: (known?.observations ?? 0) < MIN_RTT_OBSERVATIONS ? null : (known?.usualRttMs ?? null),
       isReporting: isSpeaking,
       restartsAgoMs:
@@ -138,7 +169,7 @@ export const observe = (
           : (known?.restarts.map((restart) => at - restart) ?? []),
       peers: (statements.get(node.id) ?? []).map(({ to, up }) => ({
         id: to,
-        up,
+        up: up === false && (isSettling(node.id) || isSettling(to)) ? null : up,
         isRepeated: up !== false || before.missed.has(`${node.id} ${to}`),
       })),
       measures: { ...measures, isLagging: members.get(node.id)?.isLagging ?? null },

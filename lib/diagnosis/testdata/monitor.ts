@@ -75,6 +75,8 @@ export interface PlayedMonitor {
   emit(event: EventDraft): void;
   /** Sends a heartbeat of a node that claims to run on `host`. */
   push(node: string, host: string): void;
+  /** Sets the nodes that are in maintenance. */
+  maintain(nodes: readonly string[]): void;
   /** Delivers machine readings from exporters. */
   measure(machines: readonly MachineReading[]): void;
   /** Delivers what logs and traces say about nodes. */
@@ -146,6 +148,7 @@ export const playMonitor = ({
       const heartbeat = { node, labels: { host }, arrivedAt: wallOf('m', now), ...unknown };
       step({ kind: 'heartbeats', heartbeats: [heartbeat], jobs: ['edge'] });
     },
+    maintain: (nodes) => step({ kind: 'maintained', nodes }),
     measure: (machines) => step({ kind: 'measured', machines }),
     report: (symptoms) => step({ kind: 'symptoms', symptoms }),
     run: (ms, each) => {

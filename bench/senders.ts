@@ -10,7 +10,6 @@ import { z } from 'zod';
 import { freePort } from './harness/ports.ts';
 import { startProduct } from './harness/product.ts';
 
-import { testPropagation } from './senders/b3.ts';
 import { KAFKA_TOPIC, onPath, sendWithPrograms } from './senders/programs.ts';
 import { spanAt } from './senders/spans.mjs';
 import { compareLines } from './senders/stored-lines.ts';
@@ -280,10 +279,5 @@ try {
   await rm(folder, { recursive: true, maxRetries: 5 });
 }
 
-const propagation = await testPropagation();
-console.log(
-  `## Propagation\n\nThe first two tests check properties of random contexts and headers.\n\n${propagation.table}`,
-);
-if (!propagation.isPassed) problems.push('a test of propagation failed');
 if (problems.length > 0) console.log(`\n## Not shown\n\n${problems.map((each) => `- ${each}`).join('\n')}`);
 process.exitCode = problems.length === 0 ? 0 : 1;

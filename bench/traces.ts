@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { measureB3 } from './traces/b3.ts';
 import { measureClocks } from './traces/clocks.ts';
 import { measureFailedHops } from './traces/failed-hops.ts';
 import { measureIngest } from './traces/ingest.ts';
@@ -58,22 +57,6 @@ const PARTS: Readonly<Record<string, () => void | Promise<void>>> = {
       `## Zipkin’s tests (T2)\n\n${count} cases express the behaviour of ${upstream} tests as requests over HTTP. They don’t match one to one: tests of Java’s interfaces, of log messages and of the wording of errors are left out, and some tests became several cases.`,
       table,
       `Deviations:\n\n${deviations.join('\n')}`,
-    );
-  },
-
-  b3: () => {
-    const { contexts, altered, defects, shared } = measureB3(5000);
-    row(
-      'T3: B3 contexts that change when injected and extracted',
-      `${altered} of ${whole(contexts)}`,
-      '0',
-      altered === 0,
-    );
-    row(
-      'T3: defects of OpenTelemetry’s propagator that ours has, too',
-      `${shared} of ${defects}`,
-      '0',
-      shared === 0,
     );
   },
 

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { Agent, request } from 'node:http';
 
 import { SAMPLE_NAMESPACE } from '#lib/model/sample-cluster.ts';
-import { extractSingle, injectSingle } from '#lib/traces/propagation/b3.ts';
 
 /** What continues a trace in another process. */
 export interface TraceContext {
@@ -31,13 +30,16 @@ const attributesOf = (values: Values) =>
     value: typeof value === 'string' ? { stringValue: value } : { intValue: value },
   }));
 
+const B3 = /^((?:[\da-f]{16}){1,2})-([\da-f]{16})(?:-|$)/;
+
 /** The header or field `b3`, which carries a trace to the next process. */
-export const b3Of = ({ traceId, spanId }: TraceContext): string =>
-  injectSingle({ ids: { traceId, spanId, parentId: null }, sampling: 'accept' });
+export const b3Of = ({ traceId, spanId }: TraceContext): string => `${traceId}-${spanId}-1`;
 
 /** What the field says; null if it is missing or malformed. */
-export const contextOf = (b3: unknown): TraceContext | null =>
-  typeof b3 === 'string' ? (extractSingle({ b3 })?.ids ?? null) : null;
+export const contextOf = (b3: unknown): TraceContext | null => {
+  const [, traceId, spanId] = typeof b3 === 'string' ? (B3.exec(b3.toLowerCase()) ?? []) : [];
+  return traceId === undefined || spanId === undefined ? null : { traceId, spanId };
+};
 
 /**
  * Writes spans and log lines, and sends them to `OTEL_EXPORTER_OTLP_ENDPOINT` as OTLP/HTTP JSON. They are dropped

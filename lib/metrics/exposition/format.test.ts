@@ -5,8 +5,7 @@ import fc from 'fast-check';
 
 import { runSync } from '#lib/model/task.ts';
 
-import { federationText, openMetricsText } from './format.ts';
-import { parseNumber } from './number.ts';
+import { federationText } from './format.ts';
 import { createExpositionCache } from './cache.ts';
 
 test('formats a federation page with one type per name, sorted names, timestamps and external labels', () => {
@@ -44,23 +43,6 @@ test('round-trips every value, timestamp and label value', () => {
         assert.deepEqual(scrape.stamped, [{ ref: 0, atMs: at, value }]);
       },
     ),
-  );
-  fc.assert(
-    fc.property(fc.integer({ min: 0, max: 4e12 }), fc.double(), (at, value) => {
-      const text = openMetricsText([
-        {
-          labels: { __name__: 'm' },
-          samples: [
-            { at, value, stale: false },
-            { at, value: 0, stale: true },
-          ],
-        },
-      ]);
-      const [, written = '', seconds = '', ...rest] = text.split(/[ \n]/);
-      assert.equal(Math.trunc(Number(seconds) * 1000), at);
-      assert.ok(Object.is(parseNumber(Buffer.from(written), 0, written.length), value));
-      assert.deepEqual(rest, ['#', 'EOF', '']);
-    }),
   );
 });
 

@@ -1,6 +1,5 @@
 import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
-import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const MIN_PLAIN_EXPONENT = -4;
@@ -82,23 +81,4 @@ export const federationText = (samples: readonly FederatedSample[], external: La
     text += `${keyText(name, pairs)} ${valueText(value)} ${at}\n`;
   }
   return text;
-};
-
-/** Formats seconds so that truncating them to milliseconds returns the same time. */
-const secondsText = (at: Ms): string => {
-  const text = (at / 1000).toFixed(3);
-  return Math.trunc(Number(text) * 1000) === at ? text : `${text}1`;
-};
-
-/** Formats series with all their points as untyped OpenMetrics 1.0, which can't represent stale markers and native histograms. */
-export const openMetricsText = (series: readonly SeriesPoints[]): string => {
-  const lines = series
-    .toSorted((a, b) => byText(nameOf(a.labels), nameOf(b.labels)))
-    .flatMap(({ labels, samples }) => {
-      const key = keyText(nameOf(labels), pairsOf(labels));
-      return samples
-        .filter((sample) => !sample.stale && sample.histogram === undefined)
-        .map((sample) => `${key} ${valueText(sample.value)} ${secondsText(sample.at)}\n`);
-    });
-  return `${lines.join('')}# EOF\n`;
 };

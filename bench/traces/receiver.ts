@@ -2,7 +2,8 @@ import { z } from 'zod';
 
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
-import { createPushListeners, LOCAL_SENDERS } from '#lib/ingest/network/push-listeners.ts';
+import { createPushListeners } from '#lib/ingest/network/push-listeners.ts';
+import { LOCAL_SENDERS } from '#lib/ingest/testdata/local-senders.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { createSenders } from '#lib/traces/service/senders.ts';
 import { createTraces } from '#lib/traces/service/traces.ts';

@@ -3,7 +3,8 @@ import { message } from '#lib/messages/message.ts';
 import type { EventDraft, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 export const FLEETS = Array.from({ length: 10 }, (_, fleet) => ({
   name: `fleet-${fleet}`,

@@ -8,7 +8,7 @@ import { sealedSamples } from '#lib/metrics/storage/testdata/sealed-samples.ts';
 import { compileMatchers } from '#lib/metrics/tsdb/matcher.ts';
 import { encodePage } from '#lib/metrics/tsdb/page.ts';
 import { runSync } from '#lib/model/task.ts';
-import { openStateReader } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 import { startStore } from './testdata/running-store.ts';

@@ -11,7 +11,7 @@ import { createTargetIngest } from '#lib/metrics/scrape/target.ts';
 
 import { scrapeTarget } from '#lib/metrics/service/testdata/scrape-target.ts';
 import { machineReadings } from './machine-readings.ts';
-import { arraySamples } from './promql/contract.ts';
+import { arraySamples } from './promql/testdata/queries.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
 
 const START = Date.UTC(2026, 0, 1);

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
-import { evalInstant, parsePromql } from '#lib/query/promql/promql.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import { arraySamples, evalInstant } from '#lib/query/promql/testdata/queries.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { clusterProfile, nodeProfile } from './profile.ts';

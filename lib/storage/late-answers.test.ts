@@ -8,7 +8,7 @@ import { createEventProjector } from '#lib/events/service/projector.ts';
 import { message } from '#lib/messages/message.ts';
 
 import { createStateLog } from './state-log.ts';
-import { openStateReader } from './state/sqlite.ts';
+import { openStateReader } from './testdata/state-reader.ts';
 import type { OutboxRow } from './state/state-store.ts';
 
 const DEADLINE_MS = 50;

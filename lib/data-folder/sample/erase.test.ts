@@ -8,7 +8,7 @@ import { projectionToJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { compileTombs } from '#lib/metrics/tsdb/tomb.ts';
 import type { EventKind, NewEvent } from '#lib/model/event.ts';
-import { openStateReader } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { openDatabases } from '../databases.ts';
 import { eraseHistory } from './erase.ts';

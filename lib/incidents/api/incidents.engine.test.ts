@@ -11,7 +11,8 @@ import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { readIncident, readIncidents } from './incidents.ts';
 import type { IncidentPageDto } from './schema.ts';

@@ -15,7 +15,8 @@ import { whileBudgetIsFull } from '#lib/runtime/testdata/full-budget.ts';
 
 import { otlpReceiver } from '../otlp-push.ts';
 import { createPushReceiver } from '../push-receiver.ts';
-import { createPushListeners, LOCAL_SENDERS } from './push-listeners.ts';
+import { createPushListeners } from './push-listeners.ts';
+import { LOCAL_SENDERS } from '../testdata/local-senders.ts';
 import { listenSyslog } from './syslog-listener.ts';
 
 const freeAddress = async (): Promise<HostPort> => toHostPort(`127.0.0.1:${await freePort()}`);

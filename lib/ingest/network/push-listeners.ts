@@ -48,13 +48,6 @@ export interface PushAccess {
   refusalOf(authorization: string | null): Promise<SenderRefusal | null>;
 }
 
-/** This machine may push, and needs no token. */
-export const LOCAL_SENDERS: PushAccess = {
-  isInsecure: false,
-  needsToken: () => false,
-  refusalOf: async () => null,
-};
-
 /** What a listener does with a request: `check` comes first, before the body is read. */
 interface Intake {
   readonly check: (headers: IncomingHttpHeaders) => Promise<SenderRefusal | null>;

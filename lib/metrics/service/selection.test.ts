@@ -9,7 +9,8 @@ import fc from 'fast-check';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import { runSync } from '#lib/model/task.ts';
-import { evalInstant, evalRange, parsePromql } from '#lib/query/promql/promql.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import { evalInstant, evalRange } from '#lib/query/promql/testdata/queries.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 
 import { openSampleWriter } from '../storage/writer.ts';

@@ -6,9 +6,9 @@ import fc from 'fast-check';
 import { enableFeatures } from '#lib/model/series/features.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
-import { arraySamples } from './contract.ts';
 import { keyOf, printLabels } from './label-set.ts';
-import { evalInstant, evalRange, parsePromql, PromqlEvalError } from './promql.ts';
+import { parsePromql, PromqlEvalError } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 
 beforeEach(() => enableFeatures(['promql-binop-fill-modifiers']));
 afterEach(() => enableFeatures([]));

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, test } from 'node:test';
 
 import { enableFeatures } from '#lib/model/series/features.ts';
 
-import { arraySamples } from './contract.ts';
-import { evalInstant, parsePromql, PromqlError } from './promql.ts';
+import { parsePromql, PromqlError } from './promql.ts';
+import { arraySamples, evalInstant } from './testdata/queries.ts';
 
 const STEP = 10_000;
 const seriesOf = (name: string, values: readonly number[]) => ({

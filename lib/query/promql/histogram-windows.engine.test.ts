@@ -8,8 +8,8 @@ import { NO_BUCKETS } from '#lib/model/series/histogram.ts';
 import type { Histogram } from '#lib/model/series/histogram.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
-import { arraySamples } from './contract.ts';
-import { evalRange, parsePromql } from './promql.ts';
+import { parsePromql } from './promql.ts';
+import { arraySamples, evalRange } from './testdata/queries.ts';
 
 beforeEach(() => enableFeatures(['promql-experimental-functions']));
 afterEach(() => enableFeatures([]));

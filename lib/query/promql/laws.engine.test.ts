@@ -7,9 +7,9 @@ import { Random } from '#bench/random.ts';
 import { enableFeatures } from '#lib/model/series/features.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { arraySamples } from './contract.ts';
 import { keyOf } from './label-set.ts';
-import { evalInstant, evalRange, parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
+import { parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 import type { Queryable, QueryValue } from './value.ts';
 
 enableFeatures(['promql-experimental-functions']);

@@ -9,9 +9,9 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { arraySamples } from './contract.ts';
 import { keyOf } from './label-set.ts';
-import { evalInstant, evalRange, parsePromql } from './promql.ts';
+import { parsePromql } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 import type { QueryResult } from './value.ts';
 
 /**

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { arraySamples } from './contract.ts';
-import { evalInstant, evalRange, parsePromql } from './promql.ts';
+import { parsePromql } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 import type { MatrixSeries } from './value.ts';
 
 const MINUTE = 60_000;

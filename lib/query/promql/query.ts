@@ -2,7 +2,6 @@ import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import { PointColumns } from '#lib/model/series/points.ts';
 import { PromqlEvalError } from '#lib/model/series/query-error.ts';
-import { runSync } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -169,11 +168,3 @@ export const rangeQuery = (
   const steps = { from, to, stepMs };
   return answer(expr, queryable, steps, options, (evaluator) => rangeValue(expr, steps, evaluator));
 };
-
-/** Runs an instant query synchronously. @throws PromqlEvalError like `instantQuery` */
-export const evalInstant = (...args: Parameters<typeof instantQuery>): QueryResult =>
-  runSync(instantQuery(...args));
-
-/** Runs a range query synchronously. @throws PromqlEvalError like `rangeQuery` */
-export const evalRange = (...args: Parameters<typeof rangeQuery>): QueryResult =>
-  runSync(rangeQuery(...args));

@@ -10,11 +10,11 @@ import type { Point } from '#lib/model/series/points.ts';
 import type { Sample, SeriesPoints } from '#lib/model/series/sample.ts';
 import { parseDuration, type Ms } from '#lib/model/time.ts';
 
-import { arraySamples } from './contract.ts';
 import { histogramText } from './histogram-buckets.ts';
 import { readHistograms } from './histogram-notation.ts';
 import { printLabels } from './label-set.ts';
-import { evalInstant, evalRange, parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
+import { parsePromql, PromqlError, PromqlEvalError } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 import type { QueryResult } from './value.ts';
 
 /*

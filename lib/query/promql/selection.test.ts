@@ -5,8 +5,8 @@ import fc from 'fast-check';
 
 import type { Sample } from '#lib/model/series/sample.ts';
 
-import { arraySamples } from './contract.ts';
-import { evalInstant, evalRange, parsePromql } from './promql.ts';
+import { parsePromql } from './promql.ts';
+import { arraySamples, evalInstant, evalRange } from './testdata/queries.ts';
 import type { Queryable } from './value.ts';
 
 const SECOND = 1000;

@@ -6,8 +6,8 @@ import fc from 'fast-check';
 import { enableFeatures } from '#lib/model/series/features.ts';
 import { runSync } from '#lib/model/task.ts';
 
-import { arraySamples } from './contract.ts';
-import { evalRange, instantQuery, parsePromql, PromqlEvalError, rangeQuery } from './promql.ts';
+import { instantQuery, parsePromql, PromqlEvalError, rangeQuery } from './promql.ts';
+import { arraySamples, evalRange } from './testdata/queries.ts';
 import { sortTask, Work } from './work.ts';
 
 enableFeatures(['promql-experimental-functions']);

@@ -16,7 +16,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { runSync } from '#lib/model/task.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
+import { arraySamples } from '#lib/query/promql/testdata/queries.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
 

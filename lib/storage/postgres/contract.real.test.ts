@@ -3,7 +3,7 @@ import { after, before, describe } from 'node:test';
 import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
 import type { PostgresServer } from '#bench/harness/postgres.ts';
 
-import { contract, contractOfChanges, contractOfObjects } from '../state/contract.ts';
+import { contract, contractOfChanges, contractOfObjects } from '../state/testdata/contract.ts';
 import { openLease } from './lease.ts';
 import { openPostgresAudit, openPostgresObjects } from './objects.ts';
 import { openPostgresReader, openPostgresWriter } from './state.ts';

@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
 import type { PostgresServer } from '#bench/harness/postgres.ts';
 
-import { event } from '../state/contract.ts';
+import { event } from '../state/testdata/contract.ts';
 import { openPostgres } from './connection.ts';
 import { openLease } from './lease.ts';
 import { openPostgresAudit, openPostgresObjects } from './objects.ts';

@@ -7,10 +7,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
-import { contract, contractOfChanges, contractOfObjects, everything, message } from './contract.ts';
+import { contract, contractOfChanges, contractOfObjects, everything, message } from './testdata/contract.ts';
 import { SqliteAudit } from './sqlite-audit.ts';
 import { SqliteObjects } from './sqlite-objects.ts';
-import { openStateReader, openStateWriter } from './sqlite.ts';
+import { openStateWriter } from './sqlite.ts';
+import { openStateReader } from '../testdata/state-reader.ts';
 
 const folders: string[] = [];
 after(() => Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true }))));

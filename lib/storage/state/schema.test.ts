@@ -10,7 +10,8 @@ import { reduceAll } from '#lib/events/reduce.ts';
 
 import { connect } from './connection.ts';
 import { migrate } from './schema.ts';
-import { openStateReader, openStateWriter } from './sqlite.ts';
+import { openStateWriter } from './sqlite.ts';
+import { openStateReader } from '../testdata/state-reader.ts';
 
 /** A cluster as it was stored up to schema 4. */
 const cluster = {

@@ -79,7 +79,3 @@ export const readStateAt = (placeOf: () => string): OpenReader => {
   const db = connect(() => new DatabaseSync(placeOf(), { readOnly: true, timeout: 5000 }));
   return { ...stateReads(db, SQLITE), close: () => db.destroy() };
 };
-
-/** Reads the `state.db` of a data folder. */
-export const openStateReader = (folder: string): ReturnType<typeof readStateAt> =>
-  readStateAt(() => path.join(folder, 'state.db'));

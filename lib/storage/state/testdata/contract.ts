@@ -7,9 +7,9 @@ import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { NotificationLogEntry } from '#lib/alerting/notify/notification-log.ts';
 import type { Alert, RuleDraft } from '#lib/alerting/rules/rule.ts';
 
-import type { AuditStore, ObjectStore } from './object-store.ts';
-import type { OpenReader } from './reads.ts';
-import type { OutboxRow, StateWriter, VersionChange } from './state-store.ts';
+import type { AuditStore, ObjectStore } from '../object-store.ts';
+import type { OpenReader } from '../reads.ts';
+import type { OutboxRow, StateWriter, VersionChange } from '../state-store.ts';
 
 export const event = (seq: number, at: number, more: Partial<NewEvent> = {}): NewEvent => ({
   key: `boot-${seq}`,

@@ -3,7 +3,10 @@ import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { matcherTest } from '#lib/model/series/matcher.ts';
-import type { Queryable } from './value.ts';
+import { runSync } from '#lib/model/task.ts';
+
+import { instantQuery, rangeQuery } from '../query.ts';
+import type { Queryable } from '../value.ts';
 
 /** Samples in plain arrays, for the tests of queries. */
 export const arraySamples = (all: readonly SeriesPoints[]): Queryable => ({
@@ -21,3 +24,9 @@ export const arraySamples = (all: readonly SeriesPoints[]): Queryable => ({
       .filter(({ samples }) => samples.length > 0);
   },
 });
+
+/** Runs an instant query synchronously. */
+export const evalInstant = (...args: Parameters<typeof instantQuery>) => runSync(instantQuery(...args));
+
+/** Runs a range query synchronously. */
+export const evalRange = (...args: Parameters<typeof rangeQuery>) => runSync(rangeQuery(...args));

@@ -8,7 +8,8 @@ import { engine as idle, listOf } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import type { Event, JsonObject } from '#lib/model/event.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import type { SilenceDraft } from '../silences/silence.ts';
 import { readAlerts } from './alerts.ts';

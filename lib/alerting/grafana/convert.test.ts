@@ -5,7 +5,7 @@ import fc from 'fast-check';
 
 import { runSync } from '#lib/model/task.ts';
 import { readYaml } from '#lib/model/yaml/place.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
+import { arraySamples } from '#lib/query/promql/testdata/queries.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 
 import { convertGrafanaRules } from './convert.ts';

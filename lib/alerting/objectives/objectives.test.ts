@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { failureText, runTestFile } from '#lib/alerting/rules/unit-test/run.ts';
 import { readTestFile } from '#lib/alerting/rules/unit-test/test-file.ts';
 import { runSync } from '#lib/model/task.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
+import { arraySamples } from '#lib/query/promql/testdata/queries.ts';
 
 import { attainment } from './attainment.ts';
 import { objectiveGroup } from './objective-rules.ts';

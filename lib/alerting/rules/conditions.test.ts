@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { MISSING_DATA, MISSING_DATA_POLICIES, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 import { runSync } from '#lib/model/task.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
+import { arraySamples } from '#lib/query/promql/testdata/queries.ts';
 import { instantQuery, parsePromql, rangeQuery } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 

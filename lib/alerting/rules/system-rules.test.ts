@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
-import { evalInstant, parsePromql } from '#lib/query/promql/promql.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import { arraySamples, evalInstant } from '#lib/query/promql/testdata/queries.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { builtinGroups } from './builtin-rules.ts';

@@ -8,7 +8,8 @@ import type { EventKind, NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { timeline } from '#lib/events/timeline.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { createEventLog } from './event-log.ts';
 import { createHistoryReads } from './history.ts';

@@ -7,7 +7,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import type { NewEvent } from '#lib/model/event.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { createHistoryReads } from './history.ts';
 import { createRecentLevels } from './recent-levels.ts';

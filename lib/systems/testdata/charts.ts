@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 import { labelsKey } from '#lib/model/series/labels.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
-import { evalInstant, parsePromql } from '#lib/query/promql/promql.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import { arraySamples, evalInstant } from '#lib/query/promql/testdata/queries.ts';
 import { clusterProfile } from '#lib/status/profile.ts';
 
 /** What the charts on the page of a replayed cluster show at the end, by title. */

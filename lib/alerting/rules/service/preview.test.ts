@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import type { PreviewQuery } from '#lib/alerting/service/services.ts';
 import { runSync } from '#lib/model/task.ts';
-import { arraySamples } from '#lib/query/promql/contract.ts';
-import { evalRange, parsePromql } from '#lib/query/promql/promql.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import { arraySamples, evalRange } from '#lib/query/promql/testdata/queries.ts';
 
 import { preview } from './preview.ts';
 

@@ -6,7 +6,8 @@ import { serveWebhook } from '#lib/engine/testdata/servers.ts';
 import type { Delivery } from '#lib/engine/testdata/servers.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { silenceMatchers } from '../silence.ts';
 import type { SilenceDraft } from '../silence.ts';

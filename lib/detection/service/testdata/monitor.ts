@@ -26,7 +26,8 @@ import type { Config } from '#lib/settings/config.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 import { createStateLog } from '#lib/storage/state-log.ts';
-import { openStateReader, openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 import type { StateChange } from '#lib/storage/state/state-store.ts';
 
 const folders: string[] = [];

@@ -156,7 +156,7 @@ isFound(
 );
 isFound(
   'an address that answers 404',
-  silentNode(9000, failed('http-status', 'answered 404')),
+  { probes: Array.from({ length: 5 }, () => failed('http-status', 'answered 404')) },
   'rejected n3',
 );
 test('diagnoses a full disk from an alarm that names no node, but not from etcd’s quota', () => {

@@ -75,6 +75,8 @@ export const NO_MEMORY: Memory = {
 /** From this suspicion (φ) on, the last heartbeat no longer counts as current. */
 const SILENT_PHI = 1;
 const RESTARTS_MS = 600_000;
+/** A new process may only show in an endpoint that is read rarely, and so after its maintenance has ended. */
+const RECOGNIZED_MS = 60_000;
 const TERMS_MS = 60_000;
 /**
  * How far the usual round trip moves toward the median per observation, as a fraction: small enough that hours of
@@ -86,7 +88,11 @@ const MIN_RTT_OBSERVATIONS = 30;
 const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms): NodeMemory => {
   const { incarnation = null, restarts = [], usualRttMs = null, observations = 0 } = before ?? {};
   const isOther = incarnation !== null && node.incarnation !== null && node.incarnation !== incarnation;
-  const isPlanned = node.isMaintained || before?.isMaintained === true;
+  const maintainedAt =
+    node.isMaintained || before?.isMaintained === true ? at : (before?.maintainedAt ?? -Infinity);
+  const isPlanned =
+    at - maintainedAt < RECOGNIZED_MS &&
+    node.probes.every((probe) => probe.outcome === 'ok' || probe.at <= maintainedAt);
   const rttMs = medianRttOf(node.probes);
   const usual = usualRttMs ?? rttMs;
   return {
@@ -95,7 +101,7 @@ const rememberNode = (before: NodeMemory | undefined, node: ObservedNode, at: Ms
       (restart) => at - restart < RESTARTS_MS,
     ),
     isMaintained: node.isMaintained,
-    maintainedAt: isPlanned ? at : (before?.maintainedAt ?? -Infinity),
+    maintainedAt,
     usualRttMs: usual === null || rttMs === null ? usual : usual * (1 + RTT_STEP * Math.sign(rttMs - usual)),
     observations: observations + 1,
   };

@@ -32,6 +32,20 @@ const diagnosesOf = (
   return said;
 };
 
+/** What the diagnosis is given after 40 s. */
+const observedAfter = (scenario: Partial<Scenario>, maintained: (now: Ms) => readonly string[]) => {
+  const monitor = playMonitor({ answers: () => 'ok', hears: () => true, ...scenario });
+  let last: ReturnType<typeof observe> | undefined;
+  monitor.run(40_000, (at) => {
+    if (at.mono % 2000 !== 0) return;
+    monitor.maintain(maintained(at.mono));
+    const observation = observationsOf(monitor.state, at).find(({ id }) => id === 'kv');
+    if (observation !== undefined) last = observe(last?.memory ?? NO_MEMORY, observation, at.wall);
+  });
+  assert.ok(last !== undefined);
+  return last.snapshot;
+};
+
 /** kv-3 is away for four seconds from each of these times, and comes back as a new process. */
 const restartsAt = (...times: readonly Ms[]): Scenario => {
   const isAway = (node: string, now: Ms): boolean =>
@@ -48,6 +62,16 @@ const until = (to: Ms) => (now: Ms) => (isWithin(now, 10_000, to) ? ['kv-3'] : [
 test('a restart during a maintenance is no problem afterwards', () => {
   assert.ok(diagnosesOf(restartsAt(12_000), () => []).includes('kv-3 restarted'));
   assert.deepEqual(diagnosesOf(restartsAt(12_000), until(19_000)), []);
+});
+
+test('a restart is planned even if its new process is only recognized after the maintenance', () => {
+  const late: Scenario = {
+    ...restartsAt(12_000),
+    adds: (node, now) => (node === 'kv-3' ? { incarnation: now < 30_000 ? 'old' : 'new' } : {}),
+  };
+  const restartsWith = (maintained: (now: Ms) => readonly string[]): number =>
+    observedAfter(late, maintained).nodes.flatMap(({ restartsAgoMs }) => restartsAgoMs ?? []).length;
+  assert.deepEqual([restartsWith(() => []), restartsWith(until(20_000))], [1, 0]);
 });
 
 test('a restart after a maintenance is reported, and those during it make no crash loop', () => {
@@ -73,20 +97,6 @@ test('peers get time to hear a member again after its maintenance, but not for e
     'Messages from kv-3 haven’t reached kv-1',
   ]);
 });
-
-/** What the diagnosis is given after 40 s. */
-const observedAfter = (scenario: Partial<Scenario>, maintained: (now: Ms) => readonly string[]) => {
-  const monitor = playMonitor({ answers: () => 'ok', hears: () => true, ...scenario });
-  let last: ReturnType<typeof observe> | undefined;
-  monitor.run(40_000, (at) => {
-    if (at.mono % 2000 !== 0) return;
-    monitor.maintain(maintained(at.mono));
-    const observation = observationsOf(monitor.state, at).find(({ id }) => id === 'kv');
-    if (observation !== undefined) last = observe(last?.memory ?? NO_MEMORY, observation, at.wall);
-  });
-  assert.ok(last !== undefined);
-  return last.snapshot;
-};
 
 test('a new leader counts as an election unless it or the former one is in maintenance', () => {
   const handedOver: Partial<Scenario> = {

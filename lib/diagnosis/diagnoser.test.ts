@@ -66,6 +66,13 @@ test('reports a slow member of a healthy cluster, but none if all members are sl
   assert.deepEqual(saidOf({ rttMs: (_node, now) => (isBroken(now) ? 250 : 2) }).said, []);
 });
 
+test('doesn’t repeat that members reject its checks if the verdict says so', () => {
+  const rejecting = (isRejecting: (node: string) => boolean): readonly string[] =>
+    saidOf({ answers: (node) => (isRejecting(node) ? 'not-found' : 'ok') }).said;
+  assert.match(rejecting((node) => node === 'kv-3').join(), /kv-3 has been rejecting health checks/);
+  assert.doesNotMatch(rejecting((node) => node.startsWith('kv-')).join(), /rejecting/);
+});
+
 const logged = (node: string, value: LogSymptom, quote: string, at: number): Symptom => ({
   kind: 'log',
   node,

@@ -2,6 +2,7 @@ import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
+import { effectOf } from '#lib/model/clusters/finding.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
@@ -213,8 +214,10 @@ export const createDiagnoser = (state: MonitorState) => {
     if (!snapshot.monitor.canaryAnswers) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
     const { nodes } = state.projection();
+    // The verdict on a cluster that can't be read quotes the rejection already.
+    const isUnreadable = effectOf(cluster) === 'hides';
     const findings = reportable(patient, snapshot, nodes).filter(
-      ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall),
+      ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall) && !(isUnreadable && cause.kind === 'rejected'),
     );
     const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nodes), cluster, nodes, at.wall);
     const now = withFailingChecks(found, cluster, nodes);

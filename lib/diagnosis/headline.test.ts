@@ -56,6 +56,16 @@ says(
   ['n1', 'n2', 'n3'].reduce(crashed, new Evidence()),
   'kv-1, kv-2, kv-3 have been down since 06:06:43 (connection refused). Next: restart kv-1, kv-2, kv-3.',
 );
+test('doesn’t advise a restart into the same failure', () => {
+  const stepWith = (kind: 'disk' | 'oom', value: string, node = 'n4') =>
+    written({ ...headline(crashed(new Evidence(), 'n4').say(kind, value, [node])), news: [] });
+  assert.equal(
+    stepWith('disk', 'full'),
+    'Next: free up disk space on kv-4. A restart won’t help before that.',
+  );
+  assert.match(stepWith('oom', 'yes'), /^Next: free up memory for kv-4/);
+  assert.equal(stepWith('disk', 'full', 'n1'), 'Next: restart kv-4 on host-4.');
+});
 const silent = new Evidence().mute('n3').silence(['n3']).say('peer', 'down', ['n3']);
 says(
   'a silent host and a broken network look the same, and the sentence says so',

@@ -1,4 +1,5 @@
 import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
 import type { Text, TextParam } from '#lib/model/text.ts';
 
 import { isOwn, unheardIn } from './cause.ts';
@@ -122,6 +123,15 @@ const sidesOf = (cause: Cause, scope: Scope): readonly (readonly string[])[] => 
   );
 };
 
+/** What must be repaired first, or a restart would end in the same failure; null: nothing is known. */
+const stepBeforeRestart = (group: readonly Followed[], diagnosis: Diagnosis): MessageCode | null => {
+  const stopped = group.flatMap(({ cause }) => cause.subjects);
+  const isFull = ({ cause }: Followed): boolean =>
+    cause.kind === 'disk-full' && cause.subjects.some((node) => stopped.includes(node));
+  if (diagnosis.some(isFull)) return 'next.free-disk';
+  return group.some((finding) => saw(finding, 'oom', 'yes')) ? 'next.memory' : null;
+};
+
 /** Nodes that failed within this time of each other are reported with a common start time. */
 const AT_ONCE_MS = 15_000;
 
@@ -183,6 +193,11 @@ export const headlineOf = (input: HeadlineInput): Headline => {
     const what = usual === 'network' && !showsNetwork(first) ? 'peers' : usual;
     const params = paramsOf(group);
     if (what === 'rivals' && input.isSplit === true) return { next: { code: 'next.split-brain', params } };
+    if (what === 'restart') {
+      const restarts = group.flatMap(({ cause }) => cause.subjects);
+      const step = stepBeforeRestart(group, diagnosis);
+      if (step !== null) return { next: { code: step, params: { ...params, named: 'yes' } }, restarts };
+    }
     const isOnOneHost = WITH_HOST.includes(what) && new Set(group.map(({ cause }) => cause.place)).size === 1;
     const next = { code: `next.${what}${isOnOneHost && params.host !== null ? '.host' : ''}`, params };
     return what === 'restart' ? { next, restarts: group.flatMap(({ cause }) => cause.subjects) } : { next };

@@ -15,6 +15,8 @@ const MAX_DIRECTORIES = 5;
 const MAX_LINKS = 4;
 /** A split vote or two are normal. */
 const ELECTING_MS: Ms = 3000;
+/** After a failover, sentinels take some ten seconds to make the former master a replica. */
+const HAND_OVER_MS: Ms = 20_000;
 
 const MEMBER_DIVERGED: FindingAlert = {
   name: 'MemberDiverged',
@@ -113,7 +115,12 @@ export const MEMBER_FAULTS = {
   disagrees: cause({
     meaning: 'A member doesn’t follow the leader, or isn’t in the primary component.',
     effect: 'weakens',
-    find: reported(({ cluster }) => about(cluster.members.filter(({ agrees }) => agrees === false))),
+    find: reported((facts) => {
+      const { members, leader } = facts.cluster;
+      const isHandingOver =
+        ruleOf(facts).hasSentinels && facts.now - (leader?.since ?? -Infinity) < HAND_OVER_MS;
+      return !isHandingOver && about(members.filter(({ agrees }) => agrees === false));
+    }),
     why: reported((facts, { nodes }) => {
       const { hasQuorum, writes, leader } = facts.view;
       const { rule } = writes.quorum;

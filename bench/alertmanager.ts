@@ -150,6 +150,7 @@ to \`/api/v2\`, and must send the same messages in the same slots. Webhooks are 
 program takes from its own clock are compared by slot. Of Slack messages, the color and the texts that templates write are compared.
 
 **${sum(compared, ({ wave }) => wave.streams)} streams in ${compared.length} waves, ${sum(compared, ({ webhooks }) => webhooks)} webhooks and ${sum(compared, ({ slacks }) => slacks)} Slack messages: ${number(differences.length)} streams differ.**
+Streams that weren't compared, because a message resolved an alert that the one before didn't list: ${sum(compared, (outcome) => outcome.wave.streams - outcome.compared)}.
 Waves that were played again because the host didn't keep the schedule: ${replays}.
 ${examplesOf(differences)}
 ${countsOf('event', outcomes, ({ happenings }) => happenings)}

@@ -26,6 +26,8 @@ export interface Outcome {
   /** The number of messages that Quorate sent. */
   readonly webhooks: number;
   readonly slacks: number;
+  /** The number of streams whose messages were compared. */
+  readonly compared: number;
   /** One text for each stream whose messages differ. */
   readonly differences: readonly string[];
   readonly verdicts: readonly Verdict[];
@@ -77,6 +79,24 @@ const without = (lines: readonly string[], others: readonly string[]): string[] 
   );
 
 /**
+ * Whether a message resolves an alert that the one before it in its group didn't report as firing. The programs differ there on
+ * purpose: Quorate sends such an end exactly if an earlier message reported the alert.
+ */
+const endsUnlisted = (messages: readonly Message[]): boolean => {
+  const listed = new Map<string, readonly string[]>();
+  return messages.some((message) => {
+    if (!('webhook' in message)) return false;
+    const { receiver, groupLabels, alerts } = message.webhook;
+    const group = `${receiver} ${canonical(groupLabels)}`;
+    const withStatus = (wanted: string): string[] =>
+      alerts.flatMap(({ status, labels }) => (status === wanted ? canonical(labels) : []));
+    const before = listed.get(group) ?? [];
+    listed.set(group, withStatus('firing'));
+    return withStatus('resolved').some((alert) => !before.includes(alert));
+  });
+};
+
+/**
  * Starts the programs, plays a wave and judges it.
  * @throws TooSlow
  */
@@ -110,7 +130,10 @@ export const playWave = async (
   );
   const ids = new Set(played.map(({ stream }) => stream.id));
   const strays = [...ours.messages.keys(), ...theirs.messages.keys()].filter((id) => !ids.has(id));
-  const differences = (wave.isOnCall ? [] : played).flatMap(({ stream, origin, own, other }) => {
+  const compared = wave.isOnCall
+    ? []
+    : played.filter(({ own, other }) => !endsUnlisted(own) && !endsUnlisted(other));
+  const differences = compared.flatMap(({ stream, origin, own, other }) => {
     const [a, b] = [transcriptOf(own, stream, origin), transcriptOf(other, stream, origin)];
     const lines = [
       ...without(a, b).map((line) => `only Quorate${again(line, b)}: ${line}`),
@@ -124,6 +147,7 @@ export const playWave = async (
     happenings: played.flatMap(({ stream }) => stream.slots.flatMap(({ happenings }) => happenings)),
     webhooks: messages.filter((message) => 'webhook' in message).length,
     slacks: messages.filter((message) => 'slack' in message).length,
+    compared: compared.length,
     differences: [...differences, ...strays.map((id) => `a message belongs to no stream: "${id}"`)],
     verdicts: answers.flatMap(({ explanation, ...answer }) =>
       judge({ ...answer, tree, messages: ours.messages.get(answer.stream.id) ?? [] }, explanation).map(

@@ -4,8 +4,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { severityOf } from '../rules/severity-label.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
-import { knowsFiring, latestDelivery, rangAt } from './notification-log.ts';
-import type { NotificationLogEntry } from './notification-log.ts';
+import { isReportedIn, knowsFiring, latestDelivery, rangAt, reportedIn } from './notification-log.ts';
+import type { Delivery, NotificationLogEntry } from './notification-log.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
 import { isMutedAt } from './route.ts';
 import type { Route } from './route.ts';
@@ -91,15 +91,13 @@ export const owed = (
   if (lastDelivery === null) return own.length > 0 ? message : null;
   const [wasFiring, wasResolved] = [new Set(lastDelivery.firing), new Set(lastDelivery.resolved)];
   if (own.some(({ id }) => !wasFiring.has(id) || wasResolved.has(id))) return message;
-  if (firing.length === 0)
-    return sendResolved && lastDelivery.firing.length > 0 && resolved.length > 0 ? message : null;
   if (sendResolved && resolved.some(({ id }) => !wasResolved.has(id) || wasFiring.has(id))) return message;
   const { receiver, repeatIntervalMs } = group.route;
   const isDueAgain = at - rangAt(lastDelivery) >= repeatIntervalMs && isOnCall(receiver, at) !== false;
   return isDueAgain && own.some(({ id }) => acknowledgedUntil(id) <= at) ? message : null;
 };
 
-/** The alerts of a group that the next message reports, as far as it is due. */
+/** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start. */
 export const audibleIn = (
   { route, alerts, memory }: Group,
   checks: AlertChecks,
@@ -107,14 +105,23 @@ export const audibleIn = (
 ): readonly RoutedAlert[] => {
   if (isMutedAt(route, at)) return [];
   const known = new Set(latestDelivery(memory)?.firing);
-  const isExplained = (alert: RoutedAlert): boolean =>
-    checks.isMaintained?.(alert, at) === true && (alert.endsAt === null || !known.has(alert.id));
-  return [...alerts.values()].filter(
-    (alert) =>
-      !checks.isMuted(alert, at) &&
-      !isExplained(alert) &&
-      (!isWithheld(route, alert, checks, at) || known.has(alert.id)),
+  const reported = reportedIn([memory]);
+  const isWanted = (alert: RoutedAlert): boolean =>
+    alert.endsAt === null
+      ? checks.isMaintained?.(alert, at) !== true &&
+        (known.has(alert.id) || !isWithheld(route, alert, checks, at))
+      : reported.has(alert.id);
+  return [...alerts.values()].filter((alert) => isWanted(alert) && !checks.isMuted(alert, at));
+};
+
+/** What the log records of a message. Resolved alerts leave the group with it, also those that it doesn't contain. */
+export const deliveryOf = ({ alerts, memory }: Group, audible: readonly RoutedAlert[], at: Ms): Delivery => {
+  const firing = audible.flatMap(({ id, endsAt }) => (endsAt === null ? id : []));
+  const resolved = [...alerts.values()].flatMap(({ id, endsAt }) => (endsAt === null ? [] : id));
+  const omitted = [...reportedIn([memory]).difference(new Set(firing))].filter(
+    (id) => alerts.get(id)?.endsAt === null,
   );
+  return { at, firing, resolved, ...(omitted.length === 0 ? {} : { omitted }) };
 };
 
 const RECHECK_MS: Ms = 5000;
@@ -178,7 +185,7 @@ export const resolutionIn = (
   at: Ms,
 ): Resolution => {
   const { receiver, webhook, nextFlushAt } = memory;
-  return isWithheld(route, alert, checks, at) && latestDelivery(memory)?.firing.includes(alert.id) !== true
+  return isWithheld(route, alert, checks, at) && !isReportedIn(memory, alert.id)
     ? { receiver, webhook, reason: 'unheard', at }
     : { receiver, webhook, reason: 'waits', at: nextFlushAt };
 };

@@ -239,21 +239,20 @@ const naive = (steps: readonly Step[], sendResolved: boolean): string[] => {
     const all = [...group.values()];
     const firing = all.filter((one) => one.endsAt === null).map((one) => one.id);
     const resolved = all.filter((one) => one.endsAt !== null).map((one) => one.id);
+    const ends = resolved.filter((id) => lastDelivery?.firing.includes(id));
     const isNew =
       lastDelivery === null
         ? firing.length > 0
         : firing.some((id) => !lastDelivery?.firing.includes(id)) ||
           (firing.length === 0 && lastDelivery.firing.length > 0) ||
-          (firing.length > 0 &&
-            sendResolved &&
-            resolved.some((id) => !lastDelivery?.resolved.includes(id))) ||
+          (sendResolved && ends.length > 0) ||
           (firing.length > 0 && at - lastDelivery.at >= 1000);
     const isReported = isNew && (sendResolved || firing.length > 0);
-    if (isReported)
-      messages.push(
-        all.flatMap((one) => (one.endsAt === null ? [one.id] : sendResolved ? [`${one.id}!`] : [])).join(' '),
-      );
-    if (isReported && !step.taken) continue;
+    if (isReported) messages.push([...firing, ...(sendResolved ? ends.map((id) => `${id}!`) : [])].join(' '));
+    if (isReported && !step.taken) {
+      for (const id of resolved) if (!ends.includes(id)) group.delete(id);
+      continue;
+    }
     if (isReported) lastDelivery = { at, firing, resolved };
     for (const id of resolved) group.delete(id);
     if (group.size === 0) group = null;

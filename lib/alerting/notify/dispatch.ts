@@ -2,6 +2,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import {
   audibleIn,
+  deliveryOf,
   firstWaitMs,
   groupOf,
   hasten,
@@ -62,12 +63,6 @@ export const ALERTS_PER_FLUSH = 2000;
 
 /** How long after its resolution an alert is dropped, even if no message about it was accepted. */
 const FORGET_MS = 86_400_000;
-
-/** Maximum number of resolved alerts kept for an integration that never saw them fire. The oldest are dropped. */
-const MAX_UNHEARD = 100;
-
-const idsOf = (alerts: readonly RoutedAlert[], isFiring: boolean): string[] =>
-  alerts.filter((alert) => (alert.endsAt === null) === isFiring).map((alert) => alert.id);
 
 const withEntries = (flush: Flush, entries: readonly NotificationLogEntry[]): Flush => ({
   ...flush,
@@ -227,8 +222,7 @@ export const createDispatcher = (
         ? []
         : [{ key: notificationKey(group.memory, message), group: group.memory, at: now, alerts: message }];
     noteResolutions(group, notifications[0], integration?.sendResolved === true, checks, now);
-    // Silenced alerts that resolved leave the group with this message, although it doesn't contain them.
-    const lastDelivery = { at: now, firing: idsOf(audible, true), resolved: idsOf(inGroup, false) };
+    const lastDelivery = deliveryOf(group, audible, now);
     group.isOffDuty = checks.isOnCall(receiver, now) === false;
     group.memory = {
       ...group.memory,
@@ -237,12 +231,10 @@ export const createDispatcher = (
       inFlight: [...group.memory.inFlight, ...notifications.map(({ key }) => ({ key, lastDelivery }))],
     };
     const isQuiet = group.memory.inFlight.length === 0;
-    for (const { id, endsAt } of inGroup)
-      if (endsAt !== null && (isQuiet || now - endsAt >= FORGET_MS)) letGo(group, id);
-    const { lastDelivery: last, inFlight } = group.memory;
     const heard = reportedIn([group.memory]);
-    const unheard = [...group.alerts.values()].filter(({ id, endsAt }) => endsAt !== null && !heard.has(id));
-    for (const { id } of unheard.slice(0, -MAX_UNHEARD)) letGo(group, id);
+    for (const { id, endsAt } of inGroup)
+      if (endsAt !== null && (isQuiet || !heard.has(id) || now - endsAt >= FORGET_MS)) letGo(group, id);
+    const { lastDelivery: last, inFlight } = group.memory;
     const isOver = group.alerts.size + audible.length + inFlight.length === 0;
     if (!isOver || last === null || last.firing.length === 0) return { notifications, ...kept(group) };
     groups.delete(group.memory.id);

@@ -46,9 +46,10 @@ type Outcome = 'accepted' | 'rejected' | 'unanswered' | 'unreachable';
 
 /** A dispatcher with what the service keeps around it, and what each integration has heard. */
 const start = (route = TREE) => {
-  const muted = new Set<string>();
+  const [muted, maintained] = [new Set<string>(), new Set<string>()];
   const checks: AlertChecks = {
     isMuted: ({ id }) => muted.has(id),
+    isMaintained: ({ id }) => maintained.has(id),
     acknowledgedUntil: () => 0,
     isOnCall: () => null,
   };
@@ -96,6 +97,7 @@ const start = (route = TREE) => {
   };
   return {
     muted,
+    maintained,
     entries,
     alerts,
     heard,
@@ -273,6 +275,54 @@ test('every resolution of a withdrawn message may have arrived, not only that of
   assert.deepEqual(newsAfterCalm(world), ['lead: b', 'ops: a b']);
 });
 
+for (const way of ['muted', 'maintained'] as const)
+  for (const isRestarted of [false, true]) {
+    const when = `${way}${isRestarted ? ', across a restart' : ''}`;
+    test(`an alert that was ${when} for its whole life is not resolved beside another one`, () => {
+      const world = start();
+      world[way].add('b');
+      for (const id of ['a', 'b']) world.fire(id);
+      assert.deepEqual(newsAfterCalm(world), ['ops: a']);
+      world.resolve('b');
+      world[way].clear();
+      if (isRestarted) world.restart();
+      assert.deepEqual(newsAfterCalm(world), []);
+      world.resolve('a');
+      assert.deepEqual(newsAfterCalm(world), ['ops: a!']);
+    });
+
+    test(`an alert that was sent is resolved, although later messages left it out while it was ${when}`, () => {
+      const world = start();
+      for (const id of ['a', 'b']) world.fire(id);
+      assert.deepEqual(newsAfterCalm(world), ['ops: a b']);
+      world[way].add('b');
+      world.resolve('a');
+      assert.deepEqual(newsAfterCalm(world), ['ops: a!']);
+      if (isRestarted) world.restart();
+      world.resolve('b');
+      world.muted.clear();
+      assert.deepEqual(newsAfterCalm(world), ['ops: b!']);
+    });
+  }
+
+test('an alert that ends within group_wait is left out of the first message', () => {
+  const world = start();
+  for (const id of ['a', 'b']) world.fire(id);
+  world.resolve('b');
+  assert.deepEqual(newsAfterCalm(world), ['ops: a']);
+});
+
+test('only the receiver that heard of an alert hears of its end, also if it has moved to a busy group', () => {
+  const world = start();
+  world.fire('a');
+  world.fire('b', '3');
+  assert.deepEqual(newsAfterCalm(world), ['lead: b', 'ops: a']);
+  world.resolve('a');
+  world.fire('a', '3');
+  world.resolve('a');
+  assert.deepEqual(newsAfterCalm(world), ['ops: a!']);
+});
+
 const steps = fc.array(
   fc.record({
     /** It resolves if it fires, and fires otherwise. */
@@ -320,6 +370,31 @@ test('whatever groups alerts pass through, the last word about each is true, and
       world.calm();
       assert.deepEqual([...firingBy(world.heard, ({ id }) => id)], []);
       assert.deepEqual([world.entries.size, world.alerts.size], [0, 0]);
+    }),
+    { numRuns: 1000, seed: 1 },
+  );
+});
+
+test('whatever is withheld, moved or restarted, a group reports exactly the ends of the alerts that it has reported', () => {
+  const withheld = fc.array(fc.subarray(['a', 'b']), { minLength: 20, maxLength: 20 });
+  fc.assert(
+    fc.property(steps, withheld, (life, maintained) => {
+      const world = start();
+      for (const [i, { id, incident, isRestarted, waitMs }] of life.entries()) {
+        if (world.fires(id)) world.resolve(id);
+        else world.fire(id, incident);
+        world.maintained.clear();
+        for (const each of maintained[i] ?? []) world.maintained.add(each);
+        if (isRestarted) world.restart();
+        world.pass(waitMs);
+      }
+      for (const id of ['a', 'b']) if (world.fires(id)) world.resolve(id);
+      world.calm();
+      for (const [i, { group, alerts }] of world.heard.entries()) {
+        const known = firingBy(world.heard.slice(0, i), ({ id }) => id);
+        for (const { id, endsAt } of alerts) assert.ok(endsAt === null || known.has(`${group.id} ${id}`), id);
+      }
+      assert.deepEqual([...firingBy(world.heard, ({ id }) => id)], []);
     }),
     { numRuns: 1000, seed: 1 },
   );

@@ -23,6 +23,8 @@ export interface Delivery {
   readonly firing: readonly string[];
   /** If an alert is in both lists, it is unknown which state the integration heard last (`doubt.ts`). */
   readonly resolved: readonly string[];
+  /** Firing alerts that an earlier message reported and this one leaves out, as during a silence. Their end is still owed. */
+  readonly omitted?: readonly string[];
   /** The post in a chat that shows it, if that can be updated, and when the message that created the post was due. */
   readonly post?: Post & { readonly at: Ms };
 }
@@ -121,7 +123,7 @@ export const reportedIn = (entries: readonly NotificationLogEntry[]): ReadonlySe
   new Set(
     entries
       .flatMap(({ lastDelivery, inFlight }) => [lastDelivery, ...inFlight.map((each) => each.lastDelivery)])
-      .flatMap((delivery) => delivery?.firing ?? []),
+      .flatMap((delivery) => (delivery === null ? [] : [...delivery.firing, ...(delivery.omitted ?? [])])),
   );
 
 /** Whether the integration surely takes an alert for firing after a message. */
@@ -130,8 +132,10 @@ export const knowsFiring = (delivery: Delivery | null, alertId: string): boolean
 
 /** Like `reportedIn`, for one alert. */
 export const isReportedIn = ({ lastDelivery, inFlight }: NotificationLogEntry, alertId: string): boolean =>
-  lastDelivery?.firing.includes(alertId) === true ||
-  inFlight.some((each) => each.lastDelivery.firing.includes(alertId));
+  [lastDelivery, ...inFlight.map((each) => each.lastDelivery)].some(
+    (delivery) =>
+      delivery?.firing.includes(alertId) === true || delivery?.omitted?.includes(alertId) === true,
+  );
 
 /** Whether the last message that the integration accepted was sent after the alert had resolved. */
 export const knowsEnd = (lastDelivery: Delivery | null, { id, endsAt, changedAt }: RoutedAlert): boolean => {

@@ -163,7 +163,7 @@ notifies(
 );
 
 notifies(
-  'an alert that fires again before its resolution was sent is no news; one that came and went is resolved',
+  'an alert that fires again before its resolution was sent is no news, nor is one that came and went unreported',
   OPS,
   `
     0s   DiskFull node=a
@@ -172,7 +172,6 @@ notifies(
     2m   DiskFull node=a
     8m   DiskFull node=b
     9m   DiskFull node=b resolved
-      10m30s ops [DiskFull]: a, resolved b
     20m  DiskFull node=a resolved
       20m30s ops [DiskFull]: resolved a
     1h   end

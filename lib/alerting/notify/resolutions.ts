@@ -6,7 +6,7 @@ export interface Resolution {
   readonly webhook: number;
   /**
    * `muted`: the alert was silenced or inhibited. `interval`: its route was muted. `unwanted`: the integration has no
-   * `send_resolved`. `unheard`: its last message didn't report the alert as firing.
+   * `send_resolved`. `unheard`: no message reported the alert as firing.
    */
   readonly reason: 'waits' | 'sending' | 'sent' | 'muted' | 'interval' | 'unwanted' | 'unheard';
   /** When the group was due, or will be. */

@@ -254,6 +254,7 @@ series:
   quorate_member_info: Always 1, with the `membership`, such as `voter` or `learner`.
   quorate_member_role: 1 for the current `role`, such as `leader` or `follower`, else 0.
   quorate_member_alarm: 1 for each `alarm` that its `system` reports.
+  quorate_member_partly_unread: 1 for two minutes after an endpoint with alarms or values has stopped responding, and otherwise absent.
   quorate_member_heard_by: Peers that report that they hear it.
   quorate_member_unheard_by: Peers that report that they don’t.
   quorate_member_commit_index: Its committed position in the log.

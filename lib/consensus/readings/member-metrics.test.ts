@@ -19,6 +19,7 @@ test('metrics of a member end soon after their endpoint stops responding, even i
   assert.deepEqual(metrics.all(12_000), [
     {
       node: 'a',
+      isPartial: false,
       alarms: ['NOSPACE'],
       values: [
         ['quorate_x_bytes', 5],
@@ -26,7 +27,10 @@ test('metrics of a member end soon after their endpoint stops responding, even i
       ],
     },
   ]);
-  assert.deepEqual(metrics.all(12_500), [{ node: 'a', alarms: [], values: [['quorate_x_peers', 2]] }]);
+  assert.deepEqual(metrics.all(12_500), [
+    { node: 'a', isPartial: true, alarms: [], values: [['quorate_x_peers', 2]] },
+  ]);
+  assert.equal(metrics.all(140_000)[0]?.isPartial, false, 'an endpoint that is no longer asked');
 });
 
 test('a member that reports thousands of long alarms makes only a few short series', () => {

@@ -10,6 +10,8 @@ export interface MemberMetrics {
   readonly node: NodeId;
   readonly alarms: readonly string[];
   readonly values: readonly (readonly [metric: string, value: number | Histogram])[];
+  /** Whether some of them have just been left out, because their endpoint doesn't respond. */
+  readonly isPartial: boolean;
 }
 
 export interface MemberMetricsLog {
@@ -23,12 +25,14 @@ const PREFIX = 'quorate_';
 /** Real systems report a few short alarms. */
 const MAX_ALARMS = 50;
 const MAX_ALARM_CHARS = 200;
+/** Longer than a member under memory pressure usually can't respond. */
+const UNREAD_MS: Ms = 120_000;
 
 /** A number, or of how many texts a list consists. */
 const valueOf = (field: FieldValue | undefined): number | Histogram | null =>
   typeof field === 'number' ? field : isStrings(field) ? field.length : asHistogram(field);
 
-const metricsOf = ({ node, fields: { alarms, ...fields } }: Reading): MemberMetrics => ({
+const metricsOf = ({ node, fields: { alarms, ...fields } }: Reading): Omit<MemberMetrics, 'isPartial'> => ({
   node,
   alarms: (isStrings(alarms) ? alarms : typeof alarms === 'string' ? [alarms] : [])
     .slice(0, MAX_ALARMS)
@@ -53,8 +57,15 @@ export const createMemberMetrics = (currentMs: (endpoint: string) => Ms): Member
         const current = [...readings.values()]
           .filter(({ endpoint, observedAt }) => now - observedAt <= currentMs(endpoint))
           .map(metricsOf);
+        const isPartial = readings.values().some((reading) => {
+          const overdueMs = now - reading.observedAt - currentMs(reading.endpoint);
+          if (overdueMs <= 0 || overdueMs > UNREAD_MS) return false;
+          const { alarms, values } = metricsOf(reading);
+          return alarms.length + values.length > 0;
+        });
         return {
           node,
+          isPartial,
           alarms: [...new Set(current.flatMap(({ alarms }) => alarms))],
           // Two endpoints may report the same.
           values: [...new Map(current.flatMap(({ values }) => values))],

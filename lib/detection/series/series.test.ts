@@ -66,6 +66,7 @@ test('what members report besides their status has the names and labels that rul
   const member = {
     node: 'a',
     alarms: ['NOSPACE'],
+    isPartial: false,
     values: [
       ['quorate_etcd_db_size_bytes', 7],
       ['quorate_sync_seconds', { sum: 2, count: 4, buckets }],

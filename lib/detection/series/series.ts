@@ -188,8 +188,9 @@ export const memberSeries = (
   members: readonly MemberMetrics[],
   out: SeriesOut,
 ): void => {
-  for (const { node, alarms, values } of members) {
+  for (const { node, alarms, values, isPartial } of members) {
     const labels = { cluster: id, node };
+    if (isPartial) out('quorate_member_partly_unread', labels, 1);
     for (const alarm of alarms) out('quorate_member_alarm', { ...labels, system, alarm }, 1);
     for (const [name, value] of values)
       if (typeof value === 'number') out(name, labels, value);

@@ -180,7 +180,9 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     if (entry === undefined) return;
     if (isAnswered(answer) && entry.runtime.plan.via === undefined)
       isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
-    if (answer.expiries !== entry.expiries && spec.endpoint === 'liveness') entry.expiries = answer.expiries;
+    // A handshake that fails, as it does once the certificate has expired, doesn't renew it.
+    if (spec.endpoint === 'liveness' && (answer.expiries !== undefined || answer.outcome === 'ok'))
+      entry.expiries = answer.expiries;
     readTimes.take(spec, answer);
     memberReports.take(entry, spec, answer);
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);

@@ -64,7 +64,7 @@ export interface Observed {
 export type Enrich = (alert: Alert, before: Alert | null) => Alert;
 
 /** Why an alert that its expression no longer returns may not have ended; null: it has. */
-export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | null>;
+export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | 'worse' | null>;
 
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 

@@ -1,6 +1,6 @@
 import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
-import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
+import { MISSING_DATA } from '#lib/model/alerts/rule-annotations.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -14,10 +14,14 @@ import type { Rule, RuleGroup } from './rule.ts';
 import { SERVICE_RULES } from './service-rules.ts';
 import { SITE_RULES } from './site-rules.ts';
 
+const watchdogsIn = (states: string): string =>
+  `max by (watchdog) (quorate_watchdog_state{state=~"${states}"}) == 1`;
+
 /** The rules about nodes, and those that follow from no finding. */
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'NodeDown',
+    isOfNodeState: true,
     // One alert covers all outages of a crash loop. Its value is 0 in between.
     expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_flapping == 1)',
     severity: 'critical',
@@ -27,6 +31,8 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'NodeSuspect',
+    isOfNodeState: true,
+    worse: 'max by (node) (quorate_node_state{state=~"down|unknown"}) == 1',
     // A node that only this monitor can't reach is alive.
     expr: 'quorate_node_state{state="suspect"} == 1 unless on (node) quorate_node_withheld == 1',
     forMs: 10_000,
@@ -51,6 +57,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'LeaderChurn',
+    worse: 'quorate_cluster_has_leader == 0',
     // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader.
     expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)',
     severity: 'warning',
@@ -113,6 +120,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogMissed',
+    worse: watchdogsIn('failed'),
     isClusterless: true,
     expr: 'quorate_watchdog_state{state="missed"} == 1',
     severity: 'critical',
@@ -121,6 +129,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogFailed',
+    worse: watchdogsIn('missed|unconfirmed'),
     isClusterless: true,
     expr: 'quorate_watchdog_state{state="failed"} == 1',
     severity: 'critical',
@@ -129,6 +138,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'WatchdogUnconfirmed',
+    worse: watchdogsIn('missed|failed'),
     isClusterless: true,
     expr: 'quorate_watchdog_state{state="unconfirmed"} == 1',
     // The next ping of a frequent job settles it.
@@ -143,7 +153,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
 const place = { source: 'builtin', file: null, version: 1, enabled: true } as const;
 
 /**
- * @param keepMs for rules about what members report: one that can't be read for a moment resolves no alert
+ * @param keepMs for rules about what members report: one odd report resolves no alert
  */
 const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, keepMs: Ms = 0): RuleGroup => ({
   name,
@@ -163,7 +173,6 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
       summary,
       description,
       missingData,
-      resolveWhen,
       tests,
     }): Rule => {
       const labels: Labels = { severity };
@@ -171,7 +180,6 @@ const groupOf = (name: string, rules: readonly BuiltinRule[], intervalMs: Ms, ke
         summary,
         description: descriptionOf({ description, forMs }),
         ...(missingData && { [MISSING_DATA]: missingData }),
-        ...(resolveWhen !== undefined && { [RESOLVE_WHEN]: resolveWhen }),
       };
       const id = `ready-${rule}`;
       const head = { ...place, group: name, id, kind: 'alert', name: rule } as const;
@@ -202,13 +210,11 @@ export const DECLARED_RULES: ReadonlyMap<string, BuiltinRule> = new Map(
 
 /** Their series are written as often. */
 const SYSTEM_MS = 15_000;
-/** Longer than a member under memory pressure usually can't respond. */
-const UNREAD_MS = 120_000;
 
 /** The rules of systems. Several may have the same ones, if they are the same system read in different ways. */
 const systemRules = [...Map.groupBy(SYSTEMS, ({ rules }) => rules)].flatMap(([rules, systems]) => {
   const ids = systems.map(({ id }) => id);
-  return rules === undefined ? [] : { ids, group: groupOf(ids[0] ?? '', rules, SYSTEM_MS, UNREAD_MS) };
+  return rules === undefined ? [] : { ids, group: groupOf(ids[0] ?? '', rules, SYSTEM_MS, SYSTEM_MS) };
 });
 
 /** All built-in rules by name, also those for systems that aren't monitored. */
@@ -218,6 +224,13 @@ export const BUILTIN_RULES: ReadonlyMap<string, Rule> = new Map(
   ),
 );
 export const BUILTIN_IDS: ReadonlySet<string> = new Set(BUILTIN_RULES.values().map(({ id }) => id));
+
+/** Undefined for the rules of users, even if they have the name of a built-in one. */
+export const declarationOf = ({ id, name }: Rule): BuiltinRule | undefined =>
+  BUILTIN_IDS.has(id) ? DECLARED_RULES.get(name) : undefined;
+
+/** Whether a built-in rule is about what the members of one system report. */
+export const isOfSystem = ({ group }: Rule): boolean => group !== builtinRules.name;
 
 /** The rules for all clusters, and those for the given systems. */
 export const builtinGroups = (systems: ReadonlySet<string>): RuleGroup[] => [

@@ -34,6 +34,21 @@ const unfiltered = (expr: Expr): string | null => {
   return `(${printExpr(vector)}) ${printOperator({ ...expr, op: '+' })} (0 * (${printExpr(other)}))`;
 };
 
+/** The comparison of an expression, without the conditions that `and` and `unless` add. */
+const comparisonOf = (expr: Expr): Expr => {
+  if (expr.kind === 'paren') return comparisonOf(expr.expr);
+  return expr.kind === 'binary' && (expr.op === 'and' || expr.op === 'unless')
+    ? comparisonOf(expr.left)
+    : expr;
+};
+
+/** PromQL for the series of a rule that have a value within its limit; null: it compares nothing. */
+export const passingOf = (expr: string): string | null => {
+  const comparison = comparisonOf(parsePromql(expr));
+  const present = unfiltered(comparison);
+  return present === null ? null : `(${present}) unless (${printExpr(comparison)})`;
+};
+
 /**
  * The conditions of an alerting rule; null: it behaves as in Prometheus.
  * @throws Error that says how to correct the rule, if its expression is invalid or compares nothing

@@ -15,6 +15,8 @@ const exprOf = ({ series, measure, unless }: FindingAlert, kinds: readonly strin
   return unless === undefined ? expr : `${expr} unless on (cluster) ${unless}`;
 };
 
+const OUTAGE = 'quorate_cluster_finding{effect=~"stops-.*"}';
+
 /** A rule that only reads findings gets its unit test here. */
 const withTest = (rule: Omit<BuiltinRule, 'tests'>, kind: string): BuiltinRule => {
   const tests = TESTS[rule.name];
@@ -47,8 +49,20 @@ export const FINDING_RULES: readonly BuiltinRule[] = [...Map.groupBy(reports, ({
     const names = own.map(({ name }) => name);
     // A critical alert is sent whatever is planned.
     const canWait = rule.severity === 'warning' && own.some(({ kind }) => kind.canBePlanned !== undefined);
+    // Without a measure, nothing but the verdict shows a repair, and an outage takes the place of other findings.
+    const general = alert.measure === undefined ? { worse: OUTAGE } : {};
+    // A critical measure, such as the lack of a leader, is about the whole cluster, whatever its causes are.
+    const isOfMembers =
+      own.some(({ kind }) => kind.role === 'cause' && kind.effect === 'weakens') &&
+      (alert.measure === undefined || rule.severity === 'warning');
     return withTest(
-      { ...rule, expr: exprOf(alert, names), ...(canWait && { inMaintenance: 'withheld' }) },
+      {
+        ...general,
+        ...(isOfMembers && { isOfMembers }),
+        ...rule,
+        expr: exprOf(alert, names),
+        ...(canWait && { inMaintenance: 'withheld' }),
+      },
       names[0] ?? '',
     );
   },

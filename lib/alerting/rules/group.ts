@@ -17,6 +17,7 @@ import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
 import type { RuleSample, SeriesSet } from './series.ts';
 import { createUnobservedCheck, isObserverAwaited } from './unobserved.ts';
+import { createWorseCheck } from './worse-faults.ts';
 
 /** Per rule, in groups without a limit: a rule that reads its own output can double it at each evaluation. */
 const MAX_SERIES = 100_000;
@@ -128,9 +129,11 @@ const doubtOf = (
   }
   const isUnobserved = sourcesOf && createUnobservedCheck(rule, at, vectorAt, sourcesOf, inheritance);
   const check = inheritance && new SampleCheck(rule, at, vectorAt, inheritance);
+  const isWorse = createWorseCheck(rule, at, vectorAt);
   return function* doubt(alert) {
     if (isObserverAwaited(alert, at - runsSince)) return 'unobserved';
     if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
+    if (isWorse !== null && (yield* isWorse(alert))) return 'worse';
     return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
   };
 };

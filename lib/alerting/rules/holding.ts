@@ -22,7 +22,7 @@ export interface Holding {
   /** When the expression stopped holding, if only `keep_firing_for` keeps the alert firing. */
   readonly keptSince: Ms | null;
   /** Why and since when the alert is active although its expression doesn't hold. */
-  readonly held?: { readonly by: 'resolve-condition' | 'no-data'; readonly since: Ms } | undefined;
+  readonly held?: { readonly by: 'resolve-condition' | 'no-data' | 'worse'; readonly since: Ms } | undefined;
 }
 
 const begin = (at: Ms): Holding => ({
@@ -68,9 +68,20 @@ const advance = (before: Holding | null, holds: boolean, at: Ms, rule: Holds): H
  * What an evaluation says about a series: the rule's expression returns it, it is good again, it is `between` the
  * rule's condition and its resolve condition, or it is `missing`. `empty` is for the alert of a rule that has no
  * series at all, which has no time limit. It is `unknown` if this replica lacks the samples, whatever the rule's policy,
- * and `unobserved`, without a time limit, until the observer of its target knows the state again.
+ * and `unobserved`, without a time limit, until the observer of its target knows the state again. It is `worse` while a
+ * graver fault hides it.
  */
-export type Reading = 'holds' | 'ended' | 'between' | 'missing' | 'empty' | 'unknown' | 'unobserved';
+export type Reading =
+  | 'holds'
+  | 'ended'
+  | 'between'
+  | 'missing'
+  | 'empty'
+  | 'unknown'
+  | 'unobserved'
+  | 'worse';
+
+const LASTING: ReadonlySet<Reading> = new Set(['between', 'unobserved', 'worse']);
 
 /**
  * Advances an alert like `advance`, for a rule that may have a resolve condition and a policy for missing data.
@@ -84,10 +95,10 @@ export const advanceBy = (
   missingData: MissingDataPolicy,
 ): Holding | null => {
   if (reading === 'unknown') return advanceBy(before, 'missing', at, rule, 'keep');
-  const by = reading === 'between' ? 'resolve-condition' : 'no-data';
+  const by = reading === 'between' ? 'resolve-condition' : reading === 'worse' ? reading : 'no-data';
   const held = before?.held?.by === by ? before.held : ({ by, since: at } as const);
   const hold = (holding: Holding): Holding => ({ ...holding, keptSince: null, held });
-  if ((reading === 'between' || reading === 'unobserved') && before?.state === 'firing') return hold(before);
+  if (LASTING.has(reading) && before?.state === 'firing') return hold(before);
   if (reading === 'empty') return hold(holdOn(before, at, rule));
   const isMissing = reading === 'missing' && missingData !== 'resolve';
   if (isMissing && at - held.since < MISSING_KEPT_MS) {

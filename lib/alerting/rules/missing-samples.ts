@@ -100,7 +100,7 @@ export const seriesLabelsOf = ({ labels }: Alert, rule: Rule): Labels =>
   );
 
 /** Finds the samples that agree with labels in all names that both have. */
-const indexOf = (samples: readonly VectorSample[]): ((labels: Labels) => readonly VectorSample[]) => {
+export const indexOf = (samples: readonly VectorSample[]): ((labels: Labels) => readonly VectorSample[]) => {
   const known = new Set(samples.flatMap(({ labels }) => Object.keys(labels)));
   const indexes = new Map<string, Map<string, VectorSample[]>>();
   return (wanted) => {

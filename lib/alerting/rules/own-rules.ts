@@ -124,6 +124,7 @@ const testsOf = (kind: string, rule: TroubleRule): string => `
 export const OWN_RULES: readonly BuiltinRule[] = Object.entries(RULES).map(([kind, rule]) => ({
   name: rule.name,
   expr: `${TROUBLE_METRIC}{kind="${kind}"} == 1`,
+  ...(kind === 'disk-low' && { worse: `max by (subject) (${TROUBLE_METRIC}{kind="disk-failing"}) == 1` }),
   severity: rule.severity,
   summary: rule.summary('{{ $labels.subject }}'),
   description: descriptionOf(rule, '{{ $labels.reason }}'),

@@ -41,8 +41,7 @@ export const QUORUM_LOST: FindingAlert = {
 export const QUORUM_AT_RISK: FindingAlert = {
   name: 'QuorumAtRisk',
   measure: `${WORST_MARGIN} <= 0`,
-  // A cluster that stops, loses its leader or can't be read any more hasn't got a spare member back.
-  resolveWhen: `${WORST_MARGIN} unless on (cluster) quorate_cluster_finding{effect=~"stops-writes|hides"} unless on (cluster) quorate_cluster_finding{kind=~"electing|leader-unread"}`,
+  worse: `${WORST_MARGIN} < 0 or ${WORST_MARGIN} == 0 and on (cluster) quorate_cluster_finding{effect=~"stops-.*"}`,
   forMs: 15_000,
   severity: 'warning',
   summary: '{{ $labels.cluster }} can’t tolerate another failure.',

@@ -9,8 +9,15 @@ export interface BuiltinRule {
   readonly forMs?: Ms;
   readonly keepFiringForMs?: Ms;
   readonly missingData?: MissingDataPolicy;
-  /** PromQL. A firing alert resolves only when this returns its series. */
-  readonly resolveWhen?: string;
+  /**
+   * PromQL for what its fault may turn into. A firing alert lasts while this returns a series that agrees with it in
+   * the labels that both have. A node that is away, and a cluster that is unknown or without a leader, need no mention: see `worse-faults.ts`.
+   */
+  readonly worse?: string;
+  /** It is about some members, but names only their cluster. It lasts while one that has failed meanwhile is away. */
+  readonly isOfMembers?: true;
+  /** It reports that its node is away, so it doesn't last for that reason. */
+  readonly isOfNodeState?: true;
   /**
    * `withheld`: it says no more than that a member is away, so it waits while maintenance is all that is wrong with its
    * cluster. `sent`: no maintenance explains it. Absent: it is withheld if it is about a node in maintenance.

@@ -43,6 +43,7 @@ export const rules = [
   health(
     {
       name: 'CephHealthWarning',
+      worse: 'quorate_ceph_health_status == 2',
       forMs: 15 * MINUTES,
       severity: 'warning',
       summary: '{{ $labels.cluster }} reports HEALTH_WARN.',
@@ -71,6 +72,7 @@ export const rules = [
   }),
   alarmRule('ceph', 'OSD_NEARFULL', 'cluster', {
     name: 'CephOSDNearFull',
+    worse: 'quorate_member_alarm{system="ceph", alarm=~"OSD_BACKFILLFULL|OSD_FULL"}',
     forMs: 5 * MINUTES,
     severity: 'warning',
     summary: 'OSDs of {{ $labels.cluster }} are nearly full.',

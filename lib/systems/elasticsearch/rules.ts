@@ -48,6 +48,7 @@ export const rules = [
   health(
     {
       name: 'ElasticsearchClusterYellow',
+      worse: 'min by (cluster) (quorate_elasticsearch_health_status) == 2',
       inMaintenance: 'withheld',
       forMs: 30 * MINUTES,
       severity: 'warning',

@@ -74,6 +74,7 @@ export const rules = [
   tested(
     {
       name: 'KafkaOfflineLogDirectory',
+      isOfMembers: true,
       expr: 'kafka_log_logmanager_offlinelogdirectorycount > 0 or max by (cluster) (quorate_cluster_finding{kind="log-offline"}) == 1',
       forMs: MINUTES,
       severity: 'critical',

@@ -3,6 +3,7 @@ import { alarmRule } from '../tested-rule.ts';
 export const rules = [
   alarmRule('redpanda', 'high_disk_usage', 'cluster', {
     name: 'RedpandaDiskUsageHigh',
+    isOfMembers: true,
     forMs: 60_000,
     severity: 'critical',
     summary: 'Disks of {{ $labels.cluster }} are nearly full.',

@@ -6,6 +6,8 @@ export const rules = [
   tested(
     {
       name: 'TiKVStoreDown',
+      worse:
+        'label_replace(quorate_member_alarm{system="tikv", alarm=~"store .+ is down"}, "alarm", "$1 disconnected", "alarm", "(.+) down")',
       expr: 'max by (cluster, alarm) (quorate_member_alarm{system="tikv", alarm=~"store .+ is (disconnected|down)"}) == 1',
       forMs: MINUTES,
       severity: 'critical',

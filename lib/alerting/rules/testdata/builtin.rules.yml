@@ -39,7 +39,6 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} can’t tolerate another failure."
           description: Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.
-          quorate_resolve_when: quorate_cluster_quorum_margin{view="pessimistic"} unless on (cluster) quorate_cluster_finding{effect=~"stops-writes|hides"} unless on (cluster) quorate_cluster_finding{kind=~"electing|leader-unread"}
       - alert: QuorumLost
         expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 and on (cluster) quorate_cluster_finding{kind=~"quorum-lost|several-components|management-quorum-lost"}
         labels:

@@ -259,7 +259,7 @@ export class Judge {
     for (const [id, facts] of this.facts.nodes) {
       const isDown = isFiring('NodeDown', id);
       if (isDown && this.#hasCondition(id)) this.#unstableAt.set(id, now);
-      // The alert of a flapping node lasts until it is stable.
+      // The alert lasts between the outages of a crash loop.
       if (isDown && now - (this.#unstableAt.get(id) ?? -Infinity) <= ALERT_MS) continue;
       this.#check({
         ...patience,

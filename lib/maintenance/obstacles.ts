@@ -1,4 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
+import { CRASH_LOOP } from '#lib/detection/conditions/stability.ts';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -8,8 +9,6 @@ import type { Obstacle } from './answer.ts';
 
 /** In a larger plain group, calm nodes count as they are: reading all deferred heartbeats would pause the thread. */
 const MAX_EXAMINED = 200;
-/** Fewer outages in a row may be restarts by hand, which say nothing about the next minutes. */
-const CRASH_LOOP = 4;
 
 /** Whether what we know of a cluster is about now. Times are monotonic. */
 export const isCurrent = (state: MonitorState, group: Group, at: Ms): boolean =>

@@ -23,7 +23,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     name: 'NodeDown',
     isOfNodeState: true,
     // One alert covers all outages of a crash loop. Its value is 0 in between.
-    expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_flapping == 1)',
+    expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)',
     severity: 'critical',
     summary: '{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}.',
     description:

@@ -24,12 +24,12 @@ export const TESTS: Readonly<Record<string, string>> = {
         exp_samples:
           - labels: ALERTS{alertname="NodeDown", alertstate="firing", node="kv-1", severity="critical", state="down", zone="a"}
             value: 1
-  - name: the alert of a flapping node lasts until it is stable
+  - name: the alert lasts between the outages of a crash loop
     interval: 5s
     input_series:
       - series: quorate_node_state{node="kv-1", state="down"}
         values: 1 0x3
-      - series: quorate_node_flapping{node="kv-1"}
+      - series: quorate_node_crash_looping{node="kv-1"}
         values: 1x2 stale
     alert_rule_test:
       - alertname: NodeDown

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { ask } from '#lib/maintenance/testdata/stops.ts';
+import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
@@ -90,6 +91,31 @@ test('a crash loop is unstable from its second outage until the node has kept ru
   }
   assert.equal(job.count('node.flapping'), 1);
   assert.deepEqual([job.run(20).state, job.node().flags], ['up', []]);
+});
+
+test('only a crash loop keeps a node that responds critical, and only until it has run for half a minute', () => {
+  const job = warm();
+  const looping = [1, 2, 3, 4].map(() => {
+    job.run(25);
+    job.run(3, REFUSED);
+    job.run(20);
+    return job.valueOf('quorate_node_crash_looping');
+  });
+  assert.deepEqual(looping, [undefined, undefined, undefined, 1]);
+  job.run(25);
+  assert.deepEqual(
+    [job.valueOf('quorate_node_crash_looping'), job.valueOf('quorate_node_unstable')],
+    [undefined, 1],
+  );
+});
+
+test('the expiry of a certificate stays known while handshakes fail, but not once the node serves without one', () => {
+  const job = playJob();
+  job.run(20, { ...OK, expiries: { server: 30_000, client: null } });
+  job.run(60, { outcome: 'tls', error: 'certificate has expired' });
+  assert.equal(job.valueOf(CERTIFICATE_METRIC), 30);
+  job.run(20);
+  assert.equal(job.valueOf(CERTIFICATE_METRIC), undefined);
 });
 
 test('a node that flaps goes down as soon as one that doesn’t', () => {

@@ -7,6 +7,8 @@ const RELAPSE_MS: Ms = 60_000;
 const MIN_COUNT = 3;
 const MAX_RUN_MS: Ms = 300_000;
 const MIN_STABLE_MS: Ms = 30_000;
+/** Fewer failures in a row may be restarts by hand, which say nothing about the next minutes. */
+export const CRASH_LOOP = 4;
 /** Another endpoint may report a restart this long after the heartbeats have returned. */
 const SAME_RESTART_MS: Ms = 20_000;
 
@@ -73,6 +75,13 @@ export class Stability {
     if (this.condition === null) return;
     if (at - this.#backAt >= Math.max(MIN_STABLE_MS, 2 * Math.max(this.#etaMs, ...this.#runsMs)))
       this.condition = null;
+  }
+
+  /** Whether it is in a crash loop, and hasn't been back for long enough to be of any use. */
+  isLooping(at: Ms): boolean {
+    return (
+      this.condition?.kind === 'flapping' && this.#outages >= CRASH_LOOP && at - this.#backAt < MIN_STABLE_MS
+    );
   }
 
   #endRun(at: Ms): Ms {

@@ -91,6 +91,7 @@ export const createDerivedMetrics = (monitor: string, output: Output, unobserved
         lastOutcome: last?.outcome ?? null,
         lastRttMs: last?.rttMs ?? null,
         expiries: entry.expiries,
+        isLooping: entry.runtime.conditions.stability.isLooping(at),
         isSecondary: entry.runtime.plan.isSecondary === true,
       };
       const values = nodeSeries(readout, entry.series.labelSets);

@@ -37,6 +37,8 @@ export interface NodeReadout {
   readonly lastOutcome: ProbeOutcome | null;
   readonly lastRttMs: number | null;
   readonly expiries?: Expiries | undefined;
+  /** See `Stability.isLooping`. Absent: false. */
+  readonly isLooping?: boolean;
   /** Its state is left to the rules of users about `up`. Absent: false. */
   readonly isSecondary?: boolean;
 }
@@ -79,6 +81,10 @@ const NODE_SERIES: readonly NodeSeries[] = [
     name,
     value: ({ node, isSecondary }) => (isSecondary !== true && node.status.flags.includes(flag) ? 1 : null),
   })),
+  {
+    name: 'quorate_node_crash_looping',
+    value: ({ isLooping, isSecondary }) => (isLooping === true && isSecondary !== true ? 1 : null),
+  },
   { name: 'quorate_node_time_to_down_seconds', value: ({ timeToDownMs }) => seconds(timeToDownMs) },
 ];
 

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
 import type { NewEvent } from '#lib/model/event.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { loadConfig } from '#lib/settings/load.ts';
@@ -28,6 +30,8 @@ export const playJob = (config = jobWith(), past: Past | null = null) => {
   const monitor = createMonitor({ name: 'm', boot: String(past?.lastAliveAt) });
   const events: NewEvent[] = [];
   const extraAt = new Map<string, Ms>();
+  /** The last value of each series that hasn't ended. */
+  const series = new Map<string, { readonly labels: Labels; readonly value: number }>();
   let probes: readonly ProbeSpec[] = [];
   let now = past?.lastAliveAt ?? 0;
   const step = (input: Input): void => {
@@ -35,6 +39,10 @@ export const playJob = (config = jobWith(), past: Past | null = null) => {
     assert.deepEqual(effects.failures, []);
     probes = effects.probes ?? probes;
     events.push(...effects.events);
+    for (const { values, stale } of effects.series) {
+      for (const labels of stale) series.delete(labelsKey(labels));
+      for (const sample of values) series.set(labelsKey(sample.labels), sample);
+    }
     for (const { key, afterMs } of effects.requests) extraAt.set(key, now + afterMs);
   };
   const configure = (text: string): void => {
@@ -65,6 +73,9 @@ export const playJob = (config = jobWith(), past: Past | null = null) => {
     step,
     node,
     run,
+    /** The current value of a series of `h:1`. */
+    valueOf: (name: string): number | undefined =>
+      series.values().find(({ labels }) => labels.__name__ === name && labels.node === 'h:1')?.value,
     count: (kind: NewEvent['kind']): number => events.filter((event) => event.kind === kind).length,
     push: (name: string, job = 'web'): void =>
       step({

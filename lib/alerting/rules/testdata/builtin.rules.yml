@@ -3,7 +3,7 @@ groups:
     interval: 5s
     rules:
       - alert: NodeDown
-        expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_flapping == 1)
+        expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)
         labels:
           severity: critical
         annotations:

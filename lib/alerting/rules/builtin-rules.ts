@@ -84,7 +84,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   },
   {
     name: 'ScrapeFailing',
-    // If this monitor has no network, every scrape fails. MonitorIsolated reports that once.
+    // If this monitor has no network, every scrape fails. MonitorIsolated reports that once. See also `repeats.ts`.
     expr: 'up == 0 unless on () quorate_monitor_isolated == 1',
     forMs: 60_000,
     severity: 'warning',

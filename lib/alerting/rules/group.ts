@@ -12,6 +12,7 @@ import { SampleCheck } from './missing-samples.ts';
 import type { Inheritance } from './missing-samples.ts';
 import { evaluateVariants } from './overrides/variants.ts';
 import type { Variants } from './overrides/variants.ts';
+import type { IsRepeat } from './repeats.ts';
 import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
@@ -43,6 +44,8 @@ export interface GroupSurroundings {
   readonly enrich?: Enrich | undefined;
   /** Absent: no rule has overrides. */
   readonly variantsOf?: ((rule: Rule) => Variants | null) | undefined;
+  /** Absent: no alert is left out. */
+  readonly repeatsOf?: ((rule: Rule) => IsRepeat | null) | undefined;
   /** When Quorate started, or continued after a long pause; absent: long ago. */
   readonly runsSince?: Ms;
   /** Absent: there are no other replicas. */
@@ -169,9 +172,10 @@ function* make(
       at - runsSince < WARM_UP_MS,
     );
     const plain = { ...rule, variants, annotations: withoutConditions(rule.annotations) };
+    const isRepeat = around.repeatsOf?.(rule) ?? null;
     const made = yield* evaluateAlerts(
       plain,
-      vector,
+      isRepeat === null ? vector : vector.filter(({ labels }) => !isRepeat(labels)),
       before.alerts,
       at,
       templates,

@@ -44,6 +44,7 @@ import { createReceiverService } from '../receivers/service/receiver-service.ts'
 import { createRotations } from '../receivers/service/rotations.ts';
 import type { RotationsService } from '../receivers/service/rotations.ts';
 import { variantsOf } from '../rules/overrides/variants.ts';
+import { repeatsOf } from '../rules/repeats.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
@@ -205,6 +206,7 @@ const createSources = (
     scheduler,
     duty,
     variantsOf: (rule) => variantsOf(rule, projection),
+    repeatsOf: (rule) => repeatsOf(rule, projection),
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name

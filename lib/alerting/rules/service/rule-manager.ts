@@ -38,6 +38,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly templates: () => Templates;
   readonly enrich?: Enrich;
   readonly variantsOf?: GroupSurroundings['variantsOf'];
+  readonly repeatsOf?: GroupSurroundings['repeatsOf'];
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
@@ -276,6 +277,7 @@ export class RuleManager {
         templates: this.#options.templates(),
         enrich: this.#options.enrich,
         variantsOf: this.#options.variantsOf,
+        repeatsOf: this.#options.repeatsOf,
         inheritance: this.#inheritance,
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),

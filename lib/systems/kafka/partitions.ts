@@ -4,6 +4,8 @@ import { createRepeatedBodies } from '#lib/consensus/readings/repeated-bodies.ts
 import { escapeRegex } from '#lib/model/alerts/silence-matchers.ts';
 
 import { offlineLogsOf } from './log-directories.ts';
+import { createReassignments } from './reassignments.ts';
+import type { Added } from './reassignments.ts';
 
 export type Library = typeof import('@platformatic/kafka');
 /** Sends a request to one node. */
@@ -117,7 +119,7 @@ export const createPartitionList = (
     return values() !== before;
   };
 
-  const listOf = (topics: readonly DescribedTopic[]): object => {
+  const listOf = (topics: readonly DescribedTopic[], added: Added): object => {
     const replicaSets = new Set<string>();
     const partitions = topics.flatMap(({ name, partitions: listed }) => {
       const configured = minInSync.get(name ?? '')?.value ?? null;
@@ -126,14 +128,18 @@ export const createPartitionList = (
         // Kafka never requires more replicas than there are.
         const needed = configured === null ? null : Math.min(configured, replicaNodes.length);
         const inSync = isrNodes.toSorted((a, b) => a - b);
+        const id = `${name}-${partitionIndex}`;
+        const isAwaited = (node: number): boolean =>
+          added.get(id)?.includes(node) === true && !isrNodes.includes(node);
+        const replicas = replicaNodes.filter((node) => !isAwaited(node));
         if (!isExempt) replicaSets.add([needed ?? '?', ...inSync].join(' '));
         return {
-          id: `${name}-${partitionIndex}`,
+          id,
           leader: leaderId === NOBODY ? null : leaderId,
-          replicas: replicaNodes.length,
+          replicas: replicas.length,
           inSync: isrNodes.length,
           minInSync: needed,
-          replicaIds: replicaNodes.toSorted((a, b) => a - b).join(' '),
+          replicaIds: replicas.toSorted((a, b) => a - b).join(' '),
           inSyncIds: inSync.join(' '),
           ...(isExempt ? { isExempt } : {}),
         };
@@ -143,10 +149,14 @@ export const createPartitionList = (
   };
 
   const describe = describeRepeatedly(library);
+  const addedIn = createReassignments(library, serving);
   let reads = 0;
   /** The last list and what it was made of. */
-  let latest: { readonly pages: readonly (readonly DescribedTopic[])[]; readonly value: object } | null =
-    null;
+  let latest: {
+    readonly pages: readonly (readonly DescribedTopic[])[];
+    readonly added: Added;
+    readonly value: object;
+  } | null = null;
   return async () => {
     const pages: (readonly DescribedTopic[])[] = [];
     reads += 1;
@@ -155,14 +165,18 @@ export const createPartitionList = (
       pages.push(topics);
     };
     await eachTopic(library, call, [], take, describe);
-    const before = latest?.pages ?? [];
-    if (latest === null || pages.length !== before.length || pages.some((page, i) => page !== before[i]))
-      latest = { pages, value: listOf(pages.flat()) };
     const suspects = new Set(
       pages.flat().flatMap(({ partitions }) => partitions.flatMap(({ offlineReplicas }) => offlineReplicas)),
     );
+    const [added, offlineLogs] = await Promise.all([
+      addedIn(pages.flat()),
+      offlineLogsOf(library, [...suspects], serving),
+    ]);
+    const before = latest?.pages ?? [];
+    const isSame = pages.length === before.length && pages.every((page, i) => page === before[i]);
+    if (latest === null || !isSame || added.size + latest.added.size > 0)
+      latest = { pages, added, value: listOf(pages.flat(), added) };
     const { value } = latest;
-    const offlineLogs = await offlineLogsOf(library, [...suspects], serving);
     return offlineLogs.length === 0 ? value : { ...value, offlineLogs };
   };
 };

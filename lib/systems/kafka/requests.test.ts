@@ -18,7 +18,7 @@ import type { Prober } from '../service/probers.ts';
 import { kafka } from './kafka.ts';
 import type { KafkaRequest } from './requests.ts';
 import { startKafkaNode } from './testdata/kafka-node.ts';
-import type { KafkaState } from './testdata/kafka-node.ts';
+import type { KafkaState, Partition } from './testdata/kafka-node.ts';
 
 const clock = { wall: () => Date.now(), mono: () => performance.now() };
 const proberOf = (port: number, request: KafkaRequest, others: readonly number[] = []): Prober => {
@@ -189,6 +189,49 @@ test('lists the partitions of all topics, however many responses that takes, and
     });
   }
   assert.equal(node.settingsReads(), 4);
+});
+
+/** A broker that leads all partitions. `list` returns the replicas of each, and those that are in sync. */
+const startLeader = async (more: Partial<KafkaState> = {}) => {
+  const node = await startKafkaNode({ role: 'broker' });
+  const prober = proberOf(node.port, 'partitions');
+  const brokers = [{ id: 1, host: '127.0.0.1', port: node.port }];
+  const list = async (...orders: readonly Omit<Partition, 'leader'>[]): Promise<string[]> => {
+    node.become({
+      role: 'broker',
+      brokers,
+      topics: { orders: orders.map((each) => ({ ...each, leader: 1 })) },
+      ...more,
+    });
+    const { outcome, body } = await answerOf(prober);
+    assert.equal(outcome, 'ok');
+    const { partitions }: { partitions: typeof PARTITIONS } = JSON.parse(Buffer.from(body ?? []).toString());
+    return partitions.map(
+      ({ replicas, replicaIds, inSyncIds }) => `${replicas}: ${replicaIds} / ${inSyncIds}`,
+    );
+  };
+  return { list, reads: node.reassignmentReads };
+};
+const MOVING = { replicas: [1, 2, 3], inSync: [1, 2], adding: [3] };
+
+test('a replica that is being added is not missing, but one that falls behind meanwhile or afterwards is', async () => {
+  const { list, reads } = await startLeader();
+  assert.deepEqual(await list({ replicas: [1, 2], inSync: [1, 2] }), ['2: 1 2 / 1 2']);
+  assert.equal(reads(), 0);
+  assert.deepEqual(await list(MOVING, { ...MOVING, inSync: [1] }, { replicas: [1, 2, 3], inSync: [1, 2] }), [
+    '2: 1 2 / 1 2',
+    '2: 1 2 / 1',
+    '3: 1 2 3 / 1 2',
+  ]);
+  const moved = { replicas: [1, 2, 3], inSync: [1, 2] };
+  assert.deepEqual(await list(moved), ['2: 1 2 / 1 2'], 'it may have ended between the two requests');
+  assert.deepEqual(await list(moved), ['3: 1 2 3 / 1 2']);
+});
+
+test('without the permission to list reassignments, the partitions are still read, and the request isn’t repeated', async () => {
+  const { list, reads } = await startLeader({ deniesReassignments: true });
+  for (let round = 0; round < 3; round += 1) assert.deepEqual(await list(MOVING), ['3: 1 2 3 / 1 2']);
+  assert.equal(reads(), 1);
 });
 
 test('of many topics, only those whose setting decides the verdict are read every time', async () => {

@@ -31,6 +31,8 @@ export interface Partition {
   readonly replicas: readonly number[];
   readonly inSync: readonly number[];
   readonly offline?: readonly number[];
+  /** The replicas that a reassignment adds. */
+  readonly adding?: readonly number[];
 }
 
 /** What a node knows. Error codes are those of the Kafka protocol. */
@@ -63,6 +65,7 @@ export interface KafkaState {
   readonly topics?: Readonly<Record<string, readonly Partition[]>>;
   /** `min.insync.replicas` by topic. */
   readonly minInSync?: Readonly<Record<string, string>>;
+  readonly deniesReassignments?: true;
   /** Its log directories that have failed. */
   readonly offlineLogs?: readonly string[];
   /** The consumer groups that it coordinates. */
@@ -90,6 +93,7 @@ const [LIST_OFFSETS, OFFSET_FETCH, DESCRIBE_GROUPS, LIST_GROUPS] = [2, 9, 15, 16
 const [GROUP_DENIED, DENIED, OUTDATED_EPOCH] = [30, 31, 74];
 const CONTROLLERS = 2;
 const DESCRIBE_LOG_DIRS = 35;
+const LIST_REASSIGNMENTS = 46;
 const STORAGE_ERROR = 56;
 
 type Respond = (state: KafkaState, request: Reader, version: number) => Writer;
@@ -372,9 +376,23 @@ const logDirs: Respond = ({ offlineLogs = [] }) =>
     )
     .appendTaggedFields();
 
+const reassignments: Respond = ({ topics = {}, deniesReassignments = false }) =>
+  Writer.create()
+    .appendInt32(0)
+    .appendInt16(deniesReassignments ? DENIED : 0)
+    .appendString(null)
+    .appendArray(deniesReassignments ? [] : Object.entries(topics), (topic, [name, all]) =>
+      topic.appendString(name).appendArray([...all.entries()].filter(([, { adding }]) => adding !== undefined), (partition, [index, { replicas, adding = [] }]) => {
+        partition.appendInt32(index);
+        for (const nodes of [replicas, adding, []]) partition.appendArray([...nodes], (each, node) => void each.appendInt32(node), true, false);
+      }),
+    )
+    .appendTaggedFields();
+
 const RESPONSES: Readonly<Record<number, Respond>> = {
   [FETCH]: fetch,
   [DESCRIBE_LOG_DIRS]: logDirs,
+  [LIST_REASSIGNMENTS]: reassignments,
   [LIST_OFFSETS]: listOffsets,
   [OFFSET_FETCH]: offsetFetch,
   [DESCRIBE_GROUPS]: describeGroups,
@@ -439,6 +457,7 @@ export const startKafkaNode = async (initial: KafkaState, tls?: TlsOptions) => {
       state = next;
     },
     stopListening: (): void => void server.close(),
+    reassignmentReads: (): number => requests.filter((key) => key === LIST_REASSIGNMENTS).length,
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,
   };

@@ -83,4 +83,10 @@ export const persistence = {
 /** Sent only to masters that have replicas and no append-only file. */
 export const SAVING = { ...SETTING, send: 'CONFIG GET {saveSetting}\r\n', intervalMs: 60_000 } as const;
 
-export const saving: Rules = { savesAtStop: { json: '[-1][1]', map: { '~\\d.*': true }, mapDefault: false } };
+/** Null: we may not read the setting. */
+export const saving: Rules = {
+  savesAtStop: [
+    { json: '[-1][1]', map: { '~\\d.*': true }, mapDefault: null },
+    { json: '[-1][0]', map: { save: false }, mapDefault: null },
+  ],
+};

@@ -63,9 +63,9 @@ const byPersistence = ({ members, stops, isAway }: After, { known, plan }: Group
     (each) =>
       stops(each) && !isAway(each) && known(each).isVolatile === true && known(each).savesAtStop !== true,
   );
-  return node === undefined
-    ? null
-    : { ...no(message('stop.volatile', { node, system: plan.system })), onlyLosesData: true };
+  if (node === undefined) return null;
+  const code = known(node).savesAtStop === false ? 'stop.volatile' : 'stop.saving-unread';
+  return { ...no(message(code, { node, system: plan.system })), onlyLosesData: true };
 };
 
 /** A member that is only silent may still work for others, and a dead exporter says nothing about its member. */

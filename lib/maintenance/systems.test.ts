@@ -199,7 +199,7 @@ test('Redis needs a server that can take over, and most of its sentinels', () =>
 
 test('a Redis master must be known to save its data', () => {
   const info = () => 'connected_slaves:2\naof_enabled:0\n';
-  check('redis', 6, sentinels({ info }), { 1: 'no volatile', 2: 'yes' });
+  check('redis', 6, sentinels({ info }), { 1: 'no saving-unread', 2: 'yes' });
   check('redis', 6, sentinels({ info, setting: resp(['save', '']) }), { 1: 'no volatile' });
   check('redis', 6, sentinels({ info, setting: resp(['save', '3600 1']) }), { 1: 'yes' });
   check('redis', 6, sentinels({ info: () => 'connected_slaves:2\naof_enabled:1\n' }), { 1: 'yes' });

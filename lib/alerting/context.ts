@@ -1,3 +1,4 @@
+import { afterMerges } from '#lib/events/merges.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
 
@@ -14,6 +15,6 @@ export const currentContext = (projection: Projection, alert: Matched): AlertCon
   return routingContext({
     // Removing a node ends its alerts, which must stay silenced.
     clusters: clusters.length > 0 ? clusters : alert.clusters,
-    incident: projection.alerts.get(alert.id)?.incident ?? alert.incident,
+    incident: projection.alerts.get(alert.id)?.incident ?? afterMerges(projection, alert.incident),
   });
 };

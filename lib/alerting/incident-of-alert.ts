@@ -1,4 +1,5 @@
 import { isPartOf } from '#lib/diagnosis/incident-events.ts';
+import { afterMerges } from '#lib/events/merges.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 
 import { clusterOf } from './rules/cluster-label.ts';
@@ -9,11 +10,10 @@ const BEFORE_MS = 60_000;
 
 /** The incident of an alert: the one it was first assigned to, else the latest open one of its cluster or node. */
 export const incidentOfAlert = (
-  { alerts, clusters, incidents, nodes }: Projection,
+  { alerts, clusters, incidents, merges, nodes }: Projection,
   { id, incident, labels, activeAt }: Pick<Alert, 'id' | 'incident' | 'labels' | 'activeAt'>,
 ): string | undefined => {
-  // Prefer the log, since incidents may have been merged.
-  const known = alerts.get(id)?.incident ?? incident;
+  const known = alerts.get(id)?.incident ?? afterMerges({ merges }, incident);
   if (known !== undefined) return known;
   // The alerts of a Prometheus name their node by `instance`.
   const { node, instance } = labels;

@@ -16,7 +16,12 @@ const alert = (id: string, changes: Partial<AlertStatus> = {}): AlertStatus => (
 });
 const list = (alerts: readonly AlertStatus[], query: Partial<ListQuery>) =>
   listAlerts(
-    { alerts: new Map(alerts.map((each) => [each.id, each])), clusters: new Map(), nodes: new Map() },
+    {
+      alerts: new Map(alerts.map((each) => [each.id, each])),
+      clusters: new Map(),
+      merges: new Map(),
+      nodes: new Map(),
+    },
     [],
     {
       ...ALL_ACTIVE,

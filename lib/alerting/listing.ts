@@ -1,4 +1,5 @@
 import type { Labels } from '#lib/model/series/labels.ts';
+import { afterMerges, inMergedIncident } from '#lib/events/merges.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
@@ -147,12 +148,14 @@ const matchesFilter = (topology: Topology, { filter, externalLabels }: ListQuery
  * @param resolved alerts that are no longer in the projection
  */
 export const listAlerts = (
-  projection: Pick<Projection, 'alerts' | 'clusters' | 'nodes'>,
+  projection: Pick<Projection, 'alerts' | 'clusters' | 'merges' | 'nodes'>,
   resolved: readonly Listed[],
   query: ListQuery,
 ): Listing => {
   const active = Array.from(projection.alerts.values(), (status): Listed => ({ status, resolvedAt: null }));
-  const inScope = active.concat(resolved).filter(isInScope(projection, query));
+  const ended = resolved.map((alert) => ({ ...alert, status: inMergedIncident(projection, alert.status) }));
+  const incident = query.incident === null ? null : afterMerges(projection, query.incident);
+  const inScope = active.concat(ended).filter(isInScope(projection, { ...query, incident }));
   const matches = matchesFilter(projection, query);
   const matching = inScope.filter((alert) => query.states.includes(stateOf(alert)) && matches(alert));
   const alerts = mostUrgent(matching, matching.length <= (query.whole ?? 0) ? matching.length : query.limit);

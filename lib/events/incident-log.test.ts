@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import fc from 'fast-check';
+
 import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
 
+import { projectionFromJson, projectionToJson } from './projection.ts';
 import type { Projection } from './projection.ts';
 import { alertOf, closedIncidentOf, reduceAll } from './reduce.ts';
 
@@ -160,4 +163,32 @@ test('who releases an incident ends only their own acknowledgements', () => {
       { by: 'ann', at: 22, until: 25 },
     ],
   );
+});
+
+const merge = (at: number, id: string, into: string) =>
+  event(at, 'incident.closed', { incident: incident(id, []), into });
+const OPENED = ['1', '2', '3'].map((id) => event(1, 'incident.opened', { incident: incident(id, []) }));
+
+test('an alert that names a merged incident belongs to the end of the chain, in any order and across checkpoints', () => {
+  const changes = [
+    merge(2, '3', '2'),
+    merge(3, '2', '1'),
+    ...['2', '3'].map((id) => event(4, 'alert.firing', alert(`r/${id}`, 'firing', { incident: id }))),
+  ];
+  fc.assert(
+    fc.property(fc.shuffledSubarray(changes, { minLength: 4 }), fc.nat(4), (order, cut) => {
+      const checkpoint = JSON.stringify(projectionToJson(reduceAll([...OPENED, ...order.slice(0, cut)])));
+      const taken = event(5, 'incident.owned', { incident: '1', owner: 'ann' });
+      const { alerts } = reduceAll([...order.slice(cut), taken], projectionFromJson(JSON.parse(checkpoint)));
+      assert.deepEqual(
+        Array.from(alerts.values(), (each) => `${each.incident} ${each.acknowledgement?.by}`),
+        ['1 ann', '1 ann'],
+      );
+    }),
+  );
+});
+
+test('who takes an incident that has just been merged takes the one that it went into', () => {
+  const taken = event(5, 'incident.owned', { incident: '3', owner: 'ann' });
+  assert.equal(shown(reduceAll([...OPENED, merge(2, '3', '1'), taken])), '1 ann -, 2 - -, of 3');
 });

@@ -319,6 +319,8 @@ export interface Projection {
   readonly incidents: ReadonlyMap<string, IncidentStatus>;
   /** The number of incidents ever opened. */
   readonly incidentCount: number;
+  /** For the last incidents that were merged, the one that each went into. Read it with `afterMerges`. */
+  readonly merges: ReadonlyMap<string, string>;
   readonly monitor: MonitorStatus;
 }
 
@@ -328,6 +330,7 @@ export const emptyProjection: Projection = {
   alerts: new Map(),
   incidents: new Map(),
   incidentCount: 0,
+  merges: new Map(),
   monitor: { degraded: false, reasons: [], isolatedSince: null, configError: null },
 };
 
@@ -340,6 +343,8 @@ export interface ProjectionJson {
   /** Absent in checkpoints written before incidents were introduced. */
   readonly incidents?: readonly IncidentStatus[];
   readonly incidentCount?: number;
+  /** Absent: none. */
+  readonly merges?: readonly (readonly [from: string, into: string])[];
   readonly monitor: MonitorStatus;
 }
 
@@ -349,6 +354,7 @@ export const projectionToJson = (projection: Projection): ProjectionJson => ({
   alerts: [...projection.alerts.values()],
   incidents: [...projection.incidents.values()],
   incidentCount: projection.incidentCount,
+  ...(projection.merges.size === 0 ? {} : { merges: [...projection.merges] }),
   monitor: projection.monitor,
 });
 
@@ -358,6 +364,7 @@ export const projectionFromJson = (json: ProjectionJson): Projection => ({
   alerts: new Map((json.alerts ?? []).map((alert) => [alert.id, alert])),
   incidents: new Map((json.incidents ?? []).map((incident) => [incident.id, incident])),
   incidentCount: json.incidentCount ?? 0,
+  merges: new Map(json.merges),
   monitor: { ...emptyProjection.monitor, ...json.monitor }, // checkpoints of earlier versions lack some fields
 });
 

@@ -10,6 +10,7 @@ import { isVariant } from '#lib/model/event-variant.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { outdateMemberIndex } from './member-index.ts';
+import { afterMerges, inMergedIncident, noteMerge } from './merges.ts';
 import {
   acknowledgedUntil,
   AcknowledgementSchema,
@@ -149,6 +150,7 @@ export interface LiveProjection extends Projection {
   readonly alerts: Map<string, AlertStatus>;
   readonly incidents: Map<string, IncidentStatus>;
   incidentCount: number;
+  readonly merges: Map<string, string>;
   monitor: MonitorStatus;
 }
 
@@ -159,6 +161,7 @@ export const liveProjection = (from: Projection = emptyProjection): LiveProjecti
   alerts: new Map(from.alerts),
   incidents: new Map(from.incidents),
   incidentCount: from.incidentCount,
+  merges: new Map(from.merges),
   monitor: from.monitor,
 });
 
@@ -242,23 +245,26 @@ const changeIncidents = (
   }
   if (incident === undefined || !event.kind.startsWith('incident.')) return false;
   if (typeof incident === 'string') {
-    const before = incidents.get(incident);
+    const taken = afterMerges(projection, incident);
+    const before = incidents.get(taken);
     if (before === undefined || owner === undefined) return before !== undefined;
-    incidents.set(incident, { ...before, owner });
+    incidents.set(taken, { ...before, owner });
     const by = owner ?? before.owner;
     const until = owner === null ? event.at : null;
     const isTheirs = (alert: AlertStatus): boolean =>
       alert.acknowledgement?.by === by && acknowledgedUntil(alert) > event.at;
     for (const [id, alert] of projection.alerts)
-      if (by !== null && alert.incident === incident && (owner !== null || isTheirs(alert)))
+      if (by !== null && alert.incident === taken && (owner !== null || isTheirs(alert)))
         projection.alerts.set(id, { ...alert, acknowledgement: { by, at: event.at, until } });
     return true;
   }
   projection.incidentCount = Math.max(projection.incidentCount, Number(incident.id));
   if (event.kind === 'incident.closed') {
-    if (into != null)
+    if (into != null) {
+      noteMerge(projection.merges, incident.id, into);
       for (const [id, alert] of projection.alerts)
-        if (alert.incident === incident.id) projection.alerts.set(id, { ...alert, incident: into });
+        projection.alerts.set(id, inMergedIncident(projection, alert));
+    }
     return incidents.delete(incident.id);
   }
   const { correction = null, owner: kept = null } = incidents.get(incident.id) ?? {};
@@ -270,7 +276,7 @@ const changeIncidents = (
   return true;
 };
 
-const changeAlerts = ({ alerts }: LiveProjection, { kind }: NewEvent, change: Detail): boolean => {
+const changeAlerts = ({ alerts, merges }: LiveProjection, { kind }: NewEvent, change: Detail): boolean => {
   const { alert, acknowledgement } = change;
   if (kind === 'alert.acknowledged' && acknowledgement !== undefined) {
     for (const id of change.alerts ?? []) {
@@ -286,7 +292,7 @@ const changeAlerts = ({ alerts }: LiveProjection, { kind }: NewEvent, change: De
     if (before === undefined) return false; // it resolved in the meantime
     const { state, silencedBy, inhibitedBy } = alert;
     alerts.set(alert.id, { ...before, state, silencedBy, inhibitedBy });
-  } else alerts.set(alert.id, alert);
+  } else alerts.set(alert.id, inMergedIncident({ merges }, alert));
   return true;
 };
 

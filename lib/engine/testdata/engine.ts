@@ -138,6 +138,7 @@ const past = projectionToJson({
   alerts: new Map(),
   incidents: new Map([['x', incident]]),
   incidentCount: 1,
+  merges: new Map(),
   monitor,
 });
 
@@ -146,7 +147,7 @@ export const listOf =
   (alerts: readonly AlertStatus[]): Engine['alerts']['list'] =>
   async (_at, resolved, query) => {
     const clusters = new Map([['x', cluster]]);
-    const listing = listAlerts({ alerts: new Map(alerts.map((each) => [each.id, each])), clusters, nodes: new Map() }, resolved, query);
+    const listing = listAlerts({ alerts: new Map(alerts.map((each) => [each.id, each])), clusters, merges: new Map(), nodes: new Map() }, resolved, query);
     return { ...listing, alerts: listing.alerts.map((each) => ({ ...each, notification: null })) };
   };
 

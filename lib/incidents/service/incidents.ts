@@ -1,4 +1,5 @@
 import { incidentChanges } from '#lib/diagnosis/incidents/changes.ts';
+import { afterMerges } from '#lib/events/merges.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -21,7 +22,7 @@ export interface Incidents {
 export interface IncidentsService {
   /** Incidents that aren't closed, and the total number of incidents so far. */
   list(): { readonly open: readonly IncidentStatus[]; readonly count: number };
-  /** Assigns an incident to an owner; null removes the owner. */
+  /** Assigns an incident, or the one that it was merged into, to an owner; null removes the owner. */
   own(id: string, owner: string | null, actor: string): Promise<void>;
   /** Closes an incident now instead of after a quiet minute. @throws unless it is known to be over */
   close(id: string, actor: string): Promise<void>;
@@ -63,7 +64,8 @@ export const createIncidents = ({ clock, log, projection, services }: IncidentsO
         const { incidents, incidentCount } = projection();
         return { open: [...incidents.values()], count: incidentCount };
       },
-      own: async (id, owner, actor) => {
+      own: async (named, owner, actor) => {
+        const id = afterMerges(projection(), named);
         if (!projection().incidents.has(id))
           throw refusal('not-found', `no open incident has the number ${id}`);
         const title =

@@ -1,5 +1,6 @@
 import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
+import { afterMerges } from '#lib/events/merges.ts';
 import type { IncidentStatus, Projection, Summary } from '#lib/events/projection.ts';
 
 import type { Notification } from '../alert-group.ts';
@@ -19,14 +20,16 @@ export interface IncidentJoinOptions {
 export const createIncidentJoins = ({ projection, current }: IncidentJoinOptions) => {
   let seen: ReadonlySet<IncidentStatus> = new Set();
   return {
-    /** Whether an incident opened or changed since the last search. Its status is then a new object. */
+    /** Whether an incident opened, changed or was merged since the last search. A changed status is a new object. */
     isDue: (): boolean =>
+      projection().incidents.size !== seen.size ||
       projection()
         .incidents.values()
         .some((incident) => !seen.has(incident)),
     /** The summary of the open incident that a message is about. */
     summaryOf: ({ group: { labels }, alerts: [first] }: Notification): Summary | undefined => {
-      const { endedAt, summary } = projection().incidents.get(labels.incident ?? '') ?? {};
+      const { endedAt, summary } =
+        projection().incidents.get(afterMerges(projection(), labels.incident ?? '')) ?? {};
       return endedAt === null && first?.incident === labels.incident ? summary : undefined;
     },
     /**

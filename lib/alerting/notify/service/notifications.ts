@@ -12,6 +12,7 @@ import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { isExternal } from '#lib/alerting/service/external-alerts.ts';
+import { inMergedIncident } from '#lib/events/merges.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -335,8 +336,9 @@ export class Notifications {
     const known = this.#alerts.get(alert.id);
     // A firing alert stays in its groups, even if an incident opens or its node moves. They have to report its end.
     if (known?.state === 'firing') return { ...alert, incident: known.incident, clusters: known.clusters };
-    const clusters = isExternal(alert) ? nodeClusters(this.#options.projection(), alert.labels) : [];
-    return clusters.length === 0 ? alert : { ...alert, clusters };
+    const projection = this.#options.projection();
+    const clusters = isExternal(alert) ? nodeClusters(projection, alert.labels) : [];
+    return inMergedIncident(projection, clusters.length === 0 ? alert : { ...alert, clusters });
   }
 
   /** What each receiver was and will be sent about a firing alert. */

@@ -10,25 +10,27 @@ export const startIncidentMonitor = async (notify: object, folder: string, at: M
     alerting.alerts.post(
       nodes.map((node) => ({ labels: { alertname: 'Down', node }, annotations: {}, startsAt: clock.now, endsAt, generatorUrl: '' })),
     );
-  const incident = { id: '1', severity: 'critical', since: START, endedAt: null, clusters: [], nodes: inIncident, news: [], next: null };
+  const incident = { severity: 'critical', since: START, endedAt: null, clusters: [], nodes: inIncident, news: [], next: null };
+  const emit = (kind: 'incident.opened' | 'incident.closed', id: string, into: string | null = null) =>
+    monitor.append([
+      {
+        kind,
+        at: clock.now,
+        severity: 'critical',
+        cluster: null,
+        node: null,
+        title: message('incident.opened', { id }),
+        detail: { incident: { ...incident, id }, into },
+        monitor: 'm',
+        actor: null,
+        key: `${kind} ${id}`,
+      },
+    ]);
   return {
     ...monitor,
     fire: (...nodes: readonly string[]) => post(nodes, clock.now + 600_000),
     resolve: (...nodes: readonly string[]) => post(nodes, clock.now),
-    openIncident: () =>
-      monitor.append([
-        {
-          kind: 'incident.opened',
-          at: clock.now,
-          severity: 'critical',
-          cluster: null,
-          node: null,
-          title: message('incident.opened', { id: '1' }),
-          detail: { incident },
-          monitor: 'm',
-          actor: null,
-          key: 'incident',
-        },
-      ]),
+    openIncident: (id = '1') => emit('incident.opened', id),
+    mergeIncident: (id: string, into: string) => emit('incident.closed', id, into),
   };
 };

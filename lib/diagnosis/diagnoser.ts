@@ -1,4 +1,5 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { clocksOf } from '#lib/detection/nodes/clocks.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
@@ -11,7 +12,6 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { isOwn } from './cause.ts';
 import type { Cause, CauseKind } from './cause.ts';
-import { clocksOf } from './clocks.ts';
 import type { Atom } from './evidence.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis, Ended } from './diagnose.ts';

@@ -1,3 +1,4 @@
+import { SKEW_MS } from '#lib/detection/nodes/clocks.ts';
 import { LOG_SYMPTOMS } from '#lib/model/clusters/symptom.ts';
 
 import type { Scope } from './cause.ts';
@@ -17,8 +18,6 @@ const RESTARTED_MS = 60_000;
 export const NOTICED_AGAIN_MS = 10_000;
 /** Losing one leader may take several elections. */
 const MANY_TERMS = 4;
-/** Clocks that differ by less than this are in sync. */
-export const SKEW_MS = 500;
 export const DISK_FULL_SHARE = 0.005;
 const DISK_LOW_SHARE = 0.1;
 const CPU_SATURATED_SHARE = 0.95;

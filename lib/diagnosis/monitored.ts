@@ -1,3 +1,4 @@
+import { clocksOf } from '#lib/detection/nodes/clocks.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
 import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
@@ -9,7 +10,6 @@ import type { NodePlan } from '#lib/detection/plan.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import { clocksOf } from './clocks.ts';
 import { NO_SPACE } from './gather.ts';
 import type { Observation, ObservedNode } from './observe.ts';
 

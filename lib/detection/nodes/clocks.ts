@@ -1,10 +1,12 @@
-import type { ClockOffset } from '#lib/detection/nodes/remote-clock.ts';
-import { heardBeforeSilence } from '#lib/detection/nodes/monitored-node.ts';
-import type { MonitoredNode } from '#lib/detection/nodes/monitored-node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Instant } from '#lib/model/time.ts';
 
-import { SKEW_MS } from './gather.ts';
+import { heardBeforeSilence } from './monitored-node.ts';
+import type { MonitoredNode } from './monitored-node.ts';
+import type { ClockOffset } from './remote-clock.ts';
+
+/** Clocks that differ by less than this are in sync. */
+export const SKEW_MS = 500;
 
 const OWN: ClockOffset = { ms: 0, errorMs: 0 };
 

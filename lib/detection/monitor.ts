@@ -15,6 +15,7 @@ import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
 import { flagMaintenance } from './nodes/maintenance.ts';
+import type { MonitoredNode } from './nodes/monitored-node.ts';
 import { createNodeEvaluator } from './nodes/node-evaluator.ts';
 import type { EvaluatorOptions } from './nodes/node-evaluator.ts';
 import { createNodeRegistry } from './nodes/node-registry.ts';
@@ -29,6 +30,7 @@ import { createIsolation } from './self/isolation.ts';
 import { createSelfMonitoring } from './self/self-monitoring.ts';
 import { createDerivedMetrics } from './series/derived-metrics.ts';
 import { createPeriodicSeries } from './series/periodic-series.ts';
+import { createSkews } from './series/skews.ts';
 import { isGroupUnobserved, isNodeUnobserved } from './series/unobserved.ts';
 import { createPools } from './suspicion/pools.ts';
 import { createVersions } from './versions.ts';
@@ -75,10 +77,15 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
   const pools = createPools();
   const health = createSelfMonitoring(output);
   const witnesses = createWitnesses();
-  const derivedMetrics = createDerivedMetrics(name, output, {
-    node: (entry, at) => isNodeUnobserved(entry, witnesses, at),
-    group: (group): boolean | null => isGroupUnobserved(group, nodes, witnesses, evaluatedAt),
-  });
+  const derivedMetrics = createDerivedMetrics(
+    name,
+    output,
+    {
+      node: (entry, at) => isNodeUnobserved(entry, witnesses, at),
+      group: (group): boolean | null => isGroupUnobserved(group, nodes, witnesses, evaluatedAt),
+    },
+    createSkews((): Iterable<MonitoredNode> => nodes.values()),
+  );
   const pushes = createPushes();
   const planning = createPlanning(pushes, (id) => output.projection().nodes.get(id)?.job);
   const registry = createNodeRegistry({ output, versions, pools, derivedMetrics, health });

@@ -37,6 +37,8 @@ export interface Output {
    * time of a snapshot returns that same snapshot.
    */
   instant(): Ms;
+  /** When the current step began. */
+  now(): Instant;
   /** Timestamp of a snapshot served now: not earlier than the last event. */
   snapshotInstant(wall: Ms): Ms;
   snapshotTaken(): void;
@@ -110,6 +112,7 @@ export const createOutput = (monitor: string, boot: string): Output => {
       early = null;
     },
     instant,
+    now: () => now,
     snapshotInstant,
     snapshotTaken: () => {
       lastSnapshotAt = snapshotInstant(now.wall);

@@ -56,6 +56,17 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     description: 'This alert lasts until it has kept running for a while.',
   },
   {
+    name: 'MemberClockSkewed',
+    expr: 'abs(quorate_node_clock_skew_seconds) > 5',
+    forMs: 10_000,
+    // A clock that is being set can't be measured for a moment.
+    keepFiringForMs: 30_000,
+    severity: 'warning',
+    summary: 'The clock of {{ $labels.node }} is wrong.',
+    description:
+      'It differs from most others by about {{ printf "%.0f" $value }} s. Check the time synchronization of its machine.',
+  },
+  {
     name: 'LeaderChurn',
     worse: 'quorate_cluster_has_leader == 0',
     // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader.

@@ -81,6 +81,24 @@ export const TESTS: Readonly<Record<string, string>> = {
               description: This alert lasts until it works as usual again.
       - { alertname: NodeDegraded, eval_time: 20s, exp_alerts: [] }
 `,
+  MemberClockSkewed: `
+  - name: a clock that is far behind fires, one that is a little ahead doesn’t
+    interval: 5s
+    input_series:
+      - series: quorate_node_clock_skew_seconds{node="kv-1"}
+        values: -90x6
+      - series: quorate_node_clock_skew_seconds{node="kv-2"}
+        values: 2x6
+    alert_rule_test:
+      - { alertname: MemberClockSkewed, eval_time: 5s, exp_alerts: [] }
+      - alertname: MemberClockSkewed
+        eval_time: 15s
+        exp_alerts:
+          - exp_labels: { node: kv-1, severity: warning }
+            exp_annotations:
+              summary: The clock of kv-1 is wrong.
+              description: It differs from most others by about 90 s. Check the time synchronization of its machine.
+`,
   NodeUnstable: `
   - name: the alert lasts as long as the node is unstable
     interval: 5s

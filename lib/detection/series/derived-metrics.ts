@@ -15,6 +15,7 @@ import {
   verdictSeries,
 } from './series.ts';
 import type { MonitorReadout, Written } from './series.ts';
+import type { createSkews } from './skews.ts';
 import { judgedNodeOf } from '../nodes/monitored-node.ts';
 import type { MonitoredNode } from '../nodes/monitored-node.ts';
 
@@ -37,7 +38,12 @@ interface Unobserved {
 }
 
 /** Writes derived metrics as series, and marks those without a current value as stale. */
-export const createDerivedMetrics = (monitor: string, output: Output, unobserved?: Unobserved) => {
+export const createDerivedMetrics = (
+  monitor: string,
+  output: Output,
+  unobserved?: Unobserved,
+  skewOf?: ReturnType<typeof createSkews>,
+) => {
   const written = new Map<string, Written>();
   const writtenOf = (subject: string): Written => {
     const last = written.get(subject) ?? { labelSets: [] };
@@ -92,6 +98,7 @@ export const createDerivedMetrics = (monitor: string, output: Output, unobserved
         lastRttMs: last?.rttMs ?? null,
         expiries: entry.expiries,
         isLooping: entry.runtime.conditions.stability.isLooping(at),
+        skewMs: skewOf?.(entry, output.now()),
         isSecondary: entry.runtime.plan.isSecondary === true,
       };
       const values = nodeSeries(readout, entry.series.labelSets);

@@ -39,6 +39,8 @@ export interface NodeReadout {
   readonly expiries?: Expiries | undefined;
   /** See `Stability.isLooping`. Absent: false. */
   readonly isLooping?: boolean;
+  /** How far its clock is ahead; absent or null: it isn't known to be wrong. */
+  readonly skewMs?: number | null | undefined;
   /** Its state is left to the rules of users about `up`. Absent: false. */
   readonly isSecondary?: boolean;
 }
@@ -85,6 +87,7 @@ const NODE_SERIES: readonly NodeSeries[] = [
     name: 'quorate_node_crash_looping',
     value: ({ isLooping, isSecondary }) => (isLooping === true && isSecondary !== true ? 1 : null),
   },
+  { name: 'quorate_node_clock_skew_seconds', value: ({ skewMs = null }) => seconds(skewMs) },
   { name: 'quorate_node_time_to_down_seconds', value: ({ timeToDownMs }) => seconds(timeToDownMs) },
 ];
 

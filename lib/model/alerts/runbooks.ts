@@ -55,4 +55,5 @@ export const RUNBOOKS = [
   'ServiceFailing',
   'SiteSilent',
   'SiteDuplicated',
+  'MemberClockSkewed',
 ] as const;

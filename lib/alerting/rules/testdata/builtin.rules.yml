@@ -395,3 +395,12 @@ groups:
         annotations:
           summary: Several instances report as the site {{ $labels.site }}.
           description: Its state is unknown while this lasts. Give each site a token of its own.
+      - alert: MemberClockSkewed
+        expr: abs(quorate_node_clock_skew_seconds) > 5
+        for: 10s
+        keep_firing_for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: The clock of {{ $labels.node }} is wrong.
+          description: It differs from most others by about {{ printf "%.0f" $value }} s. Check the time synchronization of its machine.

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { statusOf } from '#lib/consensus/testdata/judged.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 
@@ -108,4 +109,14 @@ test('whether a cluster has a leader has no value while too few members respond'
   assert.deepEqual(leaderOf('none', null), ['has 0', 'contested 0']);
   assert.deepEqual(leaderOf('contested', null), ['has 0', 'contested 1']);
   assert.deepEqual(leaderOf('unknown', null), ['contested 0']);
+});
+
+test('a cluster whose voters aren’t known yet has no margin, which rules would take for a lost quorum', () => {
+  const marginsOf = (status: ClusterStatus): string[] => {
+    const numbers = { observedAt: null, commit: null, headings: null, members: [], peers: [], groups: null };
+    const live = { status, ...numbers, consumers: null, mostSuspect: null };
+    return written((out) => clusterSeries(live, 0, out)).filter((line) => line.includes('margin'));
+  };
+  assert.deepEqual(marginsOf(statusOf({ states: '', leader: 'unknown' })), []);
+  assert.equal(marginsOf(statusOf({ states: 'udd', leader: 'none' })).length, 2);
 });

@@ -237,7 +237,9 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
   if (rttsMs.length > 0) out('quorate_cluster_peer_rtt_seconds', cluster, Math.max(...rttsMs) / 1000);
   if (status.quorum !== null) {
     out('quorate_cluster_voters', cluster, status.quorum.voters);
-    for (const view of ['optimistic', 'pessimistic'] as const)
+    // Without any known voter, the margin would look like a lost quorum.
+    const isCounted = status.quorum.voters > 0 || !hasFinding(status, 'voters-unknown');
+    for (const view of isCounted ? (['optimistic', 'pessimistic'] as const) : [])
       out('quorate_cluster_quorum_margin', { ...cluster, view }, status.quorum.margin[view]);
   }
   const refusal = refusalIn(status);

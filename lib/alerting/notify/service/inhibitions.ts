@@ -6,7 +6,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { createInhibitor } from '../inhibit.ts';
 import type { InhibitRule } from '../inhibit.ts';
 
-/** `NodeDown` lasts as long as a crash loop and names it, so `NodeUnstable` would only repeat that message. */
+/** `NodeDown` says that its node keeps going down, so `NodeUnstable` would only repeat that message. */
 const CRASH_LOOP: InhibitRule = {
   sourceMatchers: [{ name: 'alertname', op: '=', value: 'NodeDown' }],
   targetMatchers: [

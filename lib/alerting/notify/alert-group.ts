@@ -153,14 +153,27 @@ const isNewIn = (group: Group, alert: RoutedAlert): boolean =>
     );
 
 /**
- * Makes a group due earlier if an alert must not wait for the next `group_interval`: a new kind of alert in an incident,
+ * Whether a critical built-in alert says something that the group's last message didn't. An outage that ended before the
+ * next `group_interval` would otherwise never be mentioned.
+ */
+const isNewOutage = ({ alerts, memory }: Group, { isBuiltin, endsAt, labels }: RoutedAlert): boolean => {
+  if (isBuiltin !== true || endsAt !== null || severityOf(labels) !== 'critical') return false;
+  const isAlike = (id: string): boolean => {
+    const other = alerts.get(id)?.labels;
+    return other !== undefined && other.alertname === labels.alertname && other.cluster === labels.cluster;
+  };
+  return latestDelivery(memory)?.firing.some(isAlike) === false;
+};
+
+/**
+ * Makes a group due earlier if an alert must not wait for the next `group_interval`: a new kind of alert in an incident, a new outage,
  * or one whose receiver hasn't been notified of anything, because it wasn't on call or nothing escalated.
  */
 export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
   const { route, memory } = group;
   const isFirst =
     alert.endsAt === null && latestDelivery(memory) === null && isConditional(route, checks, at);
-  if (!isFirst && (route.byIncident !== true || !isNewIn(group, alert))) return;
+  if (!isFirst && !(route.byIncident === true ? isNewIn(group, alert) : isNewOutage(group, alert))) return;
   const dueAt = Math.max(at, alert.startsAt + firstWaitMs(route));
   group.memory = { ...memory, nextFlushAt: Math.min(memory.nextFlushAt, dueAt) };
 };

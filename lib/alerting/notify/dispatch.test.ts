@@ -145,6 +145,26 @@ test('without sendResolved, sends no resolution, but notifies when the alert fir
   assert.deepEqual(shown(deliver(dispatcher, 170)), ['a']);
 });
 
+test('a new kind of critical built-in alert waits only for group_wait, so that a short outage is not lost', () => {
+  const routes = [{ ...route, groupBy: [] }];
+  const dispatcher = createDispatcher(routes, new Map([['ops', receiverOf(true)]]), [], [], 0);
+  const fire = (
+    id: string,
+    at: number,
+    alertname: string,
+    more: Partial<RoutedAlert> = { isBuiltin: true },
+    severity = 'critical',
+  ) => dispatcher.update({ ...alert(id, at), labels: { alertname, severity, id }, ...more }, at);
+  fire('a', 0, 'NodeDown');
+  assert.deepEqual(shown(deliver(dispatcher, 30)), ['a']);
+  fire('b', 31, 'NodeDown');
+  fire('c', 31, 'QuorumAtRisk', { isBuiltin: true }, 'warning');
+  fire('d', 31, 'OfUser', {});
+  assert.deepEqual(shown(deliver(dispatcher, 61)), []);
+  fire('e', 62, 'QuorumLost');
+  assert.deepEqual(shown(deliver(dispatcher, 92)), ['a b c d e']);
+});
+
 test('never reports an alert that resolves within group_wait', () => {
   const dispatcher = dispatcherOf();
   dispatcher.update(alert('a', 0), 0);

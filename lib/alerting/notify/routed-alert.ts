@@ -17,6 +17,8 @@ export interface RoutedAlert {
   readonly incident?: string | undefined;
   /** The clusters of its node when it began to fire. */
   readonly clusters?: readonly string[] | undefined;
+  /** It comes from a built-in rule. */
+  readonly isBuiltin?: true;
   /** The ids of the receivers that it names; absent: the routes decide. */
   readonly addressees?: readonly string[];
 }

@@ -7,6 +7,7 @@ import type { Matched } from '#lib/alerting/context.ts';
 import type { Duty } from '#lib/alerting/duty.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
+import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
@@ -117,6 +118,7 @@ export const routedAlertOf = (alert: Alert, routing: Routing): RoutedAlert => ({
   changedAt: alert.learnedAt ?? alert.resolvedAt ?? alert.firedAt ?? alert.activeAt,
   generatorUrl: alert.generatorUrl ?? `${routing.externalUrl}/rules/${encodeURIComponent(alert.ruleId)}`,
   incident: alert.incident,
+  ...(BUILTIN_IDS.has(alert.ruleId) && { isBuiltin: true }),
   ...addressOf(alert.labels, routing),
   ...(alert.clusters === undefined ? {} : { clusters: alert.clusters }),
 });

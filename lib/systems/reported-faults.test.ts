@@ -166,10 +166,10 @@ test('etcd: another revision than the majority’s is other data, unless the log
       const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: `${1446 - share * entries}` };
       return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
     });
-  assert.equal(verdictOf('etcd', lacking(195, 0)), 'at-risk 0, no-spare, diverged n3');
+  assert.equal(verdictOf('etcd', lacking(195, 0)), 'at-risk 0, data-differs n3, no-spare, diverged n3');
   assert.equal(
     verdictOf('etcd', lacking(-5, 0)),
-    'at-risk 0, no-spare, diverged n3',
+    'at-risk 0, data-differs n3, no-spare, diverged n3',
     'the majority is right',
   );
   assert.equal(verdictOf('etcd', lacking(2, 2)), 'healthy 1');
@@ -182,7 +182,7 @@ test('etcd: if no majority has the same data, nobody is blamed', () => {
     const log = { raftTerm: '18', raftIndex: '1446', raftAppliedIndex: '1446' };
     return path === '/v3/maintenance/status' ? { header, leader: '1', ...log } : undefined;
   });
-  assert.equal(verdictOf('etcd', allDiffer), 'degraded 1, data-disputed n1 n2 n3');
+  assert.equal(verdictOf('etcd', allDiffer), 'at-risk 1, data-differs n1 n2 n3, data-disputed n1 n2 n3');
 });
 
 test('etcd: a learner with the data of one voter doesn’t outvote the other two', () => {
@@ -193,5 +193,8 @@ test('etcd: a learner with the data of one voter doesn’t outvote the other two
       ? { header, leader: '1', isLearner: i === 4, ...log }
       : undefined;
   });
-  assert.equal(verdictOf('etcd', respond, { members: 4 }), 'at-risk 0, no-spare, diverged n3 n4');
+  assert.equal(
+    verdictOf('etcd', respond, { members: 4 }),
+    'at-risk 0, data-differs n3 n4, no-spare, diverged n3 n4',
+  );
 });

@@ -63,6 +63,7 @@ const troublesOf = (projection: Projection, cluster: ClusterStatus, at: Ms): Tro
     bad.some(({ state }) => state === 'down');
   // A cluster that only changes its level stays in its incident.
   const isKnown = (): boolean =>
+    cluster.quorum !== null &&
     projection.incidents
       .values()
       .some(({ endedAt, clusters }) => endedAt === null && clusters.includes(cluster.id));

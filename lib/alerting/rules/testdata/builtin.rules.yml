@@ -55,7 +55,7 @@ groups:
           summary: Quorate can’t tell whether {{ $labels.cluster }} works.
           description: While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.
       - alert: MemberUnreadable
-        expr: quorate_cluster_unreadable_members > 0 and on (cluster) quorate_cluster_finding{kind=~"withheld|unheard|unread"} unless on (cluster) quorate_cluster_unknown == 1
+        expr: quorate_cluster_unreadable_members > 0 and on (cluster) quorate_cluster_finding{kind=~"turned-away|withheld|unheard|unread"} unless on (cluster) quorate_cluster_unknown == 1
         for: 30s
         labels:
           severity: warning
@@ -63,7 +63,7 @@ groups:
           summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
           description: Check the address, the credentials and the TLS settings.
       - alert: NoLeader
-        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|no-lock"}
+        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|elections-fail|no-lock"}
         for: 15s
         labels:
           severity: critical
@@ -208,7 +208,7 @@ groups:
           summary: Members of {{ $labels.cluster }} can’t reach each other.
           description: Its topology shows the broken links.
       - alert: MemberNotServing
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"stuck|no-connections"}) unless on (cluster) quorate_cluster_writes_failing == 1
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"hangs|stuck|no-connections"}) unless on (cluster) quorate_cluster_writes_failing == 1
         for: 15s
         labels:
           severity: warning

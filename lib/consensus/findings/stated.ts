@@ -23,7 +23,8 @@ const ofMembers = ({ cluster, liveness, known, clients, isProbedAtClientPort = f
   cluster.members.flatMap(({ node, readError }) => {
     const last = clients?.members.get(node);
     // A check that is denied never counts as failing, and a certificate is one reason for that.
-    const denial = faultIn(last?.error ?? '') === 'certificate-expired' ? last : undefined;
+    const denial =
+      last?.error !== undefined && faultIn(last.error) === 'certificate-expired' ? last : undefined;
     const check = clients?.failing.get(node) ?? denial;
     const isFallback = check?.did === 'connect' && check.outcome !== 'ok';
     return [

@@ -153,14 +153,28 @@ test('while writes fail, a critical incident is open, and no summary says that a
   }
 });
 
-test('an incident that has ended tells of an outage if there was one, and only then', async () => {
+test('an incident that has ended tells of an outage or of diverged data if there was either, and only then', async () => {
   const { incidents } = await read(IncidentsSchema, `GET /api/incidents?at=${iso(END_MS)}`);
   assert.ok(incidents.length > 3);
   for (const { since: began, endedAt, severity, summary } of incidents) {
     const hadOutage = outages.some(({ from }) => from >= began && from <= (endedAt ?? assert.fail(began)));
     const said = [summary.title, ...summary.impact].map(({ text }) => text).join(' ');
-    const told = [severity === 'critical', /couldn’t accept writes|writes to kv failed/.test(said)];
-    assert.deepEqual(told, [hadOutage, hadOutage], `${said} ${about(since(began))}`);
+    const hadDiverged = MOMENTS.some(
+      ({ tMs, verdict }) =>
+        tMs >= since(began) &&
+        tMs <= since(endedAt ?? '') &&
+        verdict.findings?.some(({ effect }) => effect === 'harms-data'),
+    );
+    const told = [
+      severity === 'critical',
+      /couldn’t accept writes|writes to kv failed/.test(said),
+      summary.title.text.includes('had different data'),
+    ];
+    assert.deepEqual(
+      told,
+      [hadOutage || hadDiverged, hadOutage, hadDiverged],
+      `${said} ${about(since(began))}`,
+    );
   }
 });
 

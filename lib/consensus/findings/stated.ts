@@ -60,6 +60,8 @@ const subjectsOf = (statements: readonly Statement[]): NodeId[] => [
 export const states =
   (fault: StatedFault) =>
   (facts: Facts): Evidence | null => {
+    // Any service may pass on the error of its database. Only the handshake is surely its own.
+    if (facts.view === null && fault !== 'certificate-expired') return null;
     const statements = statementsOf(facts, fault);
     if (statements.length > 0) return { subjects: subjectsOf(statements) };
     const wasStated = facts.before?.findings?.some(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { plainGroup } from '#lib/consensus/plain-group.ts';
 import { statusOf as judge } from '#lib/consensus/testdata/judged.ts';
 import type { Case } from '#lib/consensus/testdata/judged.ts';
 import type { Moment, Reply } from '#lib/detection/service/testdata/replay.ts';
@@ -152,4 +153,18 @@ test('a group whose members are all down must be bootstrapped', () => {
     /group_replication_bootstrap_group/,
   );
   assert.match(adviceFor(down), /bring back/);
+});
+
+test('a plain check isn’t blamed for a fault that its response may only pass on', () => {
+  const kindsWith = (error: string) => {
+    const liveness = () => ({ state: 'down', withheld: false, failure: { kind: 'answer', error } }) as const;
+    const nodes = [{ node: 'shop', state: 'down', labels: {}, readError: null }] as const;
+    return plainGroup('web', 'heartbeats', nodes, null, 0, { liveness }).findings?.map(({ kind }) => kind);
+  };
+  assert.deepEqual(kindsWith('it answered 500: no space left on device'), ['all-down', 'down']);
+  assert.deepEqual(kindsWith('shop:443: certificate has expired'), [
+    'all-down',
+    'certificate-expired',
+    'down',
+  ]);
 });

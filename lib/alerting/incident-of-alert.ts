@@ -1,12 +1,10 @@
 import { isPartOf } from '#lib/diagnosis/incident-events.ts';
+import { BEFORE_INCIDENT_MS } from '#lib/events/adopt-alerts.ts';
 import { afterMerges } from '#lib/events/merges.ts';
 import type { IncidentStatus, Projection } from '#lib/events/projection.ts';
 
 import { clusterOf } from './rules/cluster-label.ts';
 import type { Alert } from './rules/rule.ts';
-
-/** An alert that became active earlier than this before an incident started has another cause. */
-const BEFORE_MS = 60_000;
 
 /** The incident of an alert: the one it was first assigned to, else the latest open one of its cluster or node. */
 export const incidentOfAlert = (
@@ -26,7 +24,7 @@ export const incidentOfAlert = (
   });
   return [...incidents.values()].findLast(
     (candidate) =>
-      activeAt >= candidate.since - BEFORE_MS &&
+      activeAt >= candidate.since - BEFORE_INCIDENT_MS &&
       isPartOf(
         candidate,
         subjectIn(candidate),

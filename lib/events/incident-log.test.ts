@@ -192,3 +192,18 @@ test('who takes an incident that has just been merged takes the one that it went
   const taken = event(5, 'incident.owned', { incident: '3', owner: 'ann' });
   assert.equal(shown(reduceAll([...OPENED, merge(2, '3', '1'), taken])), '1 ann -, 2 - -, of 3');
 });
+
+test('an alert that fired just before the incident reached its node joins it, and an older or foreign one doesn’t', () => {
+  const since = 100_000;
+  const of = (node: string, at: number) =>
+    event(at, 'alert.firing', alert(`r/${node}`, 'firing', { labels: { node }, since: at }));
+  const reaching = (...nodes: string[]) => ({ incident: { ...incident('1', ['kv']), since, nodes } });
+  const log = [
+    of('old', 5),
+    event(since, 'incident.opened', reaching('a')),
+    of('b', since + 1),
+    of('other', since + 1),
+    event(since + 2, 'incident.changed', reaching('a', 'b', 'old')),
+  ];
+  assert.equal(shown(reduceAll(log)), '1 - -, r/old firing in -, r/b firing in 1, r/other firing in -, of 1');
+});

@@ -9,6 +9,7 @@ import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { isVariant } from '#lib/model/event-variant.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { adoptAlerts } from './adopt-alerts.ts';
 import { outdateMemberIndex } from './member-index.ts';
 import { afterMerges, inMergedIncident, noteMerge } from './merges.ts';
 import {
@@ -269,10 +270,7 @@ const changeIncidents = (
   }
   const { correction = null, owner: kept = null } = incidents.get(incident.id) ?? {};
   incidents.set(incident.id, { ...incident, correction, owner: kept });
-  // The incident of a service opens after its alert.
-  for (const [id, alert] of incident.service === undefined ? [] : projection.alerts)
-    if (alert.labels.service === incident.service && !incidents.has(alert.incident ?? ''))
-      projection.alerts.set(id, { ...alert, incident: incident.id });
+  adoptAlerts(projection, incident);
   return true;
 };
 

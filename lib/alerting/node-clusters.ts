@@ -16,6 +16,13 @@ export const nodeClusters = ({ clusters, nodes }: Topology, labels: Labels): Clu
     const job = nodes.get(name)?.job;
     return found.length === 0 && job !== undefined ? [job] : found;
   };
-  const ofNode = of(labelOf(labels, 'node'));
+  const node = labelOf(labels, 'node');
+  // The first check of an address has that as its id, which the other checks of it also answer to.
+  const all = of(node);
+  const own =
+    all.length < 2
+      ? all
+      : all.filter((id) => clusters.get(id)?.members.some((member) => member.node === node));
+  const ofNode = own.length > 0 ? own : all;
   return ofNode.length > 0 ? ofNode : of(labelOf(labels, 'instance'));
 };

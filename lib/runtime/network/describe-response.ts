@@ -11,7 +11,8 @@ const kindOf = (body: Uint8Array): string => {
  * Describes a body for error messages, such as `JSON, 43 bytes`. Errors never quote a body: users could choose an
  * address and read content that only this monitor can reach.
  */
-export const describeBody = (body: Uint8Array): string => `${kindOf(body)}, ${body.length} bytes`;
+export const describeBody = (body: Uint8Array): string =>
+  `${kindOf(body)}, ${body.length} ${body.length === 1 ? 'byte' : 'bytes'}`;
 
 /** Describes a response with an error status, such as `answered 401 (JSON, 43 bytes)`. */
 export const describeResponse = (status: number, body: Uint8Array): string =>
